@@ -81,6 +81,7 @@ final class MessageEncoder {
         var serialized = serializer.serialize(message.topic(), own, message.payload());
         var headers = serialized.headers();
         var ownType = lastOf(headers.remove(HeaderColumn.TYPE))
+                .or(() -> serialized.value() == null ? Optional.of(Row.TOMBSTONE_TYPE) : Optional.empty())
                 .filter(any -> MessageOptions.of(message).type() == null);
         var contentType = lastOf(headers.remove(HeaderColumn.CONTENT_TYPE)).orElse(serializer.contentType());
         return binary(message, ownType.orElse(type), serialized.value(), contentType, headers);
@@ -90,7 +91,7 @@ final class MessageEncoder {
         return Optional.ofNullable(values).map(List::getLast).map(value -> new String(value, UTF_8));
     }
 
-    /// @param contentType counts unless the message has one
+    /// @param contentType the default, for a message that names none
     private static Encoded binary(
             OutboxMessage message, String type, byte @Nullable [] value, String contentType, Map<String, ?> headers) {
         var options = MessageOptions.of(message);

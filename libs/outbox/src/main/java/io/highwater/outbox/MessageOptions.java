@@ -21,8 +21,12 @@ record MessageOptions(
         TOMBSTONE
     }
 
+    /// A text key that a copy of the message was given replaces the key of the original.
     static MessageOptions of(OutboxMessage message) {
-        return message.headers().get(HEADER) instanceof MessageOptions options ? options : DEFAULT;
+        if (!(message.headers().get(HEADER) instanceof MessageOptions options)) {
+            return DEFAULT;
+        }
+        return "".equals(message.key()) ? options : new MessageOptions(true, null, options.type, options.contentType);
     }
 
     MessageOptions withKey(byte @Nullable [] key) {

@@ -11,8 +11,7 @@ public interface Outbox {
     /// @throws IllegalStateException    without a transaction of the outbox's data source, or after its end
     /// @throws IllegalArgumentException when topic or headers are invalid, or when a listener could not read the
     ///     payload and `highwater.outbox.read-back` is `true`
-    /// @throws org.springframework.dao.DataIntegrityViolationException when the message exceeds a limit
-    /// of the table,
+    /// @throws org.springframework.dao.DataIntegrityViolationException beyond a limit of the table,
     ///     such as 900,000 bytes for the payload
     UUID append(OutboxMessage message);
 

@@ -74,9 +74,8 @@ public record OutboxMessage(
                 .with(MessageOptions.of(this).withKey(Objects.requireNonNull(key, "the key is null")));
     }
 
-    /// Sets `ce_type`, of 1 to 128 characters. The default is the payload's `@MessageType`, or with a
-    /// serializer the name
-    /// of its class.
+    /// Sets `ce_type`, of 1 to 128 characters. The default is the payload's `@MessageType`, or with a serializer the
+    /// name of its class.
     public OutboxMessage withType(String type) {
         return with(MessageOptions.of(this).withType(type));
     }

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 /// ```java
 /// @Bean
 /// OutboxSerializer protobuf() {
-///     return OutboxSerializer.forClass(Message.class, (topic, message) -> message.toByteArray(),
-/// "application/protobuf");
+///     Serializer<Message> serializer = (topic, message) -> message.toByteArray();
+///     return OutboxSerializer.forClass(Message.class, serializer, "application/protobuf");
 /// }
 /// ```
 ///
 /// Pass a serializer that is configured, as to the constructor of `KafkaProducer`. It is called within `append` by any
-/// number of threads, but not for a tombstone, and is closed with the application. It gets the
-/// message's headers and may
-/// change them. Of those that the outbox sets, it may replace only `content-type` and `ce_type`.
+/// number of threads, but not for a tombstone, and is closed with the application. If it returns null, the message
+/// is a tombstone. It gets the message's headers and may change them. Of those that the outbox sets, it may replace
+/// only `content-type` and `ce_type`.
 public final class OutboxSerializer implements AutoCloseable {
     private final Set<String> topics;
     private final @Nullable Class<?> type;

@@ -124,6 +124,28 @@ class PayloadFormatsIT {
     }
 
     @Test
+    void aCopyWithATextKeyLosesTheBinaryOne() {
+        var original = OutboxMessage.tombstone("scans", NO_TEXT).withType("Gone.v1");
+
+        var copy =
+                new OutboxMessage("scans", "p-2", original.payload(), null, null, null, null, null, original.headers());
+
+        assertThat(append(copy))
+                .containsEntry("message_key", "p-2")
+                .containsEntry("binary_key", null)
+                .containsEntry("type", "Gone.v1");
+    }
+
+    @Test
+    void aSerializersNullIsATombstone() {
+        var serializer = OutboxSerializer.forClass(Noted.class, (_, _) -> null, "none");
+
+        assertThat(append(OutboxMessage.of("scans", "k", new Noted("")), serializer))
+                .containsEntry("binary_content_type", null)
+                .containsEntry("type", "io.highwater.tombstone");
+    }
+
+    @Test
     void twoSerializersForOneTopicAreRefused() {
         var serializer = OutboxSerializer.forTopics(List.of("scans"), new LongSerializer(), "long");
 

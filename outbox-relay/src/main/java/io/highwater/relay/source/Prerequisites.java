@@ -8,8 +8,9 @@ import java.util.Optional;
 
 /// What a database must have before the relay can read its outbox. Each missing thing is one sentence with its remedy.
 public record Prerequisites(Source source, Connection connection) {
-    /// Columns of the application's own may be left out, and so may those of binary rows if `binary_topic` is, without
-    /// which such rows are quarantined. Through JSON, because PostgreSQL 14 has no `prqual` or `prattrs`.
+    /// Columns of the application's own may be left out. A list without `binary_topic` passes too, because binary rows
+    /// are then quarantined. A list with it needs their other columns, or they would be sent wrongly. Through JSON,
+    /// because PostgreSQL 14 has no `prqual` or `prattrs`.
     private static final String LEAVES_OUT = """
         SELECT 1 FROM pg_publication_rel r JOIN pg_publication p ON p.oid = prpubid
         WHERE pubname = ? AND prrelid = ?::oid AND (to_jsonb(r) ->> 'prqual' IS NOT NULL OR EXISTS (

@@ -59,8 +59,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// What a plain consumer gets from the application through the relay's jar. One story, because a relay takes seconds to
-/// start.
+/// What a plain consumer gets from the application through the relay's jar. One story, because each start of a relay
+/// takes seconds.
 @Tag("full")
 class PublishingIT {
     private static final String NAME = "publishing";

@@ -9,10 +9,12 @@ import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.housekeeping.HousekeepingSettings;
 import io.highwater.outbox.housekeeping.OutboxDays;
 import io.highwater.outbox.housekeeping.OutboxUpkeep;
+import io.highwater.outbox.internal.row.RowInserter;
 import io.highwater.outbox.schema.OutboxTable;
 import io.highwater.outbox.schema.Schema;
 import io.highwater.outbox.schema.SchemaSettings;
 import io.highwater.outbox.schema.Schemas;
+import io.highwater.outbox.schema.SetupException;
 import io.highwater.outbox.schema.TableSettings;
 import io.highwater.outbox.schema.Tables;
 import io.highwater.outbox.transaction.AutoCommit;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.postgresql.PGConnection;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -56,6 +59,9 @@ import tools.jackson.databind.json.JsonMapper;
     HousekeepingSettings.class
 })
 public final class JdbcOutboxAutoConfiguration {
+    /// The number of the script without which no serializer's bytes can be stored.
+    private static final int BINARY_ROWS_VERSION = 3;
+
     JdbcOutboxAutoConfiguration() {}
 
     @Bean
@@ -86,7 +92,8 @@ public final class JdbcOutboxAutoConfiguration {
             Tables tables,
             List<Schema> declared,
             SchemaSettings settings,
-            OutboxSettings outbox) {
+            OutboxSettings outbox,
+            ListableBeanFactory beans) {
         var schemas = new Schemas(dataSource, tables, outbox.publication());
         if (settings.mode() == SchemaSettings.Mode.NONE) {
             return schemas;
@@ -96,6 +103,10 @@ public final class JdbcOutboxAutoConfiguration {
         declared.forEach(migrates ? schemas::migrate : schemas::validate);
         var table = new OutboxTable(dataSource, tables, outbox.publication());
         table.requireOwn();
+        if (beans.getBeanNamesForType(OutboxSerializer.class).length > 0
+                && schemas.versionOf(OutboxTable.SCHEMA) < BINARY_ROWS_VERSION) {
+            throw new SetupException(RowInserter.NOT_MIGRATED);
+        }
         if (migrates) {
             table.restorePublication();
         }

@@ -6,6 +6,7 @@ import io.highwater.outbox.outage.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
+import java.util.Set;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -25,7 +26,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// A bean that uses these tables while the application starts takes this one as an argument.
 public final class Schemas {
     private static final Logger LOG = LoggerFactory.getLogger(Schemas.class);
-    private static final String LOCK_NOT_AVAILABLE = "55P03";
+
+    /// A lock timeout, and a deadlock, as with an instance that creates a partition.
+    private static final Set<String> LOCKED = Set.of("55P03", "40P01");
+
     private static final RetryPolicy WHILE_LOCKED =
             RetryPolicy.builder().predicate(Schemas::isLocked).maxRetries(2).build();
 
@@ -120,7 +124,7 @@ public final class Schemas {
 
     private static boolean isLocked(Throwable thrown) {
         return NestedExceptionUtils.getMostSpecificCause(thrown) instanceof SQLException sql
-                && LOCK_NOT_AVAILABLE.equals(sql.getSQLState());
+                && LOCKED.contains(String.valueOf(sql.getSQLState()));
     }
 
     private String missingScripts(Schema schema) {

@@ -12,6 +12,7 @@ import io.highwater.outbox.OutboxSerializer;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.housekeeping.CleanupJob;
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.outage.Failure;
 import io.highwater.testing.Postgres;
 import io.highwater.testing.TestDatabase;
 import java.io.IOException;
@@ -58,6 +59,9 @@ class SchemasIT {
     private static final Schema NOTES_1 = new Schema("notes", "note", List.of("notes/1-notes.sql"));
     private static final Schema NOTES_2 =
             new Schema("notes", "note", List.of("notes/1-notes.sql", "notes/2-authors.sql"));
+
+    private static final OutboxSerializer LONGS =
+            OutboxSerializer.forClass(Long.class, new LongSerializer(), "application/x-long");
 
     private final String name = "schemas_" + DATABASES.incrementAndGet();
     private final DataSource database = new DriverManagerDataSource(TestDatabase.jdbcUrl(name), "orders", "orders");
@@ -302,10 +306,14 @@ class SchemasIT {
         }
         jdbc.sql("ALTER TABLE outbox_event RENAME CONSTRAINT outbox_event_payload_check TO other")
                 .update();
-        with(database).withPropertyValues("highwater.schema.mode=validate").run(context -> {
+        var validating = with(database).withPropertyValues("highwater.schema.mode=validate");
+        validating.run(context -> {
             assertAppends(context);
-            assertThatThrownBy(() -> append(context, new byte[1])).hasMessageContaining("3-outbox-binary.sql");
+            assertThatThrownBy(() -> append(context, new byte[1]))
+                    .hasMessageContaining("3-outbox-binary.sql")
+                    .matches(thrown -> Failure.of(thrown) == Failure.INFRASTRUCTURE);
         });
+        assertRefused(validating.withBean(OutboxSerializer.class, () -> LONGS), "3-outbox-binary.sql");
         var files = "SELECT relfilenode::text FROM pg_class WHERE relname LIKE 'outbox_event%' ORDER BY relname";
         var before = texts(files);
 
@@ -326,9 +334,7 @@ class SchemasIT {
 
     @Test
     void serializerBeansAreUsed() {
-        var serializer = OutboxSerializer.forClass(Long.class, new LongSerializer(), "application/x-long");
-
-        with(database).withBean(OutboxSerializer.class, () -> serializer).run(context -> append(context, 1L));
+        with(database).withBean(OutboxSerializer.class, () -> LONGS).run(context -> append(context, 1L));
 
         assertThat(texts("SELECT payload FROM outbox_event")).containsExactly("AAAAAAAAAAE=");
     }

@@ -2,8 +2,6 @@ package io.highwater.outbox.internal.row;
 
 import static java.util.stream.Collectors.joining;
 
-import io.highwater.outbox.schema.OutboxTable;
-import io.highwater.outbox.schema.SetupException;
 import io.highwater.outbox.schema.Tables;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -14,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.RecoverableDataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.SqlParameterValue;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -23,6 +22,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 ///
 /// Thread-safety: any thread.
 public final class RowInserter {
+    /// What is wrong while the table lacks the columns of binary rows.
+    public static final String NOT_MIGRATED =
+            "The outbox takes only JSON with a text key: start again when no long transaction uses it,"
+                    + " or apply the scripts up to io/highwater/outbox/schema/3-outbox-binary.sql as its owner.";
+
     private static final String UNDEFINED_COLUMN = "42703";
 
     private static final String INSERT_ALL = """
@@ -70,7 +74,8 @@ public final class RowInserter {
         this.source = source;
     }
 
-    /// @throws SetupException if a row is binary, and the table lacks the columns for it
+    /// @throws RecoverableDataAccessException if a row is binary, and the table lacks the columns for it. No message is
+    ///     at fault, so a listener waits
     public void insert(List<Row> rows) {
         var shape = new Shape(
                 rows.size() == 1,
@@ -85,10 +90,7 @@ public final class RowInserter {
             if (shape.isBinary()
                     && e.getCause() instanceof SQLException sql
                     && UNDEFINED_COLUMN.equals(sql.getSQLState())) {
-                throw new SetupException(
-                        "The outbox takes only JSON with a text key until its owner has applied the scripts up to %s."
-                                .formatted(OutboxTable.SCHEMA.scripts().get(2)),
-                        e);
+                throw new RecoverableDataAccessException(NOT_MIGRATED, e);
             }
             throw e;
         }
