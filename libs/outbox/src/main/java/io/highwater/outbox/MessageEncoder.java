@@ -36,9 +36,8 @@ final class MessageEncoder {
     String typeOf(OutboxMessage message) {
         var payload = Objects.requireNonNull(
                 message.payload(), "the payload is null: for a tombstone, use OutboxMessage.tombstone(topic, key)");
-        return Optional.ofNullable(MessageOptions.of(message).type())
-                .or(() -> MessageTypes.of(payload.getClass()))
-                .orElseGet(() -> defaultTypeOf(message));
+        var given = MessageOptions.of(message).type();
+        return given != null ? given : MessageTypes.of(payload.getClass()).orElseGet(() -> defaultTypeOf(message));
     }
 
     private String defaultTypeOf(OutboxMessage message) {

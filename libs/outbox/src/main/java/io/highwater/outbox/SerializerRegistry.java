@@ -30,10 +30,13 @@ final class SerializerRegistry {
     }
 
     Optional<OutboxSerializer> find(String topic, Object payload) {
-        return Optional.ofNullable(byTopic.get(topic))
-                .or(() -> byClass.keySet().stream()
-                        .filter(type -> type.isInstance(payload))
-                        .reduce((first, next) -> first.isAssignableFrom(next) ? next : first)
-                        .map(byClass::get));
+        var ofTopic = byTopic.get(topic);
+        if (ofTopic != null || byClass.isEmpty()) {
+            return Optional.ofNullable(ofTopic);
+        }
+        return byClass.keySet().stream()
+                .filter(type -> type.isInstance(payload))
+                .reduce((first, next) -> first.isAssignableFrom(next) ? next : first)
+                .map(byClass::get);
     }
 }

@@ -152,6 +152,8 @@ class OutboxEventRouterTest {
                 "294276-12-31T23:59:59Z",
                 "+999999999-12-31T23:59:59.999Z",
                 "2026-11-23 10:15:30",
+                "2026-13-23T10:15:30.123456Z",
+                "2026-11-23T10:15:30.12345xZ",
                 "-infinity"
             })
     void aTimeThatNoRecordCanCarryIsRefused(String createdAt) {

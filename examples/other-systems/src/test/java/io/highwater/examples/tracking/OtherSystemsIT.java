@@ -81,9 +81,8 @@ class OtherSystemsIT {
     }
 
     /// The first scan of each producer is from a depot that is not known yet. It keeps the offsets from being
-    /// committed, so that all others are delivered again after the kill. Then it becomes a dead letter,
-    /// and is redriven
-    /// twice.
+    /// committed, so that all others are delivered again after the kill. Then it becomes a dead letter, and is
+    /// redriven twice.
     @Test
     void eachRecordTakesEffectOnceThroughAKillAndARedrive() throws Exception {
         start("--highwater.listener.attempts=1000", "--highwater.listener.backoff.max-delay=1s");

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -191,13 +189,11 @@ public record OutboxRow(
 
     private static Instant timestamp(String value) throws MalformedRowException {
         try {
-            var instant = OffsetDateTime.parse(value)
-                    .withOffsetSameInstant(ZoneOffset.UTC)
-                    .toInstant();
+            var instant = Timestamps.parse(value);
             if (instant.toEpochMilli() >= 0) {
                 return instant;
             }
-        } catch (DateTimeException | ArithmeticException e) {
+        } catch (DateTimeException | NumberFormatException | ArithmeticException e) {
             // Falls through: `infinity` and years beyond what a record's timestamp can say end here.
         }
         throw new MalformedRowException("created_at is not a usable time: " + abbreviate(value));

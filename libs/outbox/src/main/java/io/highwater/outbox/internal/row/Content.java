@@ -69,8 +69,4 @@ public record Content(
         Limits.requireBytes("key", key, MAX_KEY_BYTES);
         return Base64.getEncoder().encodeToString(key);
     }
-
-    boolean isBinary() {
-        return binaryTopic != null;
-    }
 }

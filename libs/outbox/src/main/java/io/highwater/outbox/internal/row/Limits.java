@@ -3,7 +3,6 @@ package io.highwater.outbox.internal.row;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataIntegrityViolationException;
 
@@ -16,7 +15,6 @@ public final class Limits {
     private static final int MAX_PAYLOAD_BYTES = 900_000;
 
     private static final int MAX_UTF8_BYTES_PER_CHAR = 3;
-    private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]+");
 
     private Limits() {}
 
@@ -33,9 +31,12 @@ public final class Limits {
 
     static void requireTopic(String topic) {
         requireText("topic", topic, 249);
-        if (!TOPIC.matcher(topic).matches()) {
-            throw new DataIntegrityViolationException(
-                    "the topic '%s' has other characters than A-Z, a-z, 0-9, '.', '_' and '-'".formatted(topic));
+        for (var i = 0; i < topic.length(); i++) {
+            var c = topic.charAt(i);
+            if (!(c < 128 && Character.isLetterOrDigit(c)) && c != '.' && c != '_' && c != '-') {
+                throw new DataIntegrityViolationException(
+                        "the topic '%s' has other characters than A-Z, a-z, 0-9, '.', '_' and '-'".formatted(topic));
+            }
         }
     }
 

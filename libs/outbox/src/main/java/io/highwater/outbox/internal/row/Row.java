@@ -25,4 +25,8 @@ public record Row(
         Limits.requireChars("correlation id", correlationId, 128);
         Limits.requireChars("causation id", causationId, 128);
     }
+
+    boolean isBinary() {
+        return content.binaryTopic() != null;
+    }
 }

@@ -34,7 +34,7 @@ public final class RowInserter {
         SELECT id::uuid, ?, %1$s FROM unnest(?, %2$s) AS message (id, %1$s)\
         """;
 
-    /// The usual case. PostgreSQL takes half as long again to unnest arrays of one element.
+    /// PostgreSQL takes half as long again to unnest arrays of one element.
     private static final String INSERT_ONE = "INSERT INTO outbox_event (source, id, %s) VALUES (?, ?::uuid, %s)";
 
     private static final List<Column> USUAL = List.of(
@@ -60,9 +60,19 @@ public final class RowInserter {
     private final String source;
     private final Map<Shape, Insert> inserts = new ConcurrentHashMap<>();
 
+    /// For one row of JSON without headers, which saves the look-up.
+    private final Insert usual;
+
     private record Column(String name, Function<Row, @Nullable String> value) {}
 
-    private record Shape(boolean isSingle, boolean hasHeaders, boolean isBinary) {}
+    private record Shape(boolean isSingle, boolean hasHeaders, boolean isBinary) {
+        static Shape of(List<Row> rows) {
+            return new Shape(
+                    rows.size() == 1,
+                    rows.stream().anyMatch(row -> row.headers() != null),
+                    rows.stream().anyMatch(Row::isBinary));
+        }
+    }
 
     /// @param columns its parameters after the source and the id
     private record Insert(String sql, List<Column> columns) {}
@@ -72,28 +82,33 @@ public final class RowInserter {
         this.jdbc = jdbc;
         this.tables = tables;
         this.source = source;
+        this.usual = insertOf(new Shape(true, false, false));
     }
 
-    /// @throws RecoverableDataAccessException if a row is binary, and the table lacks the columns for it. No message is
-    ///     at fault, so a listener waits
+    /// @throws RecoverableDataAccessException if a row is binary, and the table lacks the columns for it. It has no SQL
+    ///     error as its cause, so that a listener waits and does not blame its message
     public void insert(List<Row> rows) {
-        var shape = new Shape(
-                rows.size() == 1,
-                rows.stream().anyMatch(row -> row.headers() != null),
-                rows.stream().anyMatch(row -> row.content().isBinary()));
-        var insert = inserts.computeIfAbsent(shape, this::insertOf);
-        var parameters = new ArrayList<Object>(List.of(source, parameter(rows, Row::id)));
-        insert.columns().forEach(column -> parameters.add(parameter(rows, column.value())));
+        var isUsual = rows.size() == 1
+                && rows.getFirst().headers() == null
+                && !rows.getFirst().isBinary();
+        var insert = isUsual ? usual : inserts.computeIfAbsent(Shape.of(rows), this::insertOf);
+        var parameters = new ArrayList<Object>(insert.columns().size() + 2);
+        parameters.add(source);
+        parameters.add(parameter(rows, Row::id));
+        for (var column : insert.columns()) {
+            parameters.add(parameter(rows, column.value()));
+        }
         try {
             jdbc.sql(insert.sql()).params(parameters).update();
         } catch (BadSqlGrammarException e) {
-            if (shape.isBinary()
-                    && e.getCause() instanceof SQLException sql
-                    && UNDEFINED_COLUMN.equals(sql.getSQLState())) {
-                throw new RecoverableDataAccessException(NOT_MIGRATED, e);
-            }
-            throw e;
+            throw lacksBinaryColumns(rows, e) ? new RecoverableDataAccessException(NOT_MIGRATED) : e;
         }
+    }
+
+    private static boolean lacksBinaryColumns(List<Row> rows, BadSqlGrammarException refusal) {
+        return Shape.of(rows).isBinary()
+                && refusal.getCause() instanceof SQLException sql
+                && UNDEFINED_COLUMN.equals(sql.getSQLState());
     }
 
     private Insert insertOf(Shape shape) {
