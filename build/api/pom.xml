@@ -36,6 +36,11 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>highwater-outbox-router</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>highwater-test-kit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -17,4 +17,16 @@ public record StoredRecord(
         byte @Nullable [] key,
         byte @Nullable [] value,
         Map<String, String> headers,
-        Map<String, byte @Nullable []> headerBytes) {}
+        Map<String, byte @Nullable []> headerBytes) {
+    /// Without the bytes of its headers.
+    public StoredRecord(
+            String topic,
+            int partition,
+            long offset,
+            Instant timestamp,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            Map<String, String> headers) {
+        this(topic, partition, offset, timestamp, key, value, headers, Map.of());
+    }
+}
