@@ -27,12 +27,12 @@ class OutboxMigrationCallbackIT {
         assertThat(version()).isEqualTo(1);
 
         current.migrate();
-        assertThat(version()).isEqualTo(2);
+        assertThat(version()).isEqualTo(3);
         assertThat(released.validateWithResult().validationSuccessful).isTrue();
 
         current.clean();
         current.migrate();
-        assertThat(version()).isEqualTo(2);
+        assertThat(version()).isEqualTo(3);
 
         assertThatThrownBy(shop().schemas("second")
                         .callbacks(new OutboxMigrationCallback())
