@@ -8,9 +8,8 @@ import io.highwater.outbox.schema.OutboxTable;
 import io.highwater.outbox.schema.Schemas;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,12 +55,12 @@ class OutboxConnectorIT {
         new Schemas(database).migrate(OutboxTable.SCHEMA);
         new OutboxTable(database).grantTo("relay");
         insertRows();
-        startWorker();
         try (var admin = Admin.create(CLIENT);
                 var consumer = new KafkaConsumer<>(CLIENT, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             admin.createTopics(List.of(new NewTopic(COPY.topic(), 1, (short) 1)))
                     .all()
                     .get();
+            startWorker();
             consumer.assign(List.of(COPY));
             consumer.seekToBeginning(List.of(COPY));
 
@@ -110,15 +109,13 @@ class OutboxConnectorIT {
                 "-Xmx256m",
                 "-jar",
                 "target/connect-worker.jar");
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            command.environment()
-                    .putAll(Map.of(
-                            "SERVER_PORT", String.valueOf(socket.getLocalPort()),
-                            "HIGHWATER_BOOTSTRAP_SERVERS", TestBroker.bootstrapServers(),
-                            "HIGHWATER_POSTGRES_HOST", TestDatabase.host(),
-                            "HIGHWATER_POSTGRES_PORT", String.valueOf(TestDatabase.port()),
-                            "HIGHWATER_CONNECT_DATA_DIRECTORY", directory.toString()));
-        }
+        command.environment()
+                .putAll(Map.of(
+                        "SERVER_PORT", String.valueOf(ReservedPorts.take()),
+                        "HIGHWATER_BOOTSTRAP_SERVERS", TestBroker.bootstrapServers(),
+                        "HIGHWATER_POSTGRES_HOST", TestDatabase.host(),
+                        "HIGHWATER_POSTGRES_PORT", String.valueOf(TestDatabase.port()),
+                        "HIGHWATER_CONNECT_DATA_DIRECTORY", directory.toString()));
         worker = command.redirectErrorStream(true)
                 .redirectOutput(Path.of("target", "worker.log").toFile())
                 .start();

@@ -6,6 +6,7 @@ import static org.apache.kafka.connect.data.Schema.OPTIONAL_BYTES_SCHEMA;
 import io.highwater.router.internal.ChangeEventReader;
 import io.highwater.router.internal.MalformedRowException;
 import io.highwater.router.internal.OutboxRow;
+import io.highwater.router.internal.RawRow;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -57,12 +58,14 @@ public final class OutboxRouter implements Transformation<SourceRecord>, Version
                 .orElse(null);
     }
 
-    private static ProducerRecord<byte[], byte[]> recordOf(Map<String, String> columns) {
+    private static ProducerRecord<byte[], byte[]> recordOf(RawRow row) {
         try {
-            return OutboxRow.of(columns).toRecord();
+            return OutboxRow.of(row.columns()).toRecord(row.ownHeaders());
         } catch (MalformedRowException e) {
             throw new DataException(
-                    "the outbox row %s cannot be sent: %s".formatted(columns.get("id"), e.getMessage()), e);
+                    "the outbox row %s cannot be sent: %s"
+                            .formatted(row.columns().get("id"), e.getMessage()),
+                    e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.highwater.relay.forwarding;
 import io.highwater.router.internal.ChangeEventReader;
 import io.highwater.router.internal.MalformedRowException;
 import io.highwater.router.internal.OutboxRow;
+import io.highwater.router.internal.RawRow;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -32,15 +33,19 @@ public final class OutboxEventRouter {
     ///
     /// @param columns those that hold text, by name
     public static RoutingResult route(Map<String, String> columns) {
+        return route(RawRow.of(columns));
+    }
+
+    private static RoutingResult route(RawRow raw) {
         try {
-            var row = OutboxRow.of(columns);
-            return new RoutingResult.Forward(row, row.toRecord());
+            var row = OutboxRow.of(raw.columns());
+            return new RoutingResult.Forward(row, row.toRecord(raw.ownHeaders()));
         } catch (MalformedRowException malformed) {
             var reason = malformed.isAboutTopic()
                     ? QuarantineCause.Reason.INVALID_TOPIC
                     : QuarantineCause.Reason.MALFORMED_ROW;
             return new RoutingResult.Refuse(
-                    new QuarantineCause(reason, String.valueOf(malformed.getMessage()), columns));
+                    new QuarantineCause(reason, String.valueOf(malformed.getMessage()), raw.columns()));
         }
     }
 }

@@ -1,9 +1,8 @@
 package io.highwater.examples.tracking;
 
 import io.highwater.testing.TestDatabase;
+import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,13 +15,10 @@ import tools.jackson.databind.json.JsonMapper;
 /// The relay's jar with one source, which has the name of its database. Closing it is a `kill -9`.
 final class RelayProcess implements AutoCloseable {
     private final HttpClient http = HttpClient.newHttpClient();
-    private final int port;
+    private final int port = ReservedPorts.take();
     private final Process process;
 
     RelayProcess(String database, String bootstrapServers, Path directory) throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
         process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UseSerialGC",

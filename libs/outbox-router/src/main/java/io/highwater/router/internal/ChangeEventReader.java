@@ -1,9 +1,11 @@
 package io.highwater.router.internal;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
@@ -28,19 +30,19 @@ public final class ChangeEventReader {
         return isChange(event) && "r".equals(((Struct) event.value()).get("op"));
     }
 
-    /// The columns that hold text, by name. Empty unless the row was created, or read by a snapshot.
-    public Optional<Map<String, String>> insertedRow(SourceRecord event) {
+    /// Empty unless the row was created, or read by a snapshot.
+    public Optional<RawRow> insertedRow(SourceRecord event) {
         if (!isChange(event)) {
             return Optional.empty();
         }
         var change = (Struct) event.value();
         var isInsert = "c".equals(change.get("op")) || isFromSnapshot(event);
         return isInsert && change.schema().field("after") != null && change.get("after") instanceof Struct row
-                ? Optional.of(textColumns(row))
+                ? Optional.of(read(row))
                 : Optional.empty();
     }
 
-    private Map<String, String> textColumns(Struct row) {
+    private RawRow read(Struct row) {
         var columns = new LinkedHashMap<String, String>();
         for (var field : row.schema().fields()) {
             // A column's default must not stand in for a null, which has a meaning in a binary row.
@@ -48,16 +50,18 @@ public final class ChangeEventReader {
                 columns.put(field.name(), text);
             }
         }
-        dropForeignHeaders(columns, row.schema());
-        return columns;
+        return new RawRow(columns, ownHeaders(columns, row.schema()));
     }
 
-    /// Other data in that column is removed here, so that a redrive from the quarantine does not send it either.
-    private void dropForeignHeaders(Map<String, String> columns, Schema table) {
+    /// Other data in that column is removed from `columns`, so that a redrive from the quarantine does not send it.
+    private List<Header> ownHeaders(Map<String, String> columns, Schema table) {
         var value = columns.get("headers");
-        if (value == null
-                || HeaderColumn.holdsHeaders(value, table.field("headers").schema())) {
-            return;
+        if (value == null) {
+            return List.of();
+        }
+        var own = HeaderColumn.parse(value, table.field("headers").schema());
+        if (own.isPresent()) {
+            return own.get();
         }
         columns.remove("headers");
         if (!hasWarned.getAndSet(true)) {
@@ -66,5 +70,6 @@ public final class ChangeEventReader {
                             + " or holds no JSON object of headers: {}",
                     table.name());
         }
+        return List.of();
     }
 }

@@ -22,12 +22,10 @@ final class HeaderColumn {
 
     private HeaderColumn() {}
 
-    /// False if the library cannot have written this value. Debezium hands over `jsonb` and other types as
+    /// Empty if the library cannot have written this value. Debezium hands over `jsonb` and other types as
     /// strings too, but with a schema that has a name.
-    static boolean holdsHeaders(String value, Schema column) {
-        return column.name() == null
-                && !value.equals(column.defaultValue())
-                && parse(value).isPresent();
+    static Optional<List<Header>> parse(String value, Schema column) {
+        return column.name() != null || value.equals(column.defaultValue()) ? Optional.empty() : parse(value);
     }
 
     /// Empty if the text is no JSON object, or has invalid Base64.

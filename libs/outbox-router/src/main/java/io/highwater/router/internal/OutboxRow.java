@@ -5,14 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// One row of an outbox table. The nullable columns are those that a service may leave out.
 ///
@@ -37,8 +37,6 @@ public record OutboxRow(
         @Nullable String causationId,
         @Nullable String headers,
         @Nullable BinaryColumns binary) {
-    private static final Logger LOG = LoggerFactory.getLogger(OutboxRow.class);
-
     /// Kafka's rule for topic names; `.` and `..` and names of internal topics are refused besides.
     private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
 
@@ -94,7 +92,7 @@ public record OutboxRow(
 
     /// The record that consumers see: CloudEvents 1.0 in binary mode.
     @SuppressWarnings("NullAway") // Kafka has no null marks, and takes a null key or value for any type.
-    public ProducerRecord<byte[], byte[]> toRecord() throws MalformedRowException {
+    public ProducerRecord<byte[], byte[]> toRecord(List<Header> ownHeaders) throws MalformedRowException {
         var record = new ProducerRecord<>(topic, null, created.toEpochMilli(), keyBytes(), valueBytes());
         var all = record.headers();
         add(all, "ce_specversion", "1.0");
@@ -108,8 +106,8 @@ public record OutboxRow(
         add(all, "ce_causationid", causationId);
         add(all, "traceparent", traceparent);
         add(all, "tracestate", tracestate);
-        if (headers != null) {
-            addOwn(all, headers);
+        if (!ownHeaders.isEmpty()) {
+            addOwn(all, ownHeaders);
         }
         return record;
     }
@@ -140,14 +138,11 @@ public record OutboxRow(
     }
 
     /// The application's headers replace none of the standard ones.
-    private static void addOwn(Headers all, String column) {
-        HeaderColumn.parse(column)
-                .ifPresentOrElse(
-                        own -> own.stream()
-                                .filter(header -> all.lastHeader(header.key()) == null)
-                                .toList()
-                                .forEach(all::add),
-                        () -> LOG.warn("a row's column headers is left out: it holds no JSON object of headers"));
+    private static void addOwn(Headers all, List<Header> own) {
+        var allowed = own.stream()
+                .filter(header -> all.lastHeader(header.key()) == null)
+                .toList();
+        allowed.forEach(all::add);
     }
 
     private static void add(Headers headers, String name, @Nullable String value) {
