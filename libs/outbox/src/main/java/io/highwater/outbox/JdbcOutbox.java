@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -19,6 +20,10 @@ public final class JdbcOutbox implements Outbox {
     private final TraceContext traces;
     private final Clock clock;
     private final BatchWriter<Row> rows;
+
+    /// A refusal fails the transaction when its row would have been written, even if the caller has caught it.
+    /// Otherwise a `catch` that is meant for a duplicate key would commit a change without its message.
+    private final BatchWriter<DataIntegrityViolationException> refusals;
 
     /// @param source the producer's name in every message, `/order-service`
     /// @throws io.highwater.outbox.schema.SetupException if two serializers are for the same topic or class
@@ -74,6 +79,10 @@ public final class JdbcOutbox implements Outbox {
         this.traces = traces;
         this.clock = clock;
         this.rows = new BatchWriter<>(inserter::insert);
+        this.refusals = new BatchWriter<>(refused -> {
+            inserter.abortTransaction();
+            throw refused.getFirst();
+        });
     }
 
     @Override
@@ -81,10 +90,22 @@ public final class JdbcOutbox implements Outbox {
         var type = encoder.typeOf(message);
         requireTransaction.accept(type + " was appended to the outbox");
         requireOrdinary(message.topic());
-        var encoded = encoder.encode(message, type);
         var id = message.id() == null ? UuidV7.next(clock) : message.id();
+        Row row;
+        try {
+            row = rowOf(id, message, type);
+        } catch (DataIntegrityViolationException refusal) {
+            refusals.add(List.of(refusal));
+            throw refusal;
+        }
+        rows.add(List.of(row));
+        return id;
+    }
+
+    private Row rowOf(UUID id, OutboxMessage message, String type) {
+        var encoded = encoder.encode(message, type);
         var trace = message.traceparent() == null ? traces.current() : new TraceContext.Headers(message.traceparent());
-        rows.add(List.of(new Row(
+        return new Row(
                 id.toString(),
                 encoded.content(),
                 encoded.type(),
@@ -93,8 +114,7 @@ public final class JdbcOutbox implements Outbox {
                 trace.tracestate(),
                 correlationId(message),
                 causationId(message),
-                encoded.headers())));
-        return id;
+                encoded.headers());
     }
 
     private static @Nullable String correlationId(OutboxMessage message) {

@@ -2,6 +2,7 @@ package io.highwater.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.outbox.internal.registry.RegistryOutages;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import java.util.Set;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.TransientDataAccessResourceException;
 
 /// Declared as a bean, it has the outbox write some payloads with a Kafka [Serializer] instead of as JSON. A topic's
 /// serializer goes before a class's, and a subclass's before its superclass's.
@@ -88,6 +90,7 @@ public final class OutboxSerializer implements AutoCloseable {
 
     /// @param own the message's headers, each a `String` or a `byte[]`
     /// @throws IllegalArgumentException if the serializer is for another class
+    /// @throws TransientDataAccessResourceException if its schema registry is down, so that a listener waits
     @SuppressWarnings("unchecked") // The serializer's own cast fails for another class.
     Serialized serialize(String topic, Map<String, Object> own, Object payload) {
         var headers = new RecordHeaders();
@@ -107,6 +110,13 @@ public final class OutboxSerializer implements AutoCloseable {
                                     payload.getClass().getTypeName(),
                                     topic),
                     e);
+        } catch (RuntimeException e) {
+            throw RegistryOutages.explain(e)
+                    ? new TransientDataAccessResourceException(
+                            "%s failed for the topic %s"
+                                    .formatted(serializer.getClass().getName(), topic),
+                            e)
+                    : e;
         }
     }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
@@ -29,7 +30,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -176,7 +179,7 @@ class PayloadFormatsIT {
 
     @Test
     void aSerializerThatFailsStoresNothingEvenIfTheTransactionGoesOn() {
-        var failure = new SerializationException("the registry is down");
+        var failure = new SerializationException("the schema is incompatible");
         var outbox = outboxWith(
                 OutboxSerializer.forTopics(List.of("failing-longs"), new LongSerializer(), "long"),
                 changing((headers, name) -> headers.add(name, NO_TEXT)),
@@ -267,6 +270,45 @@ class PayloadFormatsIT {
                 .hasMessageContaining(reason)
                 .hasMessageNotContaining("confidential")
                 .hasNoCause();
+    }
+
+    @Test
+    void aRefusalThatIsCaughtStillFailsTheTransaction() {
+        transactions.executeWithoutResult(_ -> appendAndCatchARefusal("caught"));
+        assertThatThrownBy(() -> transactions.executeWithoutResult(
+                        _ -> BatchWriter.together(() -> appendAndCatchARefusal("caught"))))
+                .hasMessageContaining("has 900001 bytes");
+
+        assertThat(keysOf("caught")).isEmpty();
+    }
+
+    @Test
+    void aRollbackToASavepointUndoesARefusal() {
+        Consumer<TransactionStatus> work = transaction -> {
+            var savepoint = transaction.createSavepoint();
+            appendAndCatchARefusal("undone");
+            transaction.rollbackToSavepoint(savepoint);
+            outboxWith().append("undone", "instead", NO_TEXT);
+        };
+
+        transactions.executeWithoutResult(work);
+        transactions.executeWithoutResult(transaction -> BatchWriter.together(() -> work.accept(transaction)));
+
+        assertThat(keysOf("undone")).containsExactly("instead", "instead");
+    }
+
+    private void appendAndCatchARefusal(String topic) {
+        var outbox = outboxWith();
+        outbox.append(topic, "small", NO_TEXT);
+        assertThatThrownBy(() -> outbox.append(topic, "large", new byte[900_001]))
+                .isInstanceOf(DataIntegrityViolationException.class);
+    }
+
+    private List<String> keysOf(String topic) {
+        return jdbc.sql("SELECT message_key FROM outbox_event WHERE binary_topic = ?")
+                .param(topic)
+                .query(String.class)
+                .list();
     }
 
     /// For the class `String`.

@@ -8,13 +8,18 @@ import io.highwater.kafka.redrive.DeadLetter;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
+import io.highwater.outbox.OutboxSerializer;
+import io.highwater.outbox.consume.EveryDelivery;
 import io.highwater.outbox.consume.annotation.RecordMapping;
 import java.math.BigDecimal;
+import java.net.ConnectException;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.serialization.Serializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -134,6 +139,49 @@ class CloudEventsIT extends RecordsFixture {
         });
     }
 
+    @EveryDelivery
+    static class Mirror extends Listener {
+        @KafkaListener(topics = TOPIC)
+        void on(@Payload(required = false) Paid paid) {
+            note(paid);
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aMirrorEndsWithTheTombstoneWhenACompactedRowIsSentAgain() {
+        send("a", null, "ce_id", "2", "ce_type", "io.highwater.tombstone");
+        send("a", "{'amount': 1}", "ce_id", "1", "ce_type", "Paid.v1");
+        send("a", null, "ce_id", "2", "ce_type", "io.highwater.tombstone");
+
+        assertEffects(Mirror.class, "null", "Paid[amount=1]", "null");
+    }
+
+    @KafkaListener(topics = TOPIC)
+    static class TillWithDefault extends Listener {
+        @KafkaHandler
+        void on(Closed closed) {
+            note(closed);
+        }
+
+        @KafkaHandler(isDefault = true)
+        void other(String text) {
+            note("other: " + text);
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aDefaultHandlerDoesNotTakeATombstoneForAnEmptyValue() {
+        send("a", null, "ce_id", "1", "ce_type", "io.highwater.tombstone");
+        send("b", "text", "ce_id", "2", "ce_type", "Opened.v1");
+
+        application(TillWithDefault.class).run(_ -> {
+            awaitEffects("other: text");
+            assertDeadLetters("the record is a tombstone");
+        });
+    }
+
     @Test
     @Tag("full")
     void anEventWithNeitherKeyNorDataCanBeRedriven() {
@@ -178,6 +226,34 @@ class CloudEventsIT extends RecordsFixture {
 
                     awaitEffects("Closed[]");
                 });
+    }
+
+    static class Publishing extends Listener {
+        @Autowired
+        private Outbox outbox;
+
+        @KafkaListener(topics = TOPIC)
+        void on(Closed closed) {
+            outbox.append("tills", "a", closed);
+            note(closed);
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aHandlerWaitsForTheSchemaRegistryOfItsOutbox() {
+        var calls = new AtomicInteger();
+        Serializer<Closed> serializer = (_, _) -> {
+            if (calls.incrementAndGet() <= 3) {
+                throw new SerializationException("Error registering schema", new ConnectException("refused"));
+            }
+            return new byte[1];
+        };
+        send("a", "{}", "ce_id", "1", "ce_type", "Closed.v1");
+
+        application(Publishing.class)
+                .withBean(OutboxSerializer.class, () -> OutboxSerializer.forClass(Closed.class, serializer, "a/b"))
+                .run(_ -> awaitEffects("Closed[]"));
     }
 
     static class Doubling implements RecordInterceptor<Object, Object> {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.RecoverableDataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.SqlParameterValue;
@@ -102,6 +103,16 @@ public final class RowInserter {
             jdbc.sql(insert.sql()).params(parameters).update();
         } catch (BadSqlGrammarException e) {
             throw lacksBinaryColumns(rows, e) ? new RecoverableDataAccessException(NOT_MIGRATED) : e;
+        }
+    }
+
+    /// Leaves the transaction as a violated constraint does: it can only be rolled back, whole or to a savepoint.
+    public void abortTransaction() {
+        try {
+            jdbc.sql("DO $$ BEGIN RAISE check_violation USING MESSAGE = 'the outbox has refused a message'; END $$")
+                    .update();
+        } catch (DataAccessException expected) {
+            // Any error will do, also that of a transaction that had failed before. The caller reports the reason.
         }
     }
 

@@ -30,7 +30,8 @@ public record CloudEventDecoder(Routes routes, PayloadReader payloads) implement
             return routes.find(record.topic(), type);
         }
         return Optional.of(routes.tombstones()
-                .or(() -> routes.find(record.topic(), type))
+                // A default handler that reads the payload would take a tombstone for an empty value.
+                .or(() -> routes.find(record.topic(), type).filter(route -> route.type() == Envelope.class))
                 .orElseThrow(Routes::unexpectedTombstone));
     }
 

@@ -5,6 +5,7 @@ import io.highwater.outbox.consume.internal.failure.Causes;
 import io.highwater.outbox.consume.internal.failure.RetryPolicy;
 import io.highwater.outbox.consume.internal.failure.ServerUnavailableException;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
+import io.highwater.outbox.internal.registry.RegistryOutages;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,6 +1,5 @@
-package io.highwater.outbox.consume.internal.decode;
+package io.highwater.outbox.internal.registry;
 
-import io.highwater.outbox.consume.internal.failure.Causes;
 import io.highwater.outbox.outage.Failure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -11,6 +10,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
@@ -19,9 +19,10 @@ import javax.net.ssl.SSLException;
 import org.springframework.transaction.TransactionTimedOutException;
 import org.springframework.util.ReflectionUtils;
 
-/// Tells from a deserializer's exception that its schema registry is at fault, and not the record. Kafka has one
-/// exception for both, and Avro and Protobuf throw an `IOException` for broken bytes, so the causes decide.
-final class RegistryOutages {
+/// Tells from the exception of a serializer or deserializer that its schema registry is at fault, and not the record.
+/// Kafka has one exception for both, and Avro and Protobuf throw an `IOException` for broken bytes, so the causes
+/// decide.
+public final class RegistryOutages {
     private static final List<Class<?>> NO_ANSWER = List.of(
             SocketException.class,
             UnknownHostException.class,
@@ -52,9 +53,10 @@ final class RegistryOutages {
 
     private RegistryOutages() {}
 
-    static boolean explain(Throwable thrown) {
+    public static boolean explain(Throwable thrown) {
         return Failure.of(thrown) == Failure.INFRASTRUCTURE
-                || Causes.causes(thrown).anyMatch(cause -> hasNoAnswer(cause) || hasStatusOfOutage(cause));
+                || Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(cause -> hasNoAnswer(cause) || hasStatusOfOutage(cause));
     }
 
     private static boolean hasNoAnswer(Throwable cause) {
