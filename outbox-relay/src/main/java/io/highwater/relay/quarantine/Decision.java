@@ -34,6 +34,11 @@ public record Decision(
         return new Decision(row.id(), action, reason, operator, at, row.at(), row.source(), row.topic());
     }
 
+    /// Whether it holds for this row, which has its id. A relay of 1.0.0 has stored an empty topic for a binary row.
+    boolean covers(QuarantinedRow row) {
+        return topic == null || row.goes(source, topic.isEmpty() ? row.topic() : topic);
+    }
+
     /// What can be done with a row.
     public enum Action {
         /// Send it to its topic.

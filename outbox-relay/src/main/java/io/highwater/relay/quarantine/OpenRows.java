@@ -47,7 +47,7 @@ final class OpenRows {
         var distinctId = row.withDistinctId().id();
         return (open != null && !row.goes(open.row().source(), open.row().topic()))
                 || wasDecided(distinctId)
-                || (decision != null && decision.topic() != null && !row.goes(decision.source(), decision.topic()));
+                || (decision != null && !decision.covers(row));
     }
 
     void add(Decision decision) {

@@ -56,6 +56,16 @@ class OpenRowsTest {
         assertThat(open.oldest(9)).containsExactly(listed.get(1 - settled)).isEqualTo(afterRestart.oldest(9));
     }
 
+    @Test
+    void aDecisionOfARelayThatCouldNotReadTheTopicHolds() {
+        open.add(Decision.about(row("a", "orders", "", 1).row(), Decision.Action.DISCARD, "r", "olga", Instant.EPOCH));
+
+        open.add(row("a", "orders", "t", 1));
+        open.add(row("a", "returns", "t", 1));
+
+        assertThat(open.oldest(9)).extracting(QuarantinedRow::source).containsExactly("returns");
+    }
+
     private static OpenRows.Entry row(String id, long second) {
         return row(id, "orders", "t", second);
     }
