@@ -64,6 +64,13 @@ class OutboxRouterTest {
     }
 
     @Test
+    void anEmptySourceOrPayloadDoesNotStopTheConnector() {
+        row.putAll(Map.of("topic", "scans", "message_key", "p-1", "source", "", "payload", ""));
+
+        assertThat(route("c").value()).isEqualTo(new byte[0]);
+    }
+
+    @Test
     void aColumnsDefaultIsNoKey() {
         assertThat(route("c").key()).isNull();
     }
@@ -125,7 +132,9 @@ class OutboxRouterTest {
                                 .optional()
                                 .defaultValue("default")
                                 .build());
-        row.keySet().forEach(name -> table.field(name, Schema.OPTIONAL_STRING_SCHEMA));
+        row.keySet().stream()
+                .filter(name -> table.field(name) == null)
+                .forEach(name -> table.field(name, Schema.OPTIONAL_STRING_SCHEMA));
         var after = new Struct(table.build());
         row.forEach(after::put);
         var change = SchemaBuilder.struct()

@@ -39,6 +39,7 @@ public final class OutboxEventRouter {
     private static RoutingResult route(RawRow raw) {
         try {
             var row = OutboxRow.of(raw.columns());
+            row.requireValidEvent();
             return new RoutingResult.Forward(row, row.toRecord(raw.ownHeaders()));
         } catch (MalformedRowException malformed) {
             var reason = malformed.isAboutTopic()

@@ -50,9 +50,9 @@ public record OutboxRow(
                 topic(required(columns, binary == null ? "topic" : BinaryColumns.TOPIC)),
                 binary == null ? required(columns, "message_key") : nonEmpty(columns, "message_key"),
                 required(columns, "type"),
-                required(columns, "source"),
+                present(columns, "source"),
                 binary == null ? columns.get("subject") : nonEmpty(columns, "subject"),
-                binary == null ? required(columns, "payload") : present(columns, "payload"),
+                present(columns, "payload"),
                 timestamp(required(columns, "created_at")),
                 columns.get("traceparent"),
                 columns.get("tracestate"),
@@ -60,6 +60,17 @@ public record OutboxRow(
                 columns.get("causation_id"),
                 columns.get("headers"),
                 binary);
+    }
+
+    /// Refuses an empty source or an empty JSON payload, which the table allows. Only the relay asks, because Kafka
+    /// Connect has no quarantine, and would stop at such a row.
+    public void requireValidEvent() throws MalformedRowException {
+        if (source.isEmpty()) {
+            throw missing("source");
+        }
+        if (binary == null && payload.isEmpty()) {
+            throw missing("payload");
+        }
     }
 
     /// The inverse of [#of].
@@ -160,9 +171,13 @@ public record OutboxRow(
     private static String required(Map<String, String> columns, String name) throws MalformedRowException {
         var value = nonEmpty(columns, name);
         if (value == null) {
-            throw new MalformedRowException("column %s is missing or empty".formatted(name));
+            throw missing(name);
         }
         return value;
+    }
+
+    private static MalformedRowException missing(String column) {
+        return new MalformedRowException("column %s is missing or empty".formatted(column));
     }
 
     private static String present(Map<String, String> columns, String name) throws MalformedRowException {
