@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -31,13 +32,21 @@ public class Relays implements SmartLifecycle {
         this(settings, meters, Optional.empty());
     }
 
+    /// Without spans, for the test kit.
+    ///
+    /// @param onSent gets the id of each row that the broker has acknowledged, on its source's thread
+    public Relays(RelaySettings settings, MeterRegistry meters, Consumer<String> onSent) {
+        this(settings, meters, OpenTelemetry.noop(), onSent);
+    }
+
     @Autowired
     Relays(RelaySettings settings, MeterRegistry meters, Optional<OpenTelemetry> telemetry) {
+        this(settings, meters, telemetry.orElseGet(OpenTelemetry::noop), _ -> {});
+    }
+
+    private Relays(RelaySettings settings, MeterRegistry meters, OpenTelemetry telemetry, Consumer<String> onSent) {
         for (var source : settings.enabledSources()) {
-            relays.put(
-                    source.name(),
-                    new SourceRelay(
-                            source, settings, Clock.systemUTC(), meters, telemetry.orElseGet(OpenTelemetry::noop)));
+            relays.put(source.name(), new SourceRelay(source, settings, Clock.systemUTC(), meters, telemetry, onSent));
         }
     }
 

@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ final class SourceMetrics implements ForwardingListener, BackfillListener {
     private final Clock clock;
     private final MeterRegistry meters;
     private final RowSpans spans;
+    private final Consumer<String> onSent;
     private final Counter sentRows;
     private final Counter slotBackfills;
     private final Counter backfills;
@@ -39,11 +41,12 @@ final class SourceMetrics implements ForwardingListener, BackfillListener {
     private volatile @Nullable WaitReason waiting;
     private volatile @Nullable Instant completeUpTo;
 
-    SourceMetrics(Source source, Clock clock, MeterRegistry meters, RowSpans spans) {
+    SourceMetrics(Source source, Clock clock, MeterRegistry meters, RowSpans spans, Consumer<String> onSent) {
         this.source = source;
         this.clock = clock;
         this.meters = meters;
         this.spans = spans;
+        this.onSent = onSent;
         this.sentRows = Counter.builder("highwater.relay.sent")
                 .description("Outbox rows that the broker has acknowledged, repeats included")
                 .tag("source", source.name())
@@ -75,6 +78,7 @@ final class SourceMetrics implements ForwardingListener, BackfillListener {
     public void sent(OutboxRow row) {
         sent(row.created());
         spans.sent(row, clock.instant());
+        onSent.accept(row.id());
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,15 +50,21 @@ public final class SourceRelay {
 
     /// Without spans.
     public SourceRelay(Source source, RelaySettings settings, Clock clock, MeterRegistry meters) {
-        this(source, settings, clock, meters, OpenTelemetry.noop());
+        this(source, settings, clock, meters, OpenTelemetry.noop(), _ -> {});
     }
 
+    /// @param onSent gets the id of each row that the broker has acknowledged, on the engine's thread
     public SourceRelay(
-            Source source, RelaySettings settings, Clock clock, MeterRegistry meters, OpenTelemetry telemetry) {
+            Source source,
+            RelaySettings settings,
+            Clock clock,
+            MeterRegistry meters,
+            OpenTelemetry telemetry,
+            Consumer<String> onSent) {
         this.source = source;
         this.settings = settings;
         this.clock = clock;
-        this.progress = new SourceMetrics(source, clock, meters, new RowSpans(telemetry));
+        this.progress = new SourceMetrics(source, clock, meters, new RowSpans(telemetry), onSent);
         this.report = new SourceStatusReporter(source, clock, progress, meters);
         this.walWatch = new SlotLagMonitor(source, report);
         this.ownership = new OwnershipCheck(settings.heartbeatInterval());

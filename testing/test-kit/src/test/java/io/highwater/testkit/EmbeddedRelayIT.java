@@ -2,12 +2,20 @@ package io.highwater.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.highwater.testing.Postgres;
 import io.highwater.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -19,7 +27,7 @@ class EmbeddedRelayIT {
 
     /// One story, because each start of a relay takes seconds.
     @Test
-    void eachMissingPrerequisiteIsOneSentenceAndThenRowsAreRelayedOnce(EmbeddedBroker broker) throws SQLException {
+    void eachMissingPrerequisiteIsOneSentenceAndThenRowsAreRelayedOnce(EmbeddedBroker broker) throws Exception {
         var login = new PGSimpleDataSource();
         login.setURL(URL);
         login.setUser("stranger");
@@ -75,12 +83,33 @@ class EmbeddedRelayIT {
             assertThat(first.valueBytes().orElseThrow()).containsExactly(0, -1, -2);
             assertThat(first.headerBytes("id").orElseThrow()).containsExactly(-1);
             assertThat(first.toString()).endsWith("key=0x00ff type=java.lang.Long value=0x00fffe id=0xff");
+
+            aRowWhoseRecordIsGoneIsNotWaitedFor(broker);
         }
 
         try (var connection = connect();
                 var slots = connection.createStatement().executeQuery("SELECT * FROM pg_replication_slots")) {
             assertThat(slots.next()).as("a slot is left").isFalse();
         }
+    }
+
+    /// As after a compaction, the record is removed before the kit has read it.
+    private static void aRowWhoseRecordIsGoneIsNotWaitedFor(EmbeddedBroker broker) throws Exception {
+        var partition = new TopicPartition("shelves", 0);
+        try (var admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            admin.createTopics(List.of(new NewTopic("shelves", 1, (short) 1)))
+                    .all()
+                    .get();
+            execute("INSERT INTO outbox_event (topic, type) VALUES ('shelves', 'BookMoved.v1')");
+            // The broker refuses until it has the record and its commit marker.
+            await().atMost(Duration.ofSeconds(30))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(2)))
+                            .all()
+                            .get());
+        }
+
+        broker.published("shelves").assertNone();
     }
 
     private static void assertRefused(EmbeddedBroker broker, PGSimpleDataSource login, String reason) {

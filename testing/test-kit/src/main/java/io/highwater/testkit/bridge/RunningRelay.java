@@ -5,7 +5,7 @@ public interface RunningRelay {
     /// Whether it follows the write-ahead log.
     boolean isStreaming();
 
-    /// How many committed rows of the outbox table are neither in their topic nor in the quarantine topic.
+    /// How many committed rows of the outbox table have reached neither their topic nor the quarantine topic.
     int pendingRows();
 
     /// Its state, and what it waits for.

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -30,6 +31,7 @@ final class IsolatedRelay implements RunningRelay {
     private final String slot = OutboxTable.SLOT_PREFIX + id;
     private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
     private final Set<String> relayedIds = new HashSet<>();
+    private final Set<String> acknowledgedIds = ConcurrentHashMap.newKeySet();
     private final OutboxTable outbox;
     private final KitClients clients;
     private final RelaySettings settings;
@@ -51,7 +53,7 @@ final class IsolatedRelay implements RunningRelay {
             outbox.close();
             throw failed;
         }
-        relays = new Relays(settings, new SimpleMeterRegistry());
+        relays = new Relays(settings, new SimpleMeterRegistry(), acknowledgedIds::add);
         relays.start();
     }
 
@@ -78,6 +80,7 @@ final class IsolatedRelay implements RunningRelay {
         if (!pending.isEmpty()) {
             Set.copyOf(pending.values()).forEach(topic -> noteIds(topic, "ce_id"));
             noteIds(settings.quarantineTopic(), "hw_column_id");
+            noteRemovedIds(pending);
             pending.keySet().removeAll(relayedIds);
         }
         return pending.size();
@@ -86,6 +89,19 @@ final class IsolatedRelay implements RunningRelay {
     private void noteIds(String topic, String header) {
         clients.readOn(topic, nextOffsets)
                 .forEach(record -> relayedIds.add(record.headers().getOrDefault(header, "")));
+    }
+
+    /// Compaction can remove a record before the kit has read it. An acknowledged record that is missing is gone,
+    /// unless an open transaction still hides it.
+    private void noteRemovedIds(Map<String, String> topicsById) {
+        var missing = topicsById.keySet().stream()
+                .filter(row -> acknowledgedIds.contains(row) && !relayedIds.contains(row))
+                .collect(Collectors.groupingBy(topicsById::get));
+        missing.forEach((topic, rows) -> {
+            if (!clients.hasOpenTransaction(topic)) {
+                relayedIds.addAll(rows);
+            }
+        });
     }
 
     @Override

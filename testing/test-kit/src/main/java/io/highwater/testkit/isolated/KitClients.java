@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -79,13 +81,28 @@ final class KitClients {
         return consumer().endOffsets(partitions());
     }
 
-    /// Reads the committed records of a topic from `nextOffsets` to its present end, and advances `nextOffsets`.
-    synchronized List<StoredRecord> readOn(String topic, Map<TopicPartition, Long> nextOffsets) {
-        var partitions = partitions().stream()
+    /// Whether a record that the topic has now is beyond the last stable offset.
+    synchronized boolean hasOpenTransaction(String topic) {
+        var latest = partitionsOf(topic).stream().collect(Collectors.toMap(each -> each, _ -> OffsetSpec.latest()));
+        try (var admin = Admin.create(settings())) {
+            var ends = await(admin.listOffsets(latest).all(), "list the offsets of the topic " + topic);
+            var stable = consumer().endOffsets(latest.keySet());
+            return ends.entrySet().stream()
+                    .anyMatch(end -> stable.getOrDefault(end.getKey(), 0L)
+                            < end.getValue().offset());
+        }
+    }
+
+    private List<TopicPartition> partitionsOf(String topic) {
+        return partitions().stream()
                 .filter(partition -> partition.topic().equals(topic))
                 .toList();
+    }
+
+    /// Reads the committed records of a topic from `nextOffsets` to its present end, and advances `nextOffsets`.
+    synchronized List<StoredRecord> readOn(String topic, Map<TopicPartition, Long> nextOffsets) {
         var records = new ArrayList<StoredRecord>();
-        consumer().endOffsets(partitions).forEach((partition, end) -> {
+        consumer().endOffsets(partitionsOf(topic)).forEach((partition, end) -> {
             long next = nextOffsets.getOrDefault(partition, 0L);
             if (next != end) {
                 // Beyond the end if the topic was deleted and created again.
@@ -153,9 +170,9 @@ final class KitClients {
                 "enable.metrics.push", "false"));
     }
 
-    private static void await(Future<?> result, String action) {
+    private static <T> T await(Future<T> result, String action) {
         try {
-            result.get();
+            return result.get();
         } catch (ExecutionException failed) {
             var cause = failed.getCause() == null ? failed : failed.getCause();
             throw new IllegalStateException("Cannot %s: %s".formatted(action, cause.getMessage()), cause);
