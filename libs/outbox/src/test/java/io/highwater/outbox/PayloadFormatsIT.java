@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.highwater.contracts.MessageType;
+import io.highwater.outbox.outage.Failure;
 import io.highwater.outbox.schema.SetupException;
 import io.highwater.outbox.schema.Tables;
 import io.highwater.outbox.transaction.TransactionGuard;
@@ -20,6 +21,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.LongSerializer;
@@ -27,6 +29,7 @@ import org.apache.kafka.common.serialization.Serializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -204,6 +207,23 @@ class PayloadFormatsIT {
                         .query()
                         .listOfRows())
                 .isEmpty();
+    }
+
+    /// Confluent's client up to 7.7 has one exception for these, without a cause.
+    @ParameterizedTest
+    @CsvSource({
+        "Unauthorized; error code: 401, INFRASTRUCTURE",
+        "User is denied operation Write on Subject; error code: 40301, INFRASTRUCTURE",
+        "Schema being registered is incompatible with an earlier schema; error code: 409, DEFECT"
+    })
+    void aRefusedLoginIsAnOutageButARefusedSchemaIsNot(String answer, Failure expected) {
+        var serializer = changing((_, _) -> {
+            throw new InvalidConfigurationException(answer);
+        });
+
+        assertThatThrownBy(() -> append(OutboxMessage.of("scans", "k", "text"), serializer))
+                .extracting(Failure::of)
+                .isEqualTo(expected);
     }
 
     @Test

@@ -35,12 +35,11 @@ public final class RegistryOutages {
             InterruptedException.class,
             TransactionTimedOutException.class);
 
-    /// Without their subclasses. Confluent's client up to 7.7 reports a refused login as an invalid configuration.
+    /// Without their subclasses.
     private static final Set<String> BY_NAME = Set.of(
             "io.vertx.core.http.HttpClosedException",
             "org.apache.hc.core5.http.ConnectionClosedException",
             "org.apache.hc.core5.http.NoHttpResponseException",
-            "org.apache.kafka.common.errors.InvalidConfigurationException",
             "org.springframework.web.client.ResourceAccessException");
 
     /// Of the exceptions of Confluent's, Apicurio's, Spring's and Amazon's clients, which an application need not have.
@@ -51,12 +50,18 @@ public final class RegistryOutages {
     /// Spring's statuses have their name after the number.
     private static final Pattern OUTAGE_STATUS = Pattern.compile("(5\\d\\d|401|403|408|429)( .*)?");
 
+    /// Confluent's client up to 7.7 throws it without a cause, both for a refused login and for a refused schema.
+    private static final String CLIENT_ERROR = "org.apache.kafka.common.errors.InvalidConfigurationException";
+
+    /// The end of that exception's message. Confluent's codes begin with the status.
+    private static final Pattern OUTAGE_CODE = Pattern.compile("error code: (401|403|408|429)\\d*$");
+
     private RegistryOutages() {}
 
     public static boolean explain(Throwable thrown) {
         return Failure.of(thrown) == Failure.INFRASTRUCTURE
                 || Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                        .anyMatch(cause -> hasNoAnswer(cause) || hasStatusOfOutage(cause));
+                        .anyMatch(cause -> hasNoAnswer(cause) || hasStatusOfOutage(cause) || hasCodeOfOutage(cause));
     }
 
     private static boolean hasNoAnswer(Throwable cause) {
@@ -71,6 +76,11 @@ public final class RegistryOutages {
                 && Stream.of(cause.getStackTrace())
                         .limit(1)
                         .anyMatch(frame -> "java.net.http".equals(frame.getModuleName()));
+    }
+
+    private static boolean hasCodeOfOutage(Throwable cause) {
+        return cause.getClass().getName().equals(CLIENT_ERROR)
+                && OUTAGE_CODE.matcher(String.valueOf(cause.getMessage())).find();
     }
 
     private static boolean hasStatusOfOutage(Throwable cause) {
