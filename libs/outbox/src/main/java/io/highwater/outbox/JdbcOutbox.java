@@ -6,8 +6,10 @@ import io.highwater.outbox.schema.Tables;
 import io.highwater.outbox.transaction.TransactionGuard;
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -20,6 +22,8 @@ public final class JdbcOutbox implements Outbox {
     private final TraceContext traces;
     private final Clock clock;
     private final BatchWriter<Row> rows;
+    private final MessageScheduler scheduler;
+    private final boolean isScheduling;
 
     /// A refusal fails the transaction when its row would have been written, even if the caller has caught it.
     /// Otherwise a `catch` that is meant for a duplicate key would commit a change without its message.
@@ -36,12 +40,7 @@ public final class JdbcOutbox implements Outbox {
             TraceContext traces,
             String source,
             Clock clock) {
-        this(
-                new RowInserter(jdbc, tables, source),
-                guard::require,
-                new MessageEncoder(payloads, serializers),
-                traces,
-                clock);
+        this(jdbc, tables, source, guard::require, new MessageEncoder(payloads, serializers), traces, clock);
     }
 
     /// Without serializers.
@@ -61,7 +60,9 @@ public final class JdbcOutbox implements Outbox {
     @Deprecated
     public JdbcOutbox(JdbcClient jdbc, JsonMapper json, TraceContext traces, String source, Clock clock) {
         this(
-                new RowInserter(jdbc, Tables.DEFAULT, source),
+                jdbc,
+                Tables.DEFAULT,
+                source,
                 TransactionGuard::requireAny,
                 new MessageEncoder(new PayloadWriter(json, false), List.of()),
                 traces,
@@ -69,11 +70,14 @@ public final class JdbcOutbox implements Outbox {
     }
 
     private JdbcOutbox(
-            RowInserter inserter,
+            JdbcClient jdbc,
+            Tables tables,
+            String source,
             Consumer<String> requireTransaction,
             MessageEncoder encoder,
             TraceContext traces,
             Clock clock) {
+        var inserter = new RowInserter(jdbc, tables, source);
         this.requireTransaction = requireTransaction;
         this.encoder = encoder;
         this.traces = traces;
@@ -83,23 +87,80 @@ public final class JdbcOutbox implements Outbox {
             inserter.abortTransaction();
             throw refused.getFirst();
         });
+        this.scheduler = new MessageScheduler(jdbc, tables, source);
+        this.isScheduling = false;
+    }
+
+    private JdbcOutbox(JdbcOutbox original, boolean isScheduling) {
+        this.requireTransaction = original.requireTransaction;
+        this.encoder = original.encoder;
+        this.traces = original.traces;
+        this.clock = original.clock;
+        this.rows = original.rows;
+        this.refusals = original.refusals;
+        this.scheduler = original.scheduler;
+        this.isScheduling = isScheduling;
+    }
+
+    /// A copy that also takes messages with a [Schedule], for an application that builds its outbox itself. It still
+    /// needs `highwater.outbox.scheduling.enabled=true`, which adds their table and sends them.
+    public JdbcOutbox withScheduling() {
+        return new JdbcOutbox(this, true);
     }
 
     @Override
     public UUID append(OutboxMessage message) {
+        var type = admit(message);
+        var id = idOf(message);
+        rows.add(List.of(failingTransaction(() -> rowOf(id, message, type))));
+        return id;
+    }
+
+    @Override
+    public ScheduleResult append(OutboxMessage message, Schedule schedule) {
+        requireScheduling();
+        var type = admit(message);
+        var row = failingTransaction(() -> {
+            MessageScheduler.requireWithinLimits(schedule, clock.instant());
+            return rowOf(idOf(message), message, type);
+        });
+        return scheduler.schedule(row, schedule, rows);
+    }
+
+    @Override
+    public CancelResult cancel(String name) {
+        requireScheduling();
+        requireTransaction.accept("a scheduled message was cancelled");
+        return scheduler.cancel(Objects.requireNonNull(name, "the name is null"));
+    }
+
+    private void requireScheduling() {
+        if (!isScheduling) {
+            throw new IllegalStateException(
+                    "this outbox takes no scheduled messages: set"
+                            + " highwater.outbox.scheduling.enabled=true, and call withScheduling() on a JdbcOutbox of your own");
+        }
+    }
+
+    /// Checks the transaction and the topic, and returns the message's type.
+    private String admit(OutboxMessage message) {
         var type = encoder.typeOf(message);
         requireTransaction.accept(type + " was appended to the outbox");
         requireOrdinary(message.topic());
-        var id = message.id() == null ? UuidV7.next(clock) : message.id();
-        Row row;
+        return type;
+    }
+
+    private UUID idOf(OutboxMessage message) {
+        return message.id() == null ? UuidV7.next(clock) : message.id();
+    }
+
+    private Row failingTransaction(Supplier<Row> checkedRow) {
         try {
-            row = rowOf(id, message, type);
+            return checkedRow.get();
         } catch (DataIntegrityViolationException refusal) {
             refusals.add(List.of(refusal));
             throw refusal;
         }
-        rows.add(List.of(row));
-        return id;
     }
 
     private Row rowOf(UUID id, OutboxMessage message, String type) {

@@ -10,6 +10,9 @@ import io.highwater.outbox.housekeeping.HousekeepingSettings;
 import io.highwater.outbox.housekeeping.OutboxDays;
 import io.highwater.outbox.housekeeping.OutboxUpkeep;
 import io.highwater.outbox.internal.row.RowInserter;
+import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
+import io.highwater.outbox.internal.scheduling.SchedulingConfiguration;
+import io.highwater.outbox.internal.scheduling.SchedulingSettings;
 import io.highwater.outbox.schema.OutboxTable;
 import io.highwater.outbox.schema.Schema;
 import io.highwater.outbox.schema.SchemaSettings;
@@ -40,6 +43,7 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -54,10 +58,12 @@ import tools.jackson.databind.json.JsonMapper;
 @ConditionalOnBean(DataSource.class)
 @EnableConfigurationProperties({
     OutboxSettings.class,
+    SchedulingSettings.class,
     SchemaSettings.class,
     TableSettings.class,
     HousekeepingSettings.class
 })
+@Import(SchedulingConfiguration.class)
 public final class JdbcOutboxAutoConfiguration {
     /// The number of the script without which no serializer's bytes can be stored.
     private static final int BINARY_ROWS_VERSION = 3;
@@ -93,6 +99,7 @@ public final class JdbcOutboxAutoConfiguration {
             List<Schema> declared,
             SchemaSettings settings,
             OutboxSettings outbox,
+            SchedulingSettings scheduling,
             ListableBeanFactory beans) {
         var schemas = new Schemas(dataSource, tables, outbox.publication());
         if (settings.mode() == SchemaSettings.Mode.NONE) {
@@ -106,6 +113,12 @@ public final class JdbcOutboxAutoConfiguration {
         if (beans.getBeanNamesForType(OutboxSerializer.class).length > 0
                 && schemas.versionOf(OutboxTable.SCHEMA) < BINARY_ROWS_VERSION) {
             throw new SetupException(RowInserter.NOT_MIGRATED);
+        }
+        var scheduled = new ScheduledMessageTable(JdbcClient.create(dataSource), tables);
+        if (scheduling.enabled()) {
+            scheduled.requireCurrentOutbox();
+        } else {
+            scheduled.warnOfWaitingMessages();
         }
         if (migrates) {
             table.restorePublication();
@@ -124,12 +137,13 @@ public final class JdbcOutboxAutoConfiguration {
             Tables tables,
             TransactionGuard guard,
             OutboxSettings settings,
+            SchedulingSettings scheduling,
             Environment environment,
             ObjectProvider<JsonMapper> json,
             ObjectProvider<OutboxSerializer> serializers,
             ObjectProvider<TraceContext> traces,
             ObjectProvider<Clock> clock) {
-        return new JdbcOutbox(
+        var outbox = new JdbcOutbox(
                 JdbcClient.create(dataSource),
                 tables,
                 guard,
@@ -138,6 +152,7 @@ public final class JdbcOutboxAutoConfiguration {
                 traces.getIfUnique(() -> TraceContext.NONE),
                 settings.sourceOf(environment.getProperty("spring.application.name", "application")),
                 clock.getIfUnique(Clock::systemUTC));
+        return scheduling.enabled() ? outbox.withScheduling() : outbox;
     }
 
     /// One for a hierarchy of contexts, because a parent hears the events of its children.

@@ -45,7 +45,7 @@ public final class Limits {
     }
 
     /// As [#requireChars], and not empty.
-    static void requireText(String what, String value, int maxChars) {
+    public static void requireText(String what, String value, int maxChars) {
         if (value.isEmpty()) {
             throw new DataIntegrityViolationException("the %s is empty".formatted(what));
         }

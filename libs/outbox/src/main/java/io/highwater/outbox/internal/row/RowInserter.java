@@ -38,24 +38,6 @@ public final class RowInserter {
     /// PostgreSQL takes half as long again to unnest arrays of one element.
     private static final String INSERT_ONE = "INSERT INTO outbox_event (source, id, %s) VALUES (?, ?::uuid, %s)";
 
-    private static final List<Column> USUAL = List.of(
-            new Column("topic", row -> row.content().topic()),
-            new Column("message_key", row -> row.content().key()),
-            new Column("payload", row -> row.content().payload()),
-            new Column("type", Row::type),
-            new Column("subject", Row::subject),
-            new Column("traceparent", Row::traceparent),
-            new Column("tracestate", Row::tracestate),
-            new Column("correlation_id", Row::correlationId),
-            new Column("causation_id", Row::causationId));
-
-    private static final Column HEADERS = new Column("headers", Row::headers);
-
-    private static final List<Column> BINARY = List.of(
-            new Column("binary_topic", row -> row.content().binaryTopic()),
-            new Column("binary_key", row -> row.content().binaryKey()),
-            new Column("binary_content_type", row -> row.content().binaryContentType()));
-
     private final JdbcClient jdbc;
     private final Tables tables;
     private final String source;
@@ -63,8 +45,6 @@ public final class RowInserter {
 
     /// For one row of JSON without headers, which saves the look-up.
     private final Insert usual;
-
-    private record Column(String name, Function<Row, @Nullable String> value) {}
 
     private record Shape(boolean isSingle, boolean hasHeaders, boolean isBinary) {
         static Shape of(List<Row> rows) {
@@ -123,12 +103,12 @@ public final class RowInserter {
     }
 
     private Insert insertOf(Shape shape) {
-        var columns = new ArrayList<>(USUAL);
+        var columns = new ArrayList<>(Column.USUAL);
         if (shape.hasHeaders()) {
-            columns.add(HEADERS);
+            columns.add(Column.HEADERS);
         }
         if (shape.isBinary()) {
-            columns.addAll(BINARY);
+            columns.addAll(Column.BINARY);
         }
         var names = columns.stream().map(Column::name).collect(joining(", "));
         var placeholders = String.join(", ", Collections.nCopies(columns.size(), "?"));

@@ -1,0 +1,70 @@
+package io.highwater.outbox;
+
+import io.highwater.outbox.internal.row.Limits;
+import io.highwater.outbox.internal.row.Row;
+import io.highwater.outbox.internal.scheduling.DueMessageMover;
+import io.highwater.outbox.internal.scheduling.ScheduledMessageStore;
+import io.highwater.outbox.internal.scheduling.ScheduledMessageStore.State;
+import io.highwater.outbox.schema.Tables;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.UUID;
+import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The part of [JdbcOutbox] for messages with a [Schedule]. It works in the caller's transaction.
+///
+/// Thread-safety: any thread.
+final class MessageScheduler {
+    private static final int MAX_NAME_CHARS = 256;
+
+    /// Ten years. A later time is taken for a mistake, such as milliseconds read as seconds.
+    private static final Duration MAX_DELAY = Duration.ofDays(3_653);
+
+    private final ScheduledMessageStore store;
+    private final DueMessageMover mover;
+    private final String source;
+
+    MessageScheduler(JdbcClient jdbc, Tables tables, String source) {
+        this.store = new ScheduledMessageStore(jdbc, tables);
+        this.mover = new DueMessageMover(jdbc, tables);
+        this.source = source;
+    }
+
+    /// @throws DataIntegrityViolationException if the name or the time is beyond its limit
+    static void requireWithinLimits(Schedule schedule, Instant now) {
+        if (schedule.name() != null) {
+            Limits.requireText("name of the schedule", schedule.name(), MAX_NAME_CHARS);
+        }
+        var time = schedule.time();
+        var delay = time == null ? Objects.requireNonNull(schedule.delay()) : Duration.between(now, time);
+        if (delay.compareTo(MAX_DELAY) > 0) {
+            throw new DataIntegrityViolationException("the message is due in %s days, but the outbox allows %s"
+                    .formatted(delay.toDays(), MAX_DELAY.toDays()));
+        }
+    }
+
+    /// @param earlierRows the outbox's, which a message that is due at once must not overtake
+    ScheduleResult schedule(Row row, Schedule schedule, BatchWriter<Row> earlierRows) {
+        var saved = store.save(row, source, schedule.name(), schedule.time(), schedule.delay());
+        if (saved.isDue()) {
+            earlierRows.flush();
+            mover.move(saved.rowId());
+        }
+        var previous = saved.previous().map(MessageScheduler::resultOf).orElse(CancelResult.NOT_FOUND);
+        return new ScheduleResult(UUID.fromString(row.id()), saved.dueAt(), previous);
+    }
+
+    CancelResult cancel(String name) {
+        return store.cancel(name).map(MessageScheduler::resultOf).orElse(CancelResult.NOT_FOUND);
+    }
+
+    private static CancelResult resultOf(State found) {
+        return switch (found) {
+            case WAITING -> CancelResult.CANCELLED;
+            case SENT -> CancelResult.TOO_LATE;
+            case CANCELLED -> CancelResult.NOT_FOUND;
+        };
+    }
+}

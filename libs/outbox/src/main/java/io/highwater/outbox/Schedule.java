@@ -1,0 +1,41 @@
+package io.highwater.outbox;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// When a message is due, by the database's clock. Use [#at] or [#after]. Immutable.
+///
+/// @param time  null if there is a delay
+/// @param delay null if there is a time
+/// @param name  null for a message that can be neither replaced nor cancelled
+/// @see Outbox#append(OutboxMessage, Schedule)
+public record Schedule(
+        @Nullable Instant time,
+        @Nullable Duration delay,
+        @Nullable String name) {
+    public Schedule {
+        if ((time == null) == (delay == null)) {
+            throw new IllegalArgumentException("a schedule needs either a time or a delay");
+        }
+    }
+
+    /// @param time at most 3,653 days (ten years) ahead. A time in the past means at once
+    public static Schedule at(Instant time) {
+        return new Schedule(time, null, null);
+    }
+
+    /// @param delay counted from the `append`; at most 3,653 days (ten years). Zero or less means at once
+    public static Schedule after(Duration delay) {
+        return new Schedule(null, delay, null);
+    }
+
+    /// Names the message, so that it can be replaced or cancelled.
+    ///
+    /// @param name of 1 to 256 characters. All topics of an outbox share the names, so say what it is:
+    /// `reminder/42`
+    public Schedule withName(String name) {
+        return new Schedule(time, delay, Objects.requireNonNull(name, "the name is null"));
+    }
+}

@@ -1,0 +1,165 @@
+package io.highwater.outbox.internal.scheduling;
+
+import io.highwater.outbox.LogText;
+import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.outage.OutageLog;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Has due messages moved into the outbox while the application runs, one batch at a time. It has a thread of its own,
+/// because `@EnableScheduling` would wake the application's `@Scheduled` methods.
+///
+/// Thread-safety: any thread.
+final class DueMessagePoller implements SmartLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(DueMessagePoller.class);
+
+    /// Leaves the database time for other work while a backlog is moved.
+    private static final Duration BETWEEN_BATCHES = Duration.ofMillis(50);
+
+    /// A poll that takes longer counts as stuck.
+    private static final Duration LONGEST_POLL = Duration.ofSeconds(5);
+
+    private final DueMessageMover mover;
+    private final TransactionOperations autoCommit;
+    private final SchedulingSettings settings;
+    private final OutageLog outages = new OutageLog("the database (scheduled messages)");
+    private volatile Measurement latest = new Measurement(Duration.ZERO, System.nanoTime());
+    private @Nullable Running running;
+
+    private record Measurement(Duration overdue, long atNs) {}
+
+    /// The thread is not stopped by an interrupt, which would reach the connection pool.
+    private record Running(Thread thread, CountDownLatch stop) {}
+
+    DueMessagePoller(DueMessageMover mover, TransactionOperations autoCommit, SchedulingSettings settings) {
+        this.mover = mover;
+        this.autoCommit = autoCommit;
+        this.settings = settings;
+    }
+
+    /// How long the oldest due message has been due. While polls fail or hang, this is how long it can have been due.
+    Duration overdue() {
+        var measured = latest;
+        var age = Duration.ofNanos(System.nanoTime() - measured.atNs());
+        var isCurrent = age.compareTo(settings.pollInterval().plus(LONGEST_POLL)) < 0;
+        return isCurrent ? measured.overdue() : measured.overdue().plus(age);
+    }
+
+    /// Why the latest poll has failed.
+    Optional<String> waitingFor() {
+        return outages.waitingFor();
+    }
+
+    @Override
+    public synchronized void start() {
+        if (running == null) {
+            var stop = new CountDownLatch(1);
+            running = new Running(
+                    Thread.ofPlatform().name("highwater-scheduling").daemon().start(() -> pollUntil(stop)), stop);
+        }
+    }
+
+    private void pollUntil(CountDownLatch stop) {
+        try {
+            var pause = Duration.ZERO;
+            while (!stop.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+                pause = poll() ? BETWEEN_BATCHES : settings.pollInterval();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Returns whether it has moved a batch. No failure may end the thread, not even a lack of memory.
+    private boolean poll() {
+        try {
+            boolean hasMoved = autoCommit.execute(scope -> {
+                var overdue = mover.overdue();
+                latest = new Measurement(overdue.orElse(Duration.ZERO), System.nanoTime());
+                return overdue.isPresent() && moveBatch();
+            });
+            outages.up();
+            return hasMoved;
+        } catch (RuntimeException | Error e) {
+            outages.down(reasonOf(e));
+            return false;
+        }
+    }
+
+    private boolean moveBatch() {
+        try {
+            return mover.moveBatch(settings.batchSize()) > 0;
+        } catch (DataAccessException e) {
+            requireFaultOfMessage(e);
+            moveOneByOne();
+            return false;
+        }
+    }
+
+    /// A message that the outbox table refuses must not hold up the others.
+    private void moveOneByOne() {
+        var errors = new ArrayList<String>();
+        for (long rowId : mover.nextBatch(settings.batchSize())) {
+            try {
+                mover.move(rowId);
+            } catch (DataAccessException e) {
+                requireFaultOfMessage(e);
+                errors.add(reasonOf(e));
+                mover.postpone(rowId, errors.getLast());
+            }
+        }
+        if (!errors.isEmpty()) {
+            LOG.atError()
+                    .addKeyValue("count", errors.size())
+                    .log(
+                            "the outbox table has refused {} scheduled messages, which are tried again in a minute: {}",
+                            errors.size(),
+                            LogText.of(errors.getFirst()));
+        }
+    }
+
+    /// An outage, a missing table or a missing privilege hits all messages alike.
+    private static void requireFaultOfMessage(DataAccessException failure) {
+        if (Failure.of(failure) == Failure.INFRASTRUCTURE || failure instanceof BadSqlGrammarException) {
+            throw failure;
+        }
+    }
+
+    /// The later lines of PostgreSQL's error quote the row.
+    private static String reasonOf(Throwable thrown) {
+        var cause = NestedExceptionUtils.getMostSpecificCause(thrown);
+        return Optional.ofNullable(cause.getMessage())
+                .flatMap(message -> message.lines().findFirst())
+                .orElseGet(cause::toString);
+    }
+
+    @Override
+    public synchronized void stop() {
+        if (running == null) {
+            return;
+        }
+        running.stop().countDown();
+        try {
+            running.thread().join(LONGEST_POLL.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        running = null;
+    }
+
+    @Override
+    public synchronized boolean isRunning() {
+        return running != null;
+    }
+}

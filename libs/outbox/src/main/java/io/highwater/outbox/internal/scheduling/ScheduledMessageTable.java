@@ -1,0 +1,82 @@
+package io.highwater.outbox.internal.scheduling;
+
+import static java.util.stream.Collectors.joining;
+
+import io.highwater.outbox.internal.row.Column;
+import io.highwater.outbox.schema.Catalog;
+import io.highwater.outbox.schema.OutboxTable;
+import io.highwater.outbox.schema.Schema;
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.outbox.schema.Tables;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// The table `outbox_scheduled`, and its checks at the start.
+public final class ScheduledMessageTable {
+    private static final Logger LOG = LoggerFactory.getLogger(ScheduledMessageTable.class);
+    private static final String NAME = "outbox_scheduled";
+
+    static final Schema SCHEMA = new Schema(
+            "scheduled messages",
+            NAME,
+            List.of("io/highwater/outbox/scheduling/1-scheduled-messages.sql"),
+            1,
+            List.of(new Schema.Mark(1, NAME, "row_id", "previous_state", "due_at", "a unique key (name)")));
+
+    /// The assignments for a named message that is sent or cancelled. Only its name and id are kept.
+    static final String END = "ended_at = now(), retry_at = NULL, error = NULL, " + eachColumn("%s = NULL");
+
+    private final JdbcClient jdbc;
+    private final Tables tables;
+    private final Catalog catalog;
+
+    public ScheduledMessageTable(JdbcClient jdbc, Tables tables) {
+        this.jdbc = jdbc;
+        this.tables = tables;
+        this.catalog = new Catalog(jdbc, tables);
+    }
+
+    /// @throws SetupException if the outbox table lacks a column to which due messages are copied
+    public void requireCurrentOutbox() {
+        var scripts = OutboxTable.SCHEMA.scripts();
+        if (catalog.versionOf(OutboxTable.SCHEMA) < scripts.size()) {
+            throw new SetupException(("Scheduled messages need an outbox that is up to date: start again when no long"
+                            + " transaction uses it, or apply the scripts up to %s as its owner.")
+                    .formatted(scripts.getLast()));
+        }
+        if (!catalog.hasPlainColumn("outbox_event", "headers", "text")) {
+            throw new SetupException(tables.in("Scheduled messages need the column headers of outbox_event as nullable"
+                    + " text without a default: rename your own column, and start again."));
+        }
+    }
+
+    /// For an instance without scheduling, so that switching it off does not strand messages in silence.
+    public void warnOfWaitingMessages() {
+        try {
+            if (catalog.versionOf(SCHEMA) > 0 && hasWaitingMessages()) {
+                LOG.warn(
+                        "Messages wait in {}, but this instance does not send them: set"
+                                + " highwater.outbox.scheduling.enabled=true, unless another instance has it.",
+                        tables.nameOf(NAME));
+            }
+        } catch (SetupException | DataAccessException e) {
+            LOG.atDebug().setCause(e).log("the table {} is not this application's", tables.nameOf(NAME));
+        }
+    }
+
+    private boolean hasWaitingMessages() {
+        return jdbc.sql(tables.in("SELECT min(due_at) IS NOT NULL FROM outbox_scheduled WHERE state = 'WAITING'"))
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// A list for SQL, with `format` applied to the name of each column of a message's content.
+    static String eachColumn(String format) {
+        return Column.ALL.stream()
+                .map(column -> format.formatted(column.name()))
+                .collect(joining(", "));
+    }
+}

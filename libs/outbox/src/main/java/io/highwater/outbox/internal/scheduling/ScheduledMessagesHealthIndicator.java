@@ -1,0 +1,30 @@
+package io.highwater.outbox.internal.scheduling;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+
+/// `WAITING` while due messages are held up, which leaves the application's status as it is.
+final class ScheduledMessagesHealthIndicator implements HealthIndicator {
+    private static final Duration TOLERATED = Duration.ofMinutes(1);
+
+    private final DueMessagePoller poller;
+
+    ScheduledMessagesHealthIndicator(DueMessagePoller poller) {
+        this.poller = poller;
+    }
+
+    @Override
+    public Health health() {
+        var overdue = poller.overdue();
+        return poller.waitingFor()
+                .or(() -> overdue.compareTo(TOLERATED) > 0
+                        ? Optional.of("due messages: a backlog, a lock, or rows that the outbox table refuses")
+                        : Optional.empty())
+                .map(awaited -> Health.status("WAITING").withDetail("waitingFor", awaited))
+                .orElseGet(Health::up)
+                .withDetail("overdueSeconds", overdue.toSeconds())
+                .build();
+    }
+}

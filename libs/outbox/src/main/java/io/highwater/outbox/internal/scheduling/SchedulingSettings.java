@@ -1,0 +1,35 @@
+package io.highwater.outbox.internal.scheduling;
+
+import java.time.Duration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/// Settings of scheduled messages.
+///
+/// @param enabled       Whether the outbox takes messages for later. This adds a table, and a thread that polls it.
+/// @param pollInterval  How often an idle instance looks for due messages, from 10 ms to a minute.
+/// @param batchSize     How many due messages one transaction moves at most, from 1 to 10,000.
+/// @param nameRetention How long the name of a sent message is remembered, to answer that a cancellation is too late.
+///                      With 0 it is for ever.
+@ConfigurationProperties("highwater.outbox.scheduling")
+public record SchedulingSettings(
+        @DefaultValue("false") boolean enabled,
+        @DefaultValue("250ms") Duration pollInterval,
+        @DefaultValue("1000") int batchSize,
+        @DefaultValue("30d") Duration nameRetention) {
+    public SchedulingSettings {
+        require(
+                pollInterval.compareTo(Duration.ofMillis(10)) >= 0
+                        && pollInterval.compareTo(Duration.ofMinutes(1)) <= 0,
+                "poll-interval must be from 10ms to 1m",
+                pollInterval);
+        require(batchSize >= 1 && batchSize <= 10_000, "batch-size must be from 1 to 10000", batchSize);
+        require(!nameRetention.isNegative(), "name-retention must not be negative", nameRetention);
+    }
+
+    private static void require(boolean holds, String rule, Object value) {
+        if (!holds) {
+            throw new IllegalArgumentException("highwater.outbox.scheduling.%s, but is %s".formatted(rule, value));
+        }
+    }
+}

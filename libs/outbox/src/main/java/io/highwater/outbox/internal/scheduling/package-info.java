@@ -1,0 +1,5 @@
+/// Messages for later: their table, and the poller that moves them into the outbox when they are due.
+@NullMarked
+package io.highwater.outbox.internal.scheduling;
+
+import org.jspecify.annotations.NullMarked;
