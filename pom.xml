@@ -40,6 +40,7 @@
     <module>examples/tested-with-kit</module>
     <module>examples/trip-saga</module>
     <module>examples/work-queue</module>
+    <module>examples/reminders</module>
     <module>examples/tutorial</module>
     <module>console</module>
     <module>runner/application-host</module>

@@ -140,10 +140,33 @@ public final class EmbeddedBroker implements AutoCloseable {
     /// @throws IllegalStateException if the database lacks something, such as `wal_level=logical`; the message says
     /// what
     public EmbeddedRelay startRelay(String jdbcUrl, String user, String password) {
-        var relay = new EmbeddedRelay(running().startRelay(jdbcUrl, user, password), relays::remove);
+        var login = new DatabaseLogin(jdbcUrl, user, password);
+        var relay = new EmbeddedRelay(running().startRelay(jdbcUrl, user, password), login, relays::remove);
         relays.add(relay);
         relay.awaitStart();
         return relay;
+    }
+
+    /// Lets time pass for the messages that were scheduled since the last [#reset], in the databases of the relays.
+    /// Returns when the application has moved those that are due into its outbox. No clock changes: the
+    /// messages' due
+    /// times are brought forward.
+    ///
+    /// @param time not negative
+    /// @throws IllegalStateException without a relay whose user may update a table of scheduled messages
+    /// @throws AssertionError        if a due message is not moved within 30 s
+    public void advanceTime(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("Time cannot go back, but was to advance by " + time);
+        }
+        var found = false;
+        for (var relay : relays) {
+            found |= relay.advanceTime(time);
+        }
+        if (!found) {
+            throw new IllegalStateException("advanceTime needs highwater.outbox.scheduling.enabled=true, and a relay"
+                    + " whose user has SELECT and UPDATE on the table outbox_scheduled");
+        }
     }
 
     /// Prepares the next test: heals all faults, waits for the relays, and hides the present records from [#published].
@@ -151,6 +174,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     public void reset() {
         faults.heal();
         awaitRelays(ConditionPoller.DEFAULT);
+        relays.forEach(EmbeddedRelay::forgetScheduledMessages);
         running().forgetRecords();
     }
 

@@ -13,9 +13,11 @@ public final class EmbeddedRelay implements AutoCloseable {
     private final RunningRelay relay;
     private final Consumer<EmbeddedRelay> onClose;
     private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile ScheduledMessages scheduled;
 
-    EmbeddedRelay(RunningRelay relay, Consumer<EmbeddedRelay> onClose) {
+    EmbeddedRelay(RunningRelay relay, DatabaseLogin login, Consumer<EmbeddedRelay> onClose) {
         this.relay = relay;
+        this.scheduled = new ScheduledMessages(login);
         this.onClose = onClose;
     }
 
@@ -36,6 +38,15 @@ public final class EmbeddedRelay implements AutoCloseable {
             throw new AssertionError("%s rows of the outbox were not relayed within %s. Relay: %s"
                     .formatted(relay.pendingRows(), ConditionPoller.text(timeout), relay.status()));
         }
+    }
+
+    /// Returns false if its database has no table of scheduled messages that its user may update.
+    boolean advanceTime(Duration time) {
+        return scheduled.advance(time);
+    }
+
+    void forgetScheduledMessages() {
+        scheduled = scheduled.fromNowOn();
     }
 
     /// Stops the relay and drops its replication slot. Does nothing the second time.

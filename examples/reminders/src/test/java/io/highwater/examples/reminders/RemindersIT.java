@@ -1,0 +1,104 @@
+package io.highwater.examples.reminders;
+
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.highwater.examples.reminders.Appointments.ReminderDue;
+import io.highwater.examples.reminders.Appointments.ReminderWithdrawn;
+import io.highwater.testing.Postgres;
+import io.highwater.testing.TestDatabase;
+import io.highwater.testkit.EmbeddedBroker;
+import io.highwater.testkit.HighwaterTest;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+
+@SpringBootTest
+@HighwaterTest(topics = "reminders", relay = true)
+@DirtiesContext
+@Tag("full")
+class RemindersIT {
+    private final Instant inTenDays = Instant.now().plus(Duration.ofDays(10));
+
+    @Autowired
+    private Appointments appointments;
+
+    @Autowired
+    private EmbeddedBroker broker;
+
+    @DynamicPropertySource
+    static void database(DynamicPropertyRegistry properties) {
+        properties.add("spring.datasource.url", () -> TestDatabase.jdbcUrl("postgres"));
+        properties.add("spring.datasource.username", () -> Postgres.SUPERUSER);
+        properties.add("spring.datasource.password", () -> Postgres.SUPERUSER);
+    }
+
+    @Test
+    void theReminderMovesWithItsAppointment() {
+        var later = inTenDays.plus(Duration.ofDays(2));
+        appointments.book("dentist", inTenDays);
+        appointments.book("dentist", later);
+
+        broker.advanceTime(Duration.ofDays(10));
+        broker.published("reminders").assertNone();
+
+        broker.advanceTime(Duration.ofDays(1));
+        broker.published("reminders").awaitMessages(new ReminderDue("dentist", later));
+    }
+
+    @Test
+    void anAppointmentThatIsCalledOffInTimeHasNoReminder() {
+        appointments.book("barber", inTenDays);
+        appointments.callOff("barber");
+
+        broker.advanceTime(Duration.ofDays(30));
+
+        broker.published("reminders").assertNone();
+    }
+
+    @Test
+    void aReminderThatWasSentIsWithdrawn() {
+        appointments.book("garage", inTenDays);
+        broker.advanceTime(Duration.ofDays(9));
+
+        appointments.callOff("garage");
+
+        broker.published("reminders")
+                .awaitMessages(new ReminderDue("garage", inTenDays), new ReminderWithdrawn("garage"));
+    }
+
+    @Test
+    void anAppointmentAtShortNoticeHasItsReminderAtOnce() {
+        var inAnHour = Instant.now().plus(Duration.ofHours(1));
+
+        appointments.book("doctor", inAnHour);
+
+        broker.published("reminders").awaitMessages(new ReminderDue("doctor", inAnHour));
+    }
+
+    @Test
+    void timeDoesNotPassForTheMessagesOfAnEarlierTest() {
+        appointments.book("optician", inTenDays);
+        appointments.book("today", Instant.now());
+        broker.published("reminders").awaitOne();
+        broker.reset();
+
+        broker.advanceTime(Duration.ofDays(30));
+
+        broker.published("reminders").assertNone();
+    }
+
+    @Test
+    void timeCannotPassWithoutARelay() {
+        try (var alone = EmbeddedBroker.start()) {
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> alone.advanceTime(Duration.ofDays(1)))
+                    .withMessageContaining("a relay");
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package io.highwater.examples.reminders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.highwater.examples.reminders.Appointments.ReminderDue;
+import io.highwater.outbox.Outbox;
+import io.highwater.outbox.OutboxMessage;
+import io.highwater.outbox.Schedule;
+import io.highwater.testing.Postgres;
+import io.highwater.testing.TestDatabase;
+import io.highwater.testkit.EmbeddedBroker;
+import io.highwater.testkit.HighwaterTest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.IntConsumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// What a million waiting messages cost. Two databases, one of them with that million, take turns in one JVM, each with
+/// the kit's relay. Lateness is measured at a `read_committed` consumer. Runs only by name.
+@HighwaterTest(
+        topics = {"empty", "million"},
+        partitions = 1)
+class SchedulingBenchmark {
+    private static final int WARM_UP_ROUNDS = 2;
+    private static final int ROUNDS = 7;
+    private static final int CALLS = 3_000;
+
+    /// Copies of one real row, with random names and times, as a calendar has them.
+    private static final String FILL = """
+        INSERT INTO outbox_scheduled (name, due_at, id, source, topic, message_key, type, subject, payload)
+        SELECT gen_random_uuid(), now() + (1 + random() * 365) * interval '1 day', gen_random_uuid(), source, topic,
+            message_key, type, subject, payload
+        FROM outbox_scheduled, generate_series(2, 1000000)\
+        """;
+
+    /// The figures of all rounds, by measure and database.
+    private final Map<String, List<Double>> figures = new TreeMap<>();
+
+    @Test
+    void aMillionWaitingMessages(EmbeddedBroker broker) {
+        try (var empty = new Instance("empty", broker);
+                var million = new Instance("million", broker)) {
+            million.schedule(
+                    Instant.now().plus(Duration.ofDays(1)), UUID.randomUUID().toString());
+            assertThat(million.jdbc.sql(FILL).update()).isEqualTo(999_999);
+            million.jdbc.sql("VACUUM ANALYZE outbox_scheduled").update();
+            for (var round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++) {
+                if (round == WARM_UP_ROUNDS) {
+                    figures.clear();
+                }
+                (round % 2 == 0 ? List.of(empty, million) : List.of(million, empty)).forEach(Instance::measure);
+            }
+        }
+        figures.forEach((measure, values) -> {
+            var sorted = values.stream().sorted().toList();
+            System.out.printf(
+                    Locale.ROOT,
+                    "%-60s %6.0f (%.0f to %.0f)%n",
+                    measure,
+                    sorted.get(sorted.size() / 2),
+                    sorted.getFirst(),
+                    sorted.getLast());
+        });
+    }
+
+    /// An application with its own database, relay and topic, all of one name.
+    private final class Instance implements AutoCloseable {
+        private final String name;
+        private final ConfigurableApplicationContext context;
+        private final Outbox outbox;
+        private final JdbcClient jdbc;
+        private final TransactionTemplate transactions;
+        private final KafkaConsumer<String, String> consumer;
+
+        Instance(String name, EmbeddedBroker broker) {
+            this.name = name;
+            TestDatabase.create(name);
+            context = SpringApplication.run(
+                    RemindersApplication.class,
+                    "--spring.datasource.url=" + TestDatabase.jdbcUrl(name),
+                    "--spring.datasource.username=" + name,
+                    "--spring.datasource.password=" + name);
+            outbox = context.getBean(Outbox.class);
+            jdbc = context.getBean(JdbcClient.class);
+            transactions = context.getBean(TransactionTemplate.class);
+            broker.startRelay(TestDatabase.jdbcUrl(name), Postgres.SUPERUSER, Postgres.SUPERUSER);
+            consumer = new KafkaConsumer<>(
+                    Map.of(
+                            "bootstrap.servers", broker.bootstrapServers(),
+                            "isolation.level", "read_committed",
+                            "auto.offset.reset", "earliest"),
+                    new StringDeserializer(),
+                    new StringDeserializer());
+            consumer.assign(List.of(new TopicPartition(name, 0)));
+        }
+
+        void measure() {
+            var now = Instant.now();
+            time("append", _ -> outbox.append(messageFor(now)));
+            latenessMs(CALLS);
+
+            var names = new ArrayList<String>();
+            time("append with a schedule", _ -> {
+                names.add(UUID.randomUUID().toString());
+                schedule(now.plus(Duration.ofDays(30)), names.getLast());
+            });
+            time("cancel", i -> outbox.cancel(names.get(i)));
+
+            measureLateness("100 a second", 500, Duration.ofSeconds(5));
+            measureLateness("10,000 in one second", 10_000, Duration.ofSeconds(1));
+        }
+
+        /// One transaction for each call.
+        private void time(String call, IntConsumer work) {
+            var durationsUs = new ArrayList<Double>();
+            for (var i = 0; i < CALLS; i++) {
+                var number = i;
+                var beganNs = System.nanoTime();
+                transactions.executeWithoutResult(_ -> work.accept(number));
+                durationsUs.add((System.nanoTime() - beganNs) / 1e3);
+            }
+            note(call + ", median in us", durationsUs, 0.5);
+        }
+
+        private void measureLateness(String load, int count, Duration span) {
+            var first = Instant.now().plusSeconds(1).plusMillis(count / 2);
+            transactions.executeWithoutResult(_ -> {
+                for (var i = 0; i < count; i++) {
+                    schedule(
+                            first.plus(span.multipliedBy(i).dividedBy(count)),
+                            UUID.randomUUID().toString());
+                }
+            });
+            assertThat(Instant.now()).as("all were scheduled in time").isBefore(first);
+
+            note(load + ", p99 at the consumer in ms", latenessMs(count), 0.99);
+            var inOutbox =
+                    jdbc.sql("""
+                SELECT extract(epoch FROM created_at) * 1000 - message_key::bigint FROM outbox_event
+                WHERE created_at >= ?::timestamptz\
+                """).param(first.toString()).query(Double.class).list();
+            note(load + ", p99 in the outbox in ms", inOutbox, 0.99);
+        }
+
+        void schedule(Instant time, String scheduleName) {
+            transactions.executeWithoutResult(
+                    _ -> outbox.append(messageFor(time), Schedule.at(time).withName(scheduleName)));
+        }
+
+        /// Its key is its due time.
+        private OutboxMessage messageFor(Instant time) {
+            return OutboxMessage.of(name, String.valueOf(time.toEpochMilli()), new ReminderDue("dentist", time));
+        }
+
+        private List<Double> latenessMs(int count) {
+            var lateness = new ArrayList<Double>();
+            await().pollInSameThread()
+                    .pollInterval(Duration.ofMillis(1))
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> {
+                        var records = consumer.poll(Duration.ofMillis(100));
+                        double nowMs = System.currentTimeMillis();
+                        records.forEach(record -> lateness.add(nowMs - Long.parseLong(record.key())));
+                        return lateness.size() == count;
+                    });
+            return lateness;
+        }
+
+        private void note(String measure, List<Double> values, double quantile) {
+            figures.computeIfAbsent(measure + ": " + name, _ -> new ArrayList<>())
+                    .add(values.stream().sorted().toList().get((int) (values.size() * quantile)));
+        }
+
+        @Override
+        public void close() {
+            consumer.close();
+            context.close();
+        }
+    }
+}
