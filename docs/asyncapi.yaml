@@ -127,6 +127,13 @@ channels:
     messages:
       DeliveryParked.v1:
         $ref: '#/components/messages/DeliveryParked.v1'
+  review_requests:
+    address: review_requests
+    description: Scheduled requests for a review. The topic exists only with highwater.reviews.enabled=true.
+    x-key: userId
+    messages:
+      ReviewRequested.v1:
+        $ref: '#/components/messages/ReviewRequested.v1'
 operations:
   order-service-sends-orders_events:
     action: send
@@ -216,6 +223,14 @@ operations:
     action: send
     channel:
       $ref: '#/channels/notifications_parked'
+  order-service-sends-review_requests:
+    action: send
+    channel:
+      $ref: '#/channels/review_requests'
+  notification-service-receives-review_requests:
+    action: receive
+    channel:
+      $ref: '#/channels/review_requests'
 components:
   messages:
     OrderPlaced.v1:
@@ -282,6 +297,14 @@ components:
         schemaFormat: application/schema+json;version=draft-2020-12
         schema:
           $ref: ../libs/event-contracts/src/main/resources/schemas/ReturnRejected.v1.json
+    ReviewRequested.v1:
+      name: ReviewRequested.v1
+      headers:
+        $ref: '#/components/schemas/Envelope'
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          $ref: ../libs/event-contracts/src/main/resources/schemas/ReviewRequested.v1.json
     ConfirmOrder.v1:
       name: ConfirmOrder.v1
       headers:

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.highwater.contracts.Topics;
 import io.highwater.contracts.notifications.DeliveryFailed;
 import io.highwater.contracts.orders.OrderEvent;
+import io.highwater.contracts.orders.ReviewRequested;
 import io.highwater.notification.channel.fake.SentMessageStore;
 import io.highwater.notification.delivery.DeliveryRepository;
 import io.highwater.notification.delivery.DeliveryViewRepository;
 import io.highwater.notification.delivery.messaging.DeadLetterListener;
 import io.highwater.notification.delivery.messaging.OrderEventListener;
+import io.highwater.notification.delivery.messaging.ReviewRequestListener;
 import io.highwater.notification.preferences.PreferenceCache;
 import io.highwater.notification.preferences.PreferenceService;
 import io.highwater.outbox.Envelope;
@@ -79,6 +81,7 @@ final class Processes implements AutoCloseable {
                         "--highwater.bootstrap-servers=localhost:" + closedPort,
                         "--highwater.redis.host=" + redis.map(TestServer::host).orElse("localhost"),
                         "--highwater.redis.port=" + redisPort,
+                        "--highwater.reviews.enabled=true",
                         "--highwater.notification.delivery.backoff-base=50ms",
                         "--highwater.notification.delivery.backoff-max=200ms",
                         // The worker keeps its own pace, so that its looks fall between the events that a test counts.
@@ -117,6 +120,25 @@ final class Processes implements AutoCloseable {
                 0,
                 0);
         inTransaction(() -> worker.getBean(OrderEventListener.class).handle(event, envelope));
+    }
+
+    void hear(ReviewRequested request, String eventId) {
+        var order = request.orderId().toString();
+        var envelope = new Envelope(
+                eventId,
+                "ReviewRequested.v1",
+                "/order-service",
+                order,
+                Instant.now(),
+                order,
+                "",
+                "",
+                request.userId(),
+                json.writeValueAsBytes(request),
+                Topics.REVIEW_REQUESTS,
+                0,
+                0);
+        worker.getBean(ReviewRequestListener.class).handle(request, envelope);
     }
 
     /// Lets the SQL of a test see what its transaction has done, and the transaction what that SQL does.

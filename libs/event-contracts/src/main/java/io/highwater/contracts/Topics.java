@@ -31,9 +31,12 @@ public final class Topics {
     /// Key: user id. Deliveries that were given up, with their whole history.
     public static final String NOTIFICATIONS_PARKED = "notifications_parked";
 
+    /// Key: user id. It exists only with `highwater.reviews.enabled=true`.
+    public static final String REVIEW_REQUESTS = "review_requests";
+
     private Topics() {}
 
-    /// Every topic of the platform.
+    /// The topics that every platform has, which leaves out [#REVIEW_REQUESTS].
     public static List<String> all() {
         return List.of(
                 ORDERS_EVENTS,

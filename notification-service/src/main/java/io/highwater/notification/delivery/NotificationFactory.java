@@ -1,6 +1,5 @@
 package io.highwater.notification.delivery;
 
-import io.highwater.contracts.orders.OrderEvent;
 import io.highwater.notification.preferences.Preferences;
 import io.highwater.notification.template.MessageText;
 import io.highwater.notification.template.TemplateRenderer;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,12 +28,12 @@ public class NotificationFactory {
     }
 
     /// One for each channel on which the user wants to hear of the event first.
-    public List<Notification> create(OrderEvent event, Envelope envelope, Preferences userPreferences) {
+    public List<Notification> create(CustomerEvent event, Envelope envelope, Preferences userPreferences) {
         if (!userPreferences.wants(MessageTypes.nameOf(envelope.type()))) {
             return List.of();
         }
-        var json = JsonMapper.shared().writeValueAsString(event);
-        var text = templates.render(event, userPreferences.choices().language());
+        var json = JsonMapper.shared().writeValueAsString(event.payload());
+        var text = templates.render(event.payload(), userPreferences.choices().language());
         var traceparent = Objects.requireNonNullElse(traces.current().traceparent(), envelope.traceparent());
         return userPreferences.choices().channelsExcept(Set.of()).stream()
                 .map(channel -> new Notification(
@@ -64,9 +62,9 @@ public class NotificationFactory {
                 || notification.event().isEmpty()) {
             return notification.text();
         }
-        return Stream.of(OrderEvent.class.getPermittedSubclasses())
+        return TemplateRenderer.TYPES.stream()
                 .filter(type -> MessageTypes.of(type).equals(Optional.of(notification.eventType())))
-                .map(type -> (OrderEvent) JsonMapper.shared().readValue(notification.event(), type))
+                .map(type -> JsonMapper.shared().readValue(notification.event(), type))
                 .map(event -> templates.render(event, language))
                 .findAny()
                 .orElse(notification.text());

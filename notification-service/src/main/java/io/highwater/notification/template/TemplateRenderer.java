@@ -1,10 +1,12 @@
 package io.highwater.notification.template;
 
 import io.highwater.contracts.orders.OrderEvent;
+import io.highwater.contracts.orders.ReviewRequested;
 import io.highwater.outbox.RecordFields;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -14,12 +16,18 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Renders the text of an event in a language. What a language lacks is said in English.
 ///
 /// A text that names a field its event does not have is refused at the start, not when a customer is to read it. Bodies
 /// name order and event, so that no two of one customer are alike: an SMS in doubt is looked for by its text.
 public final class TemplateRenderer {
+    /// The records that have texts.
+    public static final List<Class<?>> TYPES = Stream.concat(
+                    Stream.of(OrderEvent.class.getPermittedSubclasses()), Stream.<Class<?>>of(ReviewRequested.class))
+            .toList();
+
     private static final String ENGLISH = "en";
     private static final Pattern FIELD = Pattern.compile("\\{(\\w+)}");
     private static final String SUBJECT = ".subject";
@@ -35,7 +43,7 @@ public final class TemplateRenderer {
                 .filter(key -> key.endsWith(SUBJECT))
                 .map(key -> key.substring(0, key.length() - SUBJECT.length()))
                 .collect(Collectors.toCollection(TreeSet::new));
-        Arrays.stream(OrderEvent.class.getPermittedSubclasses()).forEach(this::check);
+        TYPES.forEach(this::check);
     }
 
     public Languages languages() {
@@ -47,15 +55,15 @@ public final class TemplateRenderer {
         return events;
     }
 
-    /// What to say about `event`.
-    public MessageText render(OrderEvent event, String language) {
+    /// What to say about `event`, which is of one of the [#TYPES].
+    public MessageText render(Object event, String language) {
         var name = event.getClass().getSimpleName();
         var fields = fields(event, language);
         return new MessageText(
                 fill(text(name + SUBJECT, language), fields), fill(text(name + ".body", language), fields), language);
     }
 
-    private Map<String, String> fields(OrderEvent event, String language) {
+    private Map<String, String> fields(Object event, String language) {
         var fields = new HashMap<String, String>();
         for (var component : event.getClass().getRecordComponents()) {
             var value = String.valueOf(RecordFields.valueOf(event, component));

@@ -1,5 +1,6 @@
 package io.highwater.order.ordering;
 
+import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.outbox.AfterCommit;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -18,11 +19,14 @@ public class OrderCommandHandler {
 
     private final OrderRepository orders;
     private final OrderEventPublisher events;
+    private final ReviewRequestScheduler reviews;
     private final Clock clock;
 
-    OrderCommandHandler(OrderRepository orders, OrderEventPublisher events, Clock clock) {
+    OrderCommandHandler(
+            OrderRepository orders, OrderEventPublisher events, ReviewRequestScheduler reviews, Clock clock) {
         this.orders = orders;
         this.events = events;
+        this.reviews = reviews;
         this.clock = clock;
     }
 
@@ -59,6 +63,9 @@ public class OrderCommandHandler {
         switch (command.apply(order)) {
             case Transition.Changed(StatusChange change) -> {
                 publish(order, change);
+                if (order.eventOf(change) instanceof OrderShipped shipped) {
+                    reviews.schedule(eventId(id, "REVIEW"), shipped);
+                }
                 AfterCommit.run(() ->
                         LOG.atInfo().addKeyValue("status", change.status()).log("order is {}", change.status()));
             }
@@ -74,7 +81,11 @@ public class OrderCommandHandler {
     /// An order that a restore has set back publishes its change under the same id, so no customer hears of it twice.
     /// It begins as the order's does, with the time, which keeps the indexes of the inboxes compact.
     private static UUID eventId(UUID orderId, OrderStatus status) {
-        var digest = UUID.nameUUIDFromBytes((orderId + "/" + status).getBytes(StandardCharsets.UTF_8));
+        return eventId(orderId, status.name());
+    }
+
+    private static UUID eventId(UUID orderId, String event) {
+        var digest = UUID.nameUUIDFromBytes((orderId + "/" + event).getBytes(StandardCharsets.UTF_8));
         return new UUID(orderId.getMostSignificantBits(), digest.getLeastSignificantBits());
     }
 

@@ -33,9 +33,11 @@ public class OrderRepairService {
             ReturnRejected.class);
 
     private final OrderRepository orders;
+    private final ReviewRequestScheduler reviews;
 
-    OrderRepairService(OrderRepository orders) {
+    OrderRepairService(OrderRepository orders, ReviewRequestScheduler reviews) {
         this.orders = orders;
+        this.reviews = reviews;
     }
 
     /// Returns whether it has changed something.
@@ -48,6 +50,9 @@ public class OrderRepairService {
             var message = first(repair, type);
             changed |= message.isPresent()
                     && apply(order, message.get().as(type), message.get().id());
+        }
+        if (first(repair, ReturnRequested.class).isPresent()) {
+            reviews.cancel(repair.orderId());
         }
         return changed;
     }

@@ -22,12 +22,19 @@ public class OrderService {
     private final OrderRepository orders;
     private final PriceRepository prices;
     private final OrderEventPublisher events;
+    private final ReviewRequestScheduler reviews;
     private final Clock clock;
 
-    OrderService(OrderRepository orders, PriceRepository prices, OrderEventPublisher events, Clock clock) {
+    OrderService(
+            OrderRepository orders,
+            PriceRepository prices,
+            OrderEventPublisher events,
+            ReviewRequestScheduler reviews,
+            Clock clock) {
         this.orders = orders;
         this.prices = prices;
         this.events = events;
+        this.reviews = reviews;
         this.clock = clock;
     }
 
@@ -80,6 +87,7 @@ public class OrderService {
             if (result instanceof RequestResult.Accepted) {
                 var change = order.latestChange();
                 events.publish(change.eventId(), order.eventOf(change));
+                reviews.cancel(id);
                 AfterCommit.run(() -> LOG.info("{} asks to return the order", order.userId()));
             }
             return result;

@@ -1,0 +1,31 @@
+package io.highwater.notification.delivery.messaging;
+
+import io.highwater.contracts.Topics;
+import io.highwater.contracts.orders.ReviewRequested;
+import io.highwater.notification.delivery.CustomerEvent;
+import io.highwater.notification.mode.WorkerMode;
+import io.highwater.outbox.Envelope;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Asks customers to review their orders.
+@Component
+@WorkerMode
+@ConditionalOnBooleanProperty("highwater.reviews.enabled")
+public class ReviewRequestListener {
+    private final DeliveryCreator deliveries;
+
+    ReviewRequestListener(DeliveryCreator deliveries) {
+        this.deliveries = deliveries;
+    }
+
+    /// The time is that of the shipment, so a customer who was erased while the request waited is not asked.
+    @KafkaListener(groupId = "notification-service", topics = Topics.REVIEW_REQUESTS)
+    @Transactional
+    public void handle(ReviewRequested request, Envelope envelope) {
+        deliveries.create(
+                new CustomerEvent(request, request.orderId(), request.userId(), request.shippedAt()), envelope);
+    }
+}
