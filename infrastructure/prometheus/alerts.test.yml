@@ -341,6 +341,24 @@ tests:
               summary: 2 outbox rows could not be published and wait for an operator
               look: docs/operations.md, Rows are in the quarantine
 
+  - name: scheduled messages are late for a moment, and then for long
+    interval: 30s
+    input_series:
+      - series: 'highwater_outbox_scheduled_overdue_seconds{service="order-service", instance="a"}'
+        values: 0 90 0 0 120x5 0x5
+      - series: 'highwater_outbox_scheduled_overdue_seconds{service="order-service", instance="b"}'
+        values: 0 90 0 0 119x5 0x5
+    alert_rule_test:
+      - {alertname: ScheduledMessagesOverdue, eval_time: 90s, exp_alerts: []}
+      - alertname: ScheduledMessagesOverdue
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: order-service}
+            exp_annotations:
+              summary: a scheduled message of order-service is 2m 0s overdue
+              look: docs/patterns/scheduled-messages.md, Messages are overdue
+      - {alertname: ScheduledMessagesOverdue, eval_time: 6m, exp_alerts: []}
+
   - name: a listener has missed records, and does so again later
     interval: 1m
     input_series:

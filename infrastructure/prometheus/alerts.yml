@@ -196,6 +196,16 @@ groups:
           summary: "{{ $value }} outbox rows could not be published and wait for an operator"
           look: "docs/operations.md, Rows are in the quarantine"
 
+      - alert: ScheduledMessagesOverdue
+        expr: >-
+          max by (service) (highwater_outbox_scheduled_overdue_seconds) > 60
+          unless on () ALERTS{alertstate="firing", link="database"}
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "a scheduled message of {{ $labels.service }} is {{ $value | humanizeDuration }} overdue"
+          look: "docs/patterns/scheduled-messages.md, Messages are overdue"
+
       # The counter of a topic starts at 1, which increase() does not see.
       - alert: TopicRecreated
         expr: >-

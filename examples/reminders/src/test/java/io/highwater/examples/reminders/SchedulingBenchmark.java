@@ -14,12 +14,14 @@ import io.highwater.testkit.HighwaterTest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.IntConsumer;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -62,7 +64,7 @@ class SchedulingBenchmark {
                 if (round == WARM_UP_ROUNDS) {
                     figures.clear();
                 }
-                (round % 2 == 0 ? List.of(empty, million) : List.of(million, empty)).forEach(Instance::measure);
+                measure(round % 2 == 0 ? List.of(empty, million) : List.of(million, empty));
             }
         }
         figures.forEach((measure, values) -> {
@@ -75,6 +77,32 @@ class SchedulingBenchmark {
                     sorted.getFirst(),
                     sorted.getLast());
         });
+    }
+
+    private static void measure(List<Instance> instances) {
+        var now = Instant.now();
+        var names =
+                Stream.generate(() -> UUID.randomUUID().toString()).limit(CALLS).toList();
+        time("append", instances, (it, _) -> it.outbox.append(it.messageFor(now)));
+        instances.forEach(it -> it.latenessMs(CALLS));
+        time("append with a schedule", instances, (it, i) -> it.schedule(now.plus(Duration.ofDays(30)), names.get(i)));
+        time("cancel", instances, (it, i) -> it.outbox.cancel(names.get(i)));
+        instances.forEach(it -> it.measureLateness("100 a second", 500, Duration.ofSeconds(5)));
+        instances.forEach(it -> it.measureLateness("10,000 in one second", 10_000, Duration.ofSeconds(1)));
+    }
+
+    /// Each call has its own transaction. The instances alternate call by call, so that noise hits them alike.
+    private static void time(String call, List<Instance> instances, BiConsumer<Instance, Integer> work) {
+        var durationsUs = new HashMap<Instance, List<Double>>();
+        for (var i = 0; i < CALLS; i++) {
+            var number = i;
+            for (var instance : instances) {
+                var beganNs = System.nanoTime();
+                instance.transactions.executeWithoutResult(_ -> work.accept(instance, number));
+                durationsUs.computeIfAbsent(instance, _ -> new ArrayList<>()).add((System.nanoTime() - beganNs) / 1e3);
+            }
+        }
+        durationsUs.forEach((instance, values) -> instance.note(call + ", median in us", values, 0.5));
     }
 
     /// An application with its own database, relay and topic, all of one name.
@@ -108,36 +136,8 @@ class SchedulingBenchmark {
             consumer.assign(List.of(new TopicPartition(name, 0)));
         }
 
-        void measure() {
-            var now = Instant.now();
-            time("append", _ -> outbox.append(messageFor(now)));
-            latenessMs(CALLS);
-
-            var names = new ArrayList<String>();
-            time("append with a schedule", _ -> {
-                names.add(UUID.randomUUID().toString());
-                schedule(now.plus(Duration.ofDays(30)), names.getLast());
-            });
-            time("cancel", i -> outbox.cancel(names.get(i)));
-
-            measureLateness("100 a second", 500, Duration.ofSeconds(5));
-            measureLateness("10,000 in one second", 10_000, Duration.ofSeconds(1));
-        }
-
-        /// One transaction for each call.
-        private void time(String call, IntConsumer work) {
-            var durationsUs = new ArrayList<Double>();
-            for (var i = 0; i < CALLS; i++) {
-                var number = i;
-                var beganNs = System.nanoTime();
-                transactions.executeWithoutResult(_ -> work.accept(number));
-                durationsUs.add((System.nanoTime() - beganNs) / 1e3);
-            }
-            note(call + ", median in us", durationsUs, 0.5);
-        }
-
         private void measureLateness(String load, int count, Duration span) {
-            var first = Instant.now().plusSeconds(1).plusMillis(count / 2);
+            var first = Instant.now().plusSeconds(1).plusMillis(count);
             transactions.executeWithoutResult(_ -> {
                 for (var i = 0; i < count; i++) {
                     schedule(
