@@ -7,6 +7,7 @@ import io.highwater.outbox.consume.internal.adapter.ListenerHooks;
 import io.highwater.outbox.consume.internal.adapter.TypedListenerAdapter;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
 import io.highwater.outbox.consume.internal.batch.BatchListener;
+import io.highwater.outbox.consume.internal.batch.ConsumerGroupMetrics;
 import io.highwater.outbox.consume.internal.batch.ConsumerLagMetrics;
 import io.highwater.outbox.consume.internal.batch.IdleOffsetCommitter;
 import io.highwater.outbox.consume.internal.batch.Invoker;
@@ -82,6 +83,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
 
     private final BatchHandler.Context context;
     private final MeterRegistry meters;
+    private final ConsumerGroupMetrics groupMetrics = new ConsumerGroupMetrics();
     private final ConsumerDecorators decorators;
     private final int concurrency;
     private final List<ConcurrentMessageListenerContainer<byte[], byte[]>> waiting = new ArrayList<>();
@@ -369,6 +371,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         properties.setKafkaConsumerProperties(consumerOverridesOf(properties));
         IdleOffsetCommitter.commitFor(container, listener);
         listener.lag().register(container, decorators.retries(), meters);
+        groupMetrics.add(String.valueOf(container.getGroupId()), listener.lag(), decorators.retries(), meters);
         typed.put(container, listener.batches().decoder());
         var keys = concurrentKeys.applyAsInt(container);
         if (keys > 1) {

@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
 /// Gauges `highwater.consumer.lag` (records of a topic that this process has yet to handle, tagged with group and
-/// topic), `highwater.consumer.waiting` (those of them that have failed, or wait behind one that has),
-/// `highwater.consumer.running.keys` (keys that workers have) and `highwater.consumer.paused` (1 while it handles
-/// nothing because what its handlers need is down).
+/// topic) and `highwater.consumer.waiting` (those of them that have failed, or wait behind one that has).
 ///
 /// The client knows its lag as long as it reads. During an outage it does not, so the ends of the logs are asked for.
 ///
@@ -42,12 +40,6 @@ public final class ConsumerLagMetrics {
                             .tags("group", group, "topic", topic)
                             .register(meters);
                 });
-        Gauge.builder("highwater.consumer.running.keys", () -> retries.running(group))
-                .tag("group", group)
-                .register(meters);
-        Gauge.builder("highwater.consumer.paused", () -> paused == null ? 0 : 1)
-                .tag("group", group)
-                .register(meters);
     }
 
     void paused(Consumer<?, ?> consumer) {
@@ -66,6 +58,10 @@ public final class ConsumerLagMetrics {
             // The broker is down, too, or the partitions are lost. What was measured last stands.
             return;
         }
+    }
+
+    boolean isPaused() {
+        return paused != null;
     }
 
     boolean isPaused(Consumer<?, ?> consumer) {
