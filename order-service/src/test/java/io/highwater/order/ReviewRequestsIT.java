@@ -42,13 +42,13 @@ class ReviewRequestsIT {
         saga.ship(returned);
         assertThat(requested()).isEmpty();
 
-        jdbc.sql("UPDATE outbox_scheduled SET due_at = due_at - interval '7 days'")
+        jdbc.sql("UPDATE outbox_scheduled_message SET due_at = due_at - interval '7 days'")
                 .update();
 
         await().atMost(Duration.ofSeconds(30)).until(() -> requested().contains(kept));
         saga.ship(kept);
         assertThat(requested()).containsExactly(kept);
-        assertThat(jdbc.sql("SELECT state FROM outbox_scheduled ORDER BY row_id")
+        assertThat(jdbc.sql("SELECT state FROM outbox_scheduled_message ORDER BY row_id")
                         .query(String.class)
                         .list())
                 .containsExactly("CANCELLED", "SENT");

@@ -121,7 +121,7 @@ public final class JdbcOutbox implements Outbox {
         requireScheduling();
         var type = admit(message);
         var row = failingTransaction(() -> {
-            MessageScheduler.requireWithinLimits(schedule, clock.instant());
+            MessageScheduler.requireWithinLimits(schedule);
             return rowOf(idOf(message), message, type);
         });
         return scheduler.schedule(row, schedule, rows);
@@ -136,9 +136,9 @@ public final class JdbcOutbox implements Outbox {
 
     private void requireScheduling() {
         if (!isScheduling) {
-            throw new IllegalStateException(
-                    "this outbox takes no scheduled messages: set"
-                            + " highwater.outbox.scheduling.enabled=true, and call withScheduling() on a JdbcOutbox of your own");
+            throw new IllegalStateException("this outbox takes no scheduled messages: set"
+                    + " highwater.outbox.scheduling.enabled=true,"
+                    + " and call withScheduling() on a JdbcOutbox of your own");
         }
     }
 

@@ -32,13 +32,15 @@ final class MessageScheduler {
         this.source = source;
     }
 
+    /// The application's `Clock` is not used, because a test may have set it far from the database's.
+    ///
     /// @throws DataIntegrityViolationException if the name or the time is beyond its limit
-    static void requireWithinLimits(Schedule schedule, Instant now) {
+    static void requireWithinLimits(Schedule schedule) {
         if (schedule.name() != null) {
             Limits.requireText("name of the schedule", schedule.name(), MAX_NAME_CHARS);
         }
         var time = schedule.time();
-        var delay = time == null ? Objects.requireNonNull(schedule.delay()) : Duration.between(now, time);
+        var delay = time == null ? Objects.requireNonNull(schedule.delay()) : Duration.between(Instant.now(), time);
         if (delay.compareTo(MAX_DELAY) > 0) {
             throw new DataIntegrityViolationException("the message is due in %s days, but the outbox allows %s"
                     .formatted(delay.toDays(), MAX_DELAY.toDays()));
@@ -50,7 +52,7 @@ final class MessageScheduler {
         var saved = store.save(row, source, schedule.name(), schedule.time(), schedule.delay());
         if (saved.isDue()) {
             earlierRows.flush();
-            mover.move(saved.rowId());
+            mover.moveAtOnce(saved.rowId());
         }
         var previous = saved.previous().map(MessageScheduler::resultOf).orElse(CancelResult.NOT_FOUND);
         return new ScheduleResult(UUID.fromString(row.id()), saved.dueAt(), previous);

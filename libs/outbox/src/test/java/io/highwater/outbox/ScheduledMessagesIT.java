@@ -50,7 +50,6 @@ import org.springframework.transaction.support.TransactionTemplate;
             "spring.datasource.username=later",
             "spring.datasource.password=later",
             "spring.datasource.hikari.auto-commit=false",
-            "highwater.outbox.outbox-retention=365d",
             "highwater.outbox.scheduling.enabled=true",
             "highwater.outbox.scheduling.poll-interval=10ms",
             "highwater.outbox.scheduling.batch-size=20"
@@ -85,13 +84,13 @@ class ScheduledMessagesIT {
     static class WrongClock {
         @Bean
         Clock clock() {
-            return Clock.offset(Clock.system(ZoneOffset.UTC), Duration.ofDays(30));
+            return Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
         }
     }
 
     @BeforeEach
     void forgetMessages() {
-        execute("DELETE FROM outbox_scheduled; DELETE FROM outbox_event");
+        execute("DELETE FROM outbox_scheduled_message; DELETE FROM outbox_event");
     }
 
     @Test
@@ -105,7 +104,7 @@ class ScheduledMessagesIT {
         assertThat(later.dueAt()).isEqualTo(tomorrow);
         assertThat(query("SELECT created_at FROM outbox_event", Instant.class).getFirst())
                 .isAfterOrEqualTo(soon.dueAt());
-        assertThat(query("SELECT id FROM outbox_scheduled", UUID.class)).containsExactly(later.id());
+        assertThat(query("SELECT id FROM outbox_scheduled_message", UUID.class)).containsExactly(later.id());
     }
 
     @ParameterizedTest
@@ -186,7 +185,7 @@ class ScheduledMessagesIT {
         var other = append("other", TOMORROW);
         advance("1 day");
         awaitSent(other.id());
-        assertThat(query("SELECT s::text FROM outbox_scheduled s", String.class))
+        assertThat(query("SELECT s::text FROM outbox_scheduled_message s", String.class))
                 .singleElement()
                 .asString()
                 .doesNotContain("secret");
@@ -197,11 +196,11 @@ class ScheduledMessagesIT {
         append("sent", Schedule.after(Duration.ZERO).withName("sent"));
         append("waiting", TOMORROW.withName("waiting"));
 
-        execute("UPDATE outbox_scheduled SET ended_at = ended_at - interval '29 days'");
+        execute("UPDATE outbox_scheduled_message SET ended_at = ended_at - interval '29 days'");
         cleanup.run();
         assertThat(cancel("sent")).isEqualTo(TOO_LATE);
 
-        execute("UPDATE outbox_scheduled SET ended_at = ended_at - interval '2 days'");
+        execute("UPDATE outbox_scheduled_message SET ended_at = ended_at - interval '2 days'");
         cleanup.run();
         assertThat(List.of(cancel("sent"), cancel("waiting"))).containsExactly(NOT_FOUND, CANCELLED);
     }
@@ -299,15 +298,36 @@ class ScheduledMessagesIT {
         awaitSent(other.id());
         assertThat(overdue.value(TimeUnit.MINUTES)).isGreaterThanOrEqualTo(60);
         assertThat(health.health().getStatus().getCode()).isEqualTo("WAITING");
-        assertThat(query("SELECT error FROM outbox_scheduled", String.class).getFirst())
+        assertThat(query("SELECT error FROM outbox_scheduled_message", String.class)
+                        .getFirst())
                 .contains("polite")
                 .doesNotContain("rude");
 
-        execute("ALTER TABLE outbox_event DROP CONSTRAINT polite; UPDATE outbox_scheduled SET retry_at = now()");
+        execute("ALTER TABLE outbox_event DROP CONSTRAINT polite");
+        execute("UPDATE outbox_scheduled_message SET retry_at = now()");
 
         awaitSent(other.id(), refused.id());
         soon().until(() -> overdue.value() == 0);
         assertThat(health.health().getStatus().getCode()).isEqualTo("UP");
+    }
+
+    @Test
+    void manyMessagesThatAPolicyRefusesHoldUpNoOther() {
+        execute("""
+            CREATE POLICY polite ON outbox_event USING (payload NOT LIKE '%rude%');
+            ALTER TABLE outbox_event ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY\
+            """);
+        transactions.executeWithoutResult(
+                _ -> IntStream.range(0, 45).forEach(_ -> outbox.append(note("rude"), TOMORROW)));
+        var first = append("first", TOMORROW);
+        advance("1 day");
+        awaitSent(first.id());
+
+        execute("UPDATE outbox_scheduled_message SET retry_at = now() - interval '1 minute'");
+        var second = append("second", Schedule.after(Duration.ofMillis(20)));
+
+        awaitSent(first.id(), second.id());
+        execute("ALTER TABLE outbox_event DISABLE ROW LEVEL SECURITY; DROP POLICY polite ON outbox_event");
     }
 
     @Test
@@ -343,7 +363,7 @@ class ScheduledMessagesIT {
     }
 
     private void advance(String interval) {
-        execute("UPDATE outbox_scheduled SET due_at = due_at - interval '%s'".formatted(interval));
+        execute("UPDATE outbox_scheduled_message SET due_at = due_at - interval '%s'".formatted(interval));
     }
 
     private void awaitSent(UUID... ids) {

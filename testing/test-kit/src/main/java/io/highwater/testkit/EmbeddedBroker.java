@@ -7,6 +7,7 @@ import io.highwater.testkit.bridge.RunningBroker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -159,13 +160,11 @@ public final class EmbeddedBroker implements AutoCloseable {
         if (time.isNegative()) {
             throw new IllegalArgumentException("Time cannot go back, but was to advance by " + time);
         }
-        var found = false;
-        for (var relay : relays) {
-            found |= relay.advanceTime(time);
-        }
-        if (!found) {
+        var advanced = new HashSet<String>();
+        relays.forEach(relay -> relay.scheduledMessages().advance(time, advanced));
+        if (advanced.isEmpty()) {
             throw new IllegalStateException("advanceTime needs highwater.outbox.scheduling.enabled=true, and a relay"
-                    + " whose user has SELECT and UPDATE on the table outbox_scheduled");
+                    + " whose user has SELECT and UPDATE on the table outbox_scheduled_message");
         }
     }
 

@@ -40,9 +40,8 @@ public final class EmbeddedRelay implements AutoCloseable {
         }
     }
 
-    /// Returns false if its database has no table of scheduled messages that its user may update.
-    boolean advanceTime(Duration time) {
-        return scheduled.advance(time);
+    ScheduledMessages scheduledMessages() {
+        return scheduled;
     }
 
     void forgetScheduledMessages() {

@@ -6,8 +6,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// The scheduled messages of one test in a database. Time passes for them by moving their due times, because the
 /// database's clock cannot be set. The application's own poller then sends them.
@@ -16,19 +19,13 @@ import java.util.concurrent.TimeUnit;
 final class ScheduledMessages {
     /// The tables may have any name, so the columns tell.
     private static final String TABLES = """
-        SELECT oid::regclass::text FROM pg_class t WHERE relkind = 'r' AND has_table_privilege(oid, 'UPDATE')
+        SELECT format('%s.%I', relnamespace::regnamespace, relname) FROM pg_class t
+        WHERE relkind = 'r' AND has_table_privilege(oid, 'UPDATE') AND has_schema_privilege(relnamespace, 'USAGE')
             AND ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = t.oid) @> '{row_id,previous_state,due_at}'\
         """;
 
-    private static final String ADVANCE = """
-        UPDATE %s SET due_at = due_at - ? * interval '1 microsecond' WHERE state = 'WAITING' AND appended_at >= ?
-        RETURNING row_id\
-        """;
-
-    private static final String DUE = """
-        SELECT concat_ws(': ', type, error) FROM %s WHERE state = 'WAITING' AND due_at <= now() AND appended_at >= ?
-        LIMIT 3\
-        """;
+    /// Names the database, whatever its URL.
+    private static final String DATABASE = "SELECT pg_postmaster_start_time() || ' ' || current_database() || ' '";
 
     /// No message waits longer, and PostgreSQL's timestamps have an end.
     private static final Duration LONGEST = Duration.ofDays(36_500);
@@ -53,24 +50,44 @@ final class ScheduledMessages {
 
     /// Returns when the due messages are in the outbox table.
     ///
-    /// @return false if the user may update no table of scheduled messages
-    boolean advance(Duration time) {
+    /// @param advanced the tables for which this time has passed, as through another relay of the same
+    /// database. Those
+    ///                 of this database are added
+    void advance(Duration time, Set<String> advanced) {
         try (var connection = DriverManager.getConnection(login.jdbcUrl(), login.user(), login.password())) {
-            var since = query(connection, OffsetDateTime.class, "SELECT clock_timestamp()")
-                    .getFirst()
-                    .minusNanos(System.nanoTime() - testBeganNs);
+            var since = testBegan(connection);
             var micros = TimeUnit.MICROSECONDS.convert(time.compareTo(LONGEST) < 0 ? time : LONGEST);
+            var database = query(connection, String.class, DATABASE).getFirst();
             var tables = query(connection, String.class, TABLES);
-            tables.forEach(table -> query(connection, Long.class, ADVANCE.formatted(table), micros, since));
+            for (var table : tables) {
+                if (advanced.add(database + table)) {
+                    query(connection, Long.class, """
+                        UPDATE %s SET due_at = due_at - ? * interval '1 microsecond'
+                        WHERE state = 'WAITING' AND appended_at >= ? RETURNING row_id\
+                        """.formatted(table), micros, since);
+                }
+            }
             tables.forEach(table -> awaitMoved(connection, table, since));
-            return !tables.isEmpty();
         } catch (SQLException failed) {
             throw failure(failed);
         }
     }
 
+    /// By the database's clock. Each estimate is early by the delay of its answer, so the latest is the best.
+    private OffsetDateTime testBegan(Connection connection) {
+        return Stream.generate(() -> query(connection, OffsetDateTime.class, "SELECT clock_timestamp()")
+                        .getFirst()
+                        .minusNanos(System.nanoTime() - testBeganNs))
+                .limit(5)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
     private static void awaitMoved(Connection connection, String table, OffsetDateTime since) {
-        var due = DUE.formatted(table);
+        var due = """
+            SELECT concat_ws(': ', type, error) FROM %s
+            WHERE state = 'WAITING' AND due_at <= now() AND appended_at >= ? LIMIT 3\
+            """.formatted(table);
         if (!ConditionPoller.until(
                 ConditionPoller.DEFAULT,
                 () -> query(connection, String.class, due, since).isEmpty())) {

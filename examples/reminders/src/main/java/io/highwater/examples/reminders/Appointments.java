@@ -15,6 +15,11 @@ import org.springframework.transaction.annotation.Transactional;
 /// Keeps each appointment and its reminder in step, by changing both in one transaction.
 @Service
 class Appointments {
+    private static final String SAVE = """
+        INSERT INTO appointment (id, starts_at) VALUES (?, ?)
+        ON CONFLICT (id) DO UPDATE SET starts_at = excluded.starts_at WHERE appointment.starts_at <> excluded.starts_at\
+        """;
+
     private final JdbcClient database;
     private final Outbox outbox;
 
@@ -23,24 +28,34 @@ class Appointments {
         this.outbox = outbox;
     }
 
-    /// Books an appointment, or moves it.
+    /// Books an appointment, or moves it. A repeated request changes nothing, so it sends no second reminder.
     @Transactional
     public void book(String id, Instant start) {
-        database.sql(
-                        "INSERT INTO appointment VALUES (?, ?) ON CONFLICT (id) DO UPDATE SET starts_at = excluded.starts_at")
-                .params(id, Timestamp.from(start))
-                .update();
-        outbox.append(
+        if (database.sql(SAVE).params(id, Timestamp.from(start)).update() == 0) {
+            return;
+        }
+        var scheduled = outbox.append(
                 OutboxMessage.of("reminders", id, new ReminderDue(id, start)),
                 Schedule.at(start.minus(Duration.ofDays(1))).withName("reminder/" + id));
+        if (scheduled.previous() == CancelResult.TOO_LATE) {
+            database.sql("UPDATE appointment SET was_reminded = true WHERE id = ?")
+                    .param(id)
+                    .update();
+        }
     }
 
     /// Whoever has been reminded of the appointment is told that it is off.
     @Transactional
     public void callOff(String id) {
-        var existed =
-                database.sql("DELETE FROM appointment WHERE id = ?").param(id).update() > 0;
-        if (existed && outbox.cancel("reminder/" + id) == CancelResult.TOO_LATE) {
+        database.sql("DELETE FROM appointment WHERE id = ? RETURNING was_reminded")
+                .param(id)
+                .query(Boolean.class)
+                .optional()
+                .ifPresent(wasReminded -> cancelReminder(id, wasReminded));
+    }
+
+    private void cancelReminder(String id, boolean wasReminded) {
+        if (outbox.cancel("reminder/" + id) == CancelResult.TOO_LATE || wasReminded) {
             outbox.append("reminders", id, new ReminderWithdrawn(id));
         }
     }

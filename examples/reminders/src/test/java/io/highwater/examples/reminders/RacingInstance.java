@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.springframework.boot.SpringApplication;
@@ -73,18 +74,23 @@ final class RacingInstance {
         jdbc.sql("SELECT pg_advisory_xact_lock_shared(0)").query().listOfRows();
         try (var threads = Executors.newFixedThreadPool(THREADS)) {
             IntStream.range(0, THREADS)
-                    .forEach(thread -> threads.execute(() -> {
-                        var random = new Random(seed * 100L + thread);
-                        for (var i = 0; i < CHANGES_PER_THREAD; i++) {
-                            transactions.executeWithoutResult(_ -> change(random));
-                        }
-                    }));
+                    .mapToObj(thread -> new Random(seed * 100L + thread))
+                    .map(random -> CompletableFuture.runAsync(() -> changeMany(random), threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+    }
+
+    private void changeMany(Random random) {
+        for (var i = 0; i < CHANGES_PER_THREAD; i++) {
+            transactions.executeWithoutResult(_ -> change(random));
         }
     }
 
     /// The name of a message is the number of its row.
     private void change(Random random) {
-        var head = jdbc.sql("SELECT row_id FROM outbox_scheduled WHERE state = 'WAITING' ORDER BY due_at LIMIT 1")
+        var head = jdbc.sql(
+                        "SELECT row_id FROM outbox_scheduled_message WHERE state = 'WAITING' ORDER BY due_at LIMIT 1")
                 .query(Integer.class)
                 .optional()
                 .orElse(TwoInstancesIT.MESSAGES);

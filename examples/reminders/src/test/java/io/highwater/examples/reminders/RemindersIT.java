@@ -10,6 +10,7 @@ import io.highwater.testkit.EmbeddedBroker;
 import io.highwater.testkit.HighwaterTest;
 import java.time.Duration;
 import java.time.Instant;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -73,9 +74,33 @@ class RemindersIT {
     }
 
     @Test
-    void anAppointmentAtShortNoticeHasItsReminderAtOnce() {
+    void aReminderIsAlsoWithdrawnIfItsAppointmentHasMovedSince() {
+        appointments.book("notary", inTenDays);
+        broker.advanceTime(Duration.ofDays(9));
+        appointments.book("notary", inTenDays.plus(Duration.ofDays(7)));
+
+        appointments.callOff("notary");
+
+        broker.advanceTime(Duration.ofDays(30));
+        broker.published("reminders").awaitTypes("ReminderDue.v1", "ReminderWithdrawn.v1");
+    }
+
+    @Test
+    void timePassesOnceWithTwoRelays(@Autowired DataSource database) {
+        try (var _ = broker.startRelay(database)) {
+            appointments.book("tailor", inTenDays);
+
+            broker.advanceTime(Duration.ofDays(5));
+
+            broker.published("reminders").withKey("tailor").assertNone();
+        }
+    }
+
+    @Test
+    void anAppointmentAtShortNoticeHasOneReminderAtOnce() {
         var inAnHour = Instant.now().plus(Duration.ofHours(1));
 
+        appointments.book("doctor", inAnHour);
         appointments.book("doctor", inAnHour);
 
         broker.published("reminders").awaitMessages(new ReminderDue("doctor", inAnHour));

@@ -43,10 +43,10 @@ class SchedulingBenchmark {
 
     /// Copies of one real row, with random names and times, as a calendar has them.
     private static final String FILL = """
-        INSERT INTO outbox_scheduled (name, due_at, id, source, topic, message_key, type, subject, payload)
+        INSERT INTO outbox_scheduled_message (name, due_at, id, source, topic, message_key, type, subject, payload)
         SELECT gen_random_uuid(), now() + (1 + random() * 365) * interval '1 day', gen_random_uuid(), source, topic,
             message_key, type, subject, payload
-        FROM outbox_scheduled, generate_series(2, 1000000)\
+        FROM outbox_scheduled_message, generate_series(2, 1000000)\
         """;
 
     /// The figures of all rounds, by measure and database.
@@ -59,7 +59,7 @@ class SchedulingBenchmark {
             million.schedule(
                     Instant.now().plus(Duration.ofDays(1)), UUID.randomUUID().toString());
             assertThat(million.jdbc.sql(FILL).update()).isEqualTo(999_999);
-            million.jdbc.sql("VACUUM ANALYZE outbox_scheduled").update();
+            million.jdbc.sql("VACUUM ANALYZE outbox_scheduled_message").update();
             for (var round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++) {
                 if (round == WARM_UP_ROUNDS) {
                     figures.clear();

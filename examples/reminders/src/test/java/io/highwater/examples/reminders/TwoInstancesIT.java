@@ -57,6 +57,7 @@ class TwoInstancesIT {
     private final SingleConnectionDataSource connection = new SingleConnectionDataSource(url, USER, USER, true);
     private final JdbcClient jdbc = JdbcClient.create(connection);
     private final List<Process> instances = new ArrayList<>();
+    private final Set<Integer> killed = new HashSet<>();
 
     record Answer(
             String name, CancelResult previous, @Nullable UUID newId) {}
@@ -78,8 +79,10 @@ class TwoInstancesIT {
         execute("SELECT pg_advisory_lock(gate) FROM generate_series(0, %s) gate".formatted(KILLS));
         startInstances(2);
 
-        jdbc.sql("UPDATE outbox_scheduled SET due_at = due_at - ((SELECT min(due_at) FROM outbox_scheduled) - now())")
-                .update();
+        jdbc.sql("""
+            UPDATE outbox_scheduled_message
+            SET due_at = due_at - ((SELECT min(due_at) FROM outbox_scheduled_message) - now())\
+            """).update();
         execute("SELECT pg_advisory_unlock(0)");
         for (var gate = 1; gate <= KILLS; gate++) {
             killAt(gate);
@@ -132,6 +135,7 @@ class TwoInstancesIT {
                 .until(() -> sessionsAt(gate), found -> !found.isEmpty())
                 .getFirst();
         instances.get(waiting.instance()).destroyForcibly().onExit().join();
+        killed.add(waiting.instance());
         if (gate == 2) {
             execute("SELECT pg_terminate_backend(%s)".formatted(waiting.pid()));
         }
@@ -150,11 +154,11 @@ class TwoInstancesIT {
 
     private void awaitEnd() {
         for (var number = 0; number < instances.size(); number++) {
-            if (instances.get(number).isAlive()) {
+            if (!killed.contains(number)) {
                 awaitTrue("SELECT is_done FROM instance WHERE number = " + number);
             }
         }
-        awaitTrue("SELECT count(*) = 0 FROM outbox_scheduled WHERE state = 'WAITING'");
+        awaitTrue("SELECT count(*) = 0 FROM outbox_scheduled_message WHERE state = 'WAITING'");
     }
 
     /// Each answer is about the message that had its name last.

@@ -16,7 +16,7 @@ public record TableSettings(
 
     /// Other names for single tables.
     ///
-    /// @param outbox    Name of the table outbox_event. With _scheduled, also of outbox_scheduled.
+    /// @param outbox    Name of the table outbox_event. With _scheduled, also of outbox_scheduled_message.
     /// @param inbox     Name of the table inbox_message. With _position, also of inbox_position.
     /// @param sagas     Name of the table saga_instance. With _input and _route, also of saga_input and saga_route.
     /// @param sagaLog   Name of the table saga_log.
@@ -36,7 +36,7 @@ public record TableSettings(
                 Map.of(
                         "outbox_event",
                         tables.outbox(),
-                        "outbox_scheduled",
+                        "outbox_scheduled_message",
                         beside(tables.outbox(), "_scheduled"),
                         "inbox_message",
                         tables.inbox(),

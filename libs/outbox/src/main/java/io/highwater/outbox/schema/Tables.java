@@ -15,7 +15,7 @@ public final class Tables {
     private static final List<String> DEFAULT_NAMES = List.of(
             "outbox_event",
             "outbox_expired_day",
-            "outbox_scheduled",
+            "outbox_scheduled_message",
             "relay_heartbeat",
             "inbox_message",
             "inbox_position",

@@ -1,6 +1,6 @@
 -- Messages that wait for their time, and are then moved to the outbox. Only for highwater.outbox.scheduling.enabled.
 -- A name keeps its row after the message was sent or cancelled, so that all changes of a name meet at one row lock.
-CREATE TABLE outbox_scheduled (
+CREATE TABLE outbox_scheduled_message (
     row_id              bigint       GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     name                varchar(256) UNIQUE,
     state               varchar(9)   NOT NULL DEFAULT 'WAITING' CHECK (state IN ('WAITING', 'SENT', 'CANCELLED')),
@@ -31,5 +31,6 @@ CREATE TABLE outbox_scheduled (
 -- Each poll steps over the index entries of sent messages until a vacuum removes them.
 ) WITH (autovacuum_vacuum_scale_factor = 0.02);
 
-CREATE INDEX outbox_scheduled_due ON outbox_scheduled (due_at, appended_at) WHERE state = 'WAITING';
-CREATE INDEX outbox_scheduled_ended ON outbox_scheduled (ended_at) WHERE ended_at IS NOT NULL;
+CREATE INDEX outbox_scheduled_message_due ON outbox_scheduled_message (due_at, appended_at) WHERE state = 'WAITING';
+CREATE INDEX outbox_scheduled_message_retry ON outbox_scheduled_message (retry_at) WHERE retry_at IS NOT NULL;
+CREATE INDEX outbox_scheduled_message_ended ON outbox_scheduled_message (ended_at) WHERE ended_at IS NOT NULL;

@@ -61,7 +61,7 @@ class SchedulingSetupIT {
         assertThat(output).doesNotContain("does not send them");
         application.run(context -> assertThat(context).hasNotFailed());
 
-        assertThat(output).contains("Messages wait in outbox_scheduled, but this instance does not send them");
+        assertThat(output).contains("Messages wait in outbox_scheduled_message, but this instance does not send them");
     }
 
     @Test
@@ -84,13 +84,13 @@ class SchedulingSetupIT {
 
     @Test
     void aStrangersTableOrColumnIsRefusedOnlyWithScheduling() {
-        jdbc.sql("CREATE TABLE outbox_scheduled (job text)").update();
+        jdbc.sql("CREATE TABLE outbox_scheduled_message (job text)").update();
         application.run(context -> assertThat(context).hasNotFailed());
         application
                 .withPropertyValues(ENABLED)
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("is not the one of"));
 
-        jdbc.sql("DROP TABLE outbox_scheduled; ALTER TABLE outbox_event ALTER headers TYPE jsonb USING NULL")
+        jdbc.sql("DROP TABLE outbox_scheduled_message; ALTER TABLE outbox_event ALTER headers TYPE jsonb USING NULL")
                 .update();
 
         application

@@ -1,6 +1,7 @@
 package io.highwater.outbox.autoconfigure;
 
 import io.highwater.outbox.Inbox;
+import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
 import io.highwater.outbox.schema.OutboxTable;
 import io.highwater.outbox.schema.Schemas;
 import java.util.stream.Stream;
@@ -17,6 +18,17 @@ import org.springframework.jdbc.datasource.init.ScriptUtils;
 final class OutboxMigrationCallback implements Callback {
     private static final String LOCATION = "classpath:db/outbox";
     private static final String SCRIPT = "V0_1__outbox.sql";
+
+    private final boolean hasScheduling;
+
+    OutboxMigrationCallback() {
+        this(false);
+    }
+
+    /// @param hasScheduling whether to add the table of scheduled messages. With the starter, nothing else would
+    OutboxMigrationCallback(boolean hasScheduling) {
+        this.hasScheduling = hasScheduling;
+    }
 
     @Override
     public boolean supports(Event event, Context context) {
@@ -45,6 +57,9 @@ final class OutboxMigrationCallback implements Callback {
             default -> {
                 var schemas = new Schemas(database);
                 present.filter(schema -> schemas.versionOf(schema) > 0).forEach(schemas::migrate);
+                if (hasScheduling && schemas.versionOf(OutboxTable.SCHEMA) > 0) {
+                    schemas.migrate(ScheduledMessageTable.SCHEMA);
+                }
             }
         }
     }

@@ -24,8 +24,9 @@ public final class ServiceAutoConfiguration {
     }
 
     @Bean
-    OutboxMigrationCallback highwaterOutboxMigrationCallback() {
-        return new OutboxMigrationCallback();
+    OutboxMigrationCallback highwaterOutboxMigrationCallback(Environment environment) {
+        return new OutboxMigrationCallback(
+                environment.getProperty("highwater.outbox.scheduling.enabled", Boolean.class, false));
     }
 
     /// Waits for the database instead of giving up when it is not there yet.

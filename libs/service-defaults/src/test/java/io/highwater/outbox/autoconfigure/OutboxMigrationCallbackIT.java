@@ -3,6 +3,7 @@ package io.highwater.outbox.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
 import io.highwater.outbox.schema.OutboxTable;
 import io.highwater.outbox.schema.Schemas;
 import io.highwater.testing.TestDatabase;
@@ -39,6 +40,24 @@ class OutboxMigrationCallbackIT {
                         .load()::migrate)
                 .rootCause()
                 .hasMessageContaining("highwater.schema.mode=migrate");
+    }
+
+    @Test
+    void theTableOfScheduledMessagesComesOnlyWithScheduling() {
+        var other = new DriverManagerDataSource(TestDatabase.jdbcUrl("payments"), "payments", "payments");
+        var schemas = new Schemas(other);
+
+        shop().dataSource(other)
+                .callbacks(new OutboxMigrationCallback(false))
+                .load()
+                .migrate();
+        assertThat(schemas.versionOf(ScheduledMessageTable.SCHEMA)).isZero();
+
+        shop().dataSource(other)
+                .callbacks(new OutboxMigrationCallback(true))
+                .load()
+                .migrate();
+        assertThat(schemas.versionOf(ScheduledMessageTable.SCHEMA)).isOne();
     }
 
     private FluentConfiguration shop() {

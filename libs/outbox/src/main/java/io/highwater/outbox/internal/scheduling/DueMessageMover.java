@@ -20,32 +20,36 @@ public final class DueMessageMover {
     private static final String MOVE = """
         WITH locked AS MATERIALIZED (
             SELECT *, octet_length(payload) + coalesce(octet_length(headers), 0) AS bytes
-            FROM outbox_scheduled WHERE %%s FOR UPDATE SKIP LOCKED),
+            FROM outbox_scheduled_message WHERE %%s FOR UPDATE SKIP LOCKED),
         sized AS (
             SELECT *, sum(bytes) OVER (ORDER BY due_at, appended_at ROWS UNBOUNDED PRECEDING) - bytes AS bytes_before
             FROM locked),
         batch AS (SELECT * FROM sized WHERE bytes_before < %1$s),
         unnamed AS (
-            DELETE FROM outbox_scheduled WHERE row_id = ANY (ARRAY(SELECT row_id FROM batch WHERE name IS NULL))),
+            DELETE FROM outbox_scheduled_message
+            WHERE row_id = ANY (ARRAY(SELECT row_id FROM batch WHERE name IS NULL))),
         named AS (
-            UPDATE outbox_scheduled SET state = 'SENT', %2$s
+            UPDATE outbox_scheduled_message SET state = 'SENT', %2$s
             WHERE row_id = ANY (ARRAY(SELECT row_id FROM batch WHERE name IS NOT NULL)))
         INSERT INTO outbox_event (id, source, %3$s) SELECT id, source, %3$s FROM batch ORDER BY due_at, appended_at\
         """.formatted(MAX_BATCH_BYTES, END, eachColumn("%s"));
 
-    /// Two batches at a time could commit out of order. The lock's first key is our own ("hwsm" in ASCII).
-    private static final String IS_ONLY_BATCH =
-            "(SELECT pg_try_advisory_xact_lock(x'6877736d'::int, 'outbox_scheduled'::regclass::oid::int))";
+    /// Two moves at a time could commit out of order, so the pollers share an advisory lock. Its first key is our own
+    /// ("hwsm" in ASCII).
+    private static final String LOCK = "x'6877736d'::int, 'outbox_scheduled_message'::regclass::oid::int";
+
+    private static final String IF_LOCK_IS_FREE = "(SELECT pg_try_advisory_xact_lock(" + LOCK + ")) AND ";
+    private static final String ONCE_LOCK_IS_FREE = "(SELECT pg_advisory_xact_lock(" + LOCK + ") IS NOT NULL) AND ";
 
     /// With `now()`, unlike `clock_timestamp()`, the index scan ends at the first message that is not due.
     private static final String IS_DUE = "state = 'WAITING' AND due_at <= now()";
 
     /// The limit is part of the text, because PostgreSQL would plan a parameter as a tenth of the rows.
-    private static final String NEXT_BATCH =
-            IS_DUE + " AND (retry_at IS NULL OR retry_at <= now()) ORDER BY due_at, appended_at LIMIT ";
+    private static final String NEXT_BATCH = IS_DUE + " AND retry_at IS NULL ORDER BY due_at, appended_at LIMIT ";
 
-    /// In the caller's transaction, `now()` is earlier than the `append`.
-    private static final String ONE = "row_id = ? AND state = 'WAITING' AND due_at <= clock_timestamp()";
+    /// In the caller's transaction, `now()` is earlier than the `append`. A condition on `state` could make PostgreSQL
+    /// scan the index of all waiting messages.
+    private static final String ONE = "row_id = ? AND ended_at IS NULL AND due_at <= clock_timestamp()";
 
     private final JdbcClient jdbc;
     private final Tables tables;
@@ -55,29 +59,46 @@ public final class DueMessageMover {
         this.tables = tables;
     }
 
-    /// Does nothing unless the message is due.
-    public void move(long rowId) {
+    /// For a message that is due when the caller's transaction appends it.
+    public void moveAtOnce(long rowId) {
         jdbc.sql(tables.in(MOVE.formatted(ONE))).param(rowId).update();
     }
 
-    /// Moves the messages that have been due the longest, and returns how many: none while another instance is at it.
+    /// Moves the messages that have been due the longest, except for postponed ones. Returns how many: none while
+    /// another instance is at it.
     int moveBatch(int size) {
-        return jdbc.sql(tables.in(MOVE.formatted(IS_ONLY_BATCH + " AND " + NEXT_BATCH + size)))
+        return jdbc.sql(tables.in(MOVE.formatted(IF_LOCK_IS_FREE + NEXT_BATCH + size)))
+                .update();
+    }
+
+    /// Does nothing if the message is no longer due, or another transaction is changing it.
+    void moveOne(long rowId) {
+        jdbc.sql(tables.in(MOVE.formatted(ONCE_LOCK_IS_FREE + ONE)))
+                .param(rowId)
                 .update();
     }
 
     /// The rows that [#moveBatch] would take.
     List<Long> nextBatch(int size) {
-        return jdbc.sql(tables.in("SELECT row_id FROM outbox_scheduled WHERE " + NEXT_BATCH + size))
+        return rowIds(NEXT_BATCH + size);
+    }
+
+    /// The postponed rows whose minute is over.
+    List<Long> nextRetries(int size) {
+        return rowIds("retry_at <= now() ORDER BY retry_at LIMIT " + size);
+    }
+
+    private List<Long> rowIds(String condition) {
+        return jdbc.sql(tables.in("SELECT row_id FROM outbox_scheduled_message WHERE " + condition))
                 .query((row, number) -> row.getLong(1))
                 .list();
     }
 
-    /// Leaves a due message out of the batches of the next minute.
+    /// Takes a due message out of the batches, to be tried on its own in a minute.
     void postpone(long rowId, String error) {
         jdbc.sql(tables.in("""
-            UPDATE outbox_scheduled SET retry_at = now() + interval '1 minute', error = ?
-            WHERE row_id = (SELECT row_id FROM outbox_scheduled WHERE %s FOR UPDATE SKIP LOCKED)\
+            UPDATE outbox_scheduled_message SET retry_at = now() + interval '1 minute', error = ?
+            WHERE row_id = (SELECT row_id FROM outbox_scheduled_message WHERE %s FOR UPDATE SKIP LOCKED)\
             """.formatted(ONE))).params(error, rowId).update();
     }
 
@@ -85,7 +106,7 @@ public final class DueMessageMover {
     Optional<Duration> overdue() {
         return jdbc.sql(tables.in("""
             SELECT (extract(epoch FROM now() - due_at) * 1000)::bigint
-            FROM outbox_scheduled WHERE %s ORDER BY due_at LIMIT 1\
+            FROM outbox_scheduled_message WHERE %s ORDER BY due_at LIMIT 1\
             """.formatted(IS_DUE)))
                 .query(Long.class)
                 .optional()

@@ -5,6 +5,7 @@ import io.highwater.outbox.outage.Failure;
 import io.highwater.outbox.outage.OutageLog;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Has due messages moved into the outbox while the application runs, one batch at a time. It has a thread of its own,
@@ -26,6 +26,9 @@ final class DueMessagePoller implements SmartLifecycle {
 
     /// Leaves the database time for other work while a backlog is moved.
     private static final Duration BETWEEN_BATCHES = Duration.ofMillis(50);
+
+    /// Few, so that any number of refused messages delays the others only a little.
+    private static final int RETRIES_PER_POLL = 50;
 
     /// A poll that takes longer counts as stuck.
     private static final Duration LONGEST_POLL = Duration.ofSeconds(5);
@@ -81,13 +84,13 @@ final class DueMessagePoller implements SmartLifecycle {
         }
     }
 
-    /// Returns whether it has moved a batch. No failure may end the thread, not even a lack of memory.
+    /// Returns whether it has worked off a batch. No failure may end the thread, not even a lack of memory.
     private boolean poll() {
         try {
             boolean hasMoved = autoCommit.execute(scope -> {
                 var overdue = mover.overdue();
                 latest = new Measurement(overdue.orElse(Duration.ZERO), System.nanoTime());
-                return overdue.isPresent() && moveBatch();
+                return overdue.isPresent() && moveDue();
             });
             outages.up();
             return hasMoved;
@@ -97,22 +100,23 @@ final class DueMessagePoller implements SmartLifecycle {
         }
     }
 
-    private boolean moveBatch() {
+    private boolean moveDue() {
+        moveOneByOne(mover.nextRetries(RETRIES_PER_POLL));
         try {
             return mover.moveBatch(settings.batchSize()) > 0;
         } catch (DataAccessException e) {
             requireFaultOfMessage(e);
-            moveOneByOne();
-            return false;
+            moveOneByOne(mover.nextBatch(settings.batchSize()));
+            return true;
         }
     }
 
     /// A message that the outbox table refuses must not hold up the others.
-    private void moveOneByOne() {
+    private void moveOneByOne(List<Long> rowIds) {
         var errors = new ArrayList<String>();
-        for (long rowId : mover.nextBatch(settings.batchSize())) {
+        for (long rowId : rowIds) {
             try {
-                mover.move(rowId);
+                mover.moveOne(rowId);
             } catch (DataAccessException e) {
                 requireFaultOfMessage(e);
                 errors.add(reasonOf(e));
@@ -129,11 +133,13 @@ final class DueMessagePoller implements SmartLifecycle {
         }
     }
 
-    /// An outage, a missing table or a missing privilege hits all messages alike.
-    private static void requireFaultOfMessage(DataAccessException failure) {
-        if (Failure.of(failure) == Failure.INFRASTRUCTURE || failure instanceof BadSqlGrammarException) {
+    /// A missing table or privilege, or a lock timeout, fails an empty batch too. Its SQLSTATE would not tell: a row
+    /// security policy refuses one row with that of a missing privilege.
+    private void requireFaultOfMessage(DataAccessException failure) {
+        if (Failure.of(failure) == Failure.INFRASTRUCTURE) {
             throw failure;
         }
+        mover.moveBatch(0);
     }
 
     /// The later lines of PostgreSQL's error quote the row.

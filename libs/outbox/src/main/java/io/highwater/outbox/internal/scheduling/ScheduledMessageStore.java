@@ -27,7 +27,7 @@ public final class ScheduledMessageStore {
     /// `greatest` ignores the one of time and delay that is null.
     private static final String SAVE =
             """
-        INSERT INTO outbox_scheduled AS stored (name, due_at, id, source, %s)
+        INSERT INTO outbox_scheduled_message AS stored (name, due_at, id, source, %s)
         VALUES (:name,
             greatest(clock_timestamp(), :time::timestamptz, clock_timestamp() + :micros * interval '1 microsecond'),
             :id::uuid, :source, %s)
@@ -37,11 +37,13 @@ public final class ScheduledMessageStore {
         RETURNING row_id, due_at, due_at <= clock_timestamp() AS is_due, previous_state\
         """.formatted(eachColumn("%s"), eachColumn(":%s"), eachColumn("%1$s = excluded.%1$s"));
 
-    private static final String LOCK = "SELECT state FROM outbox_scheduled WHERE name = ? FOR UPDATE";
-    private static final String CANCEL = "UPDATE outbox_scheduled SET state = 'CANCELLED', " + END + " WHERE name = ?";
+    private static final String LOCK = "SELECT state FROM outbox_scheduled_message WHERE name = ? FOR UPDATE";
+    private static final String CANCEL =
+            "UPDATE outbox_scheduled_message SET state = 'CANCELLED', " + END + " WHERE name = ?";
     private static final String DELETE_ENDED = """
-        DELETE FROM outbox_scheduled WHERE row_id = ANY (ARRAY(
-            SELECT row_id FROM outbox_scheduled WHERE ended_at < ? ORDER BY ended_at LIMIT ? FOR UPDATE SKIP LOCKED))\
+        DELETE FROM outbox_scheduled_message WHERE row_id = ANY (ARRAY(
+            SELECT row_id FROM outbox_scheduled_message
+            WHERE ended_at < ? ORDER BY ended_at LIMIT ? FOR UPDATE SKIP LOCKED))\
         """;
 
     private final JdbcClient jdbc;

@@ -14,12 +14,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `outbox_scheduled`, and its checks at the start.
+/// The table `outbox_scheduled_message`, and its checks at the start.
 public final class ScheduledMessageTable {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledMessageTable.class);
-    private static final String NAME = "outbox_scheduled";
+    private static final String NAME = "outbox_scheduled_message";
 
-    static final Schema SCHEMA = new Schema(
+    public static final Schema SCHEMA = new Schema(
             "scheduled messages",
             NAME,
             List.of("io/highwater/outbox/scheduling/1-scheduled-messages.sql"),
@@ -68,7 +68,8 @@ public final class ScheduledMessageTable {
     }
 
     private boolean hasWaitingMessages() {
-        return jdbc.sql(tables.in("SELECT min(due_at) IS NOT NULL FROM outbox_scheduled WHERE state = 'WAITING'"))
+        return jdbc.sql(tables.in(
+                        "SELECT min(due_at) IS NOT NULL FROM outbox_scheduled_message WHERE state = 'WAITING'"))
                 .query(Boolean.class)
                 .single();
     }
