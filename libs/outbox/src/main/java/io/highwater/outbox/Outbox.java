@@ -24,8 +24,7 @@ public interface Outbox {
 
     /// Appends a message that is published when it is due, and replaces a waiting message of the same name. Payload,
     /// headers, trace and cause are fixed now. This needs `highwater.outbox.scheduling.enabled=true`,
-    /// and throws what
-    /// [#append(OutboxMessage)] throws.
+    /// and throws what [#append(OutboxMessage)] throws.
     ///
     /// @throws IllegalStateException if scheduling is not enabled
     /// @throws org.springframework.dao.DataIntegrityViolationException beyond a limit of the [Schedule]. The
@@ -38,8 +37,7 @@ public interface Outbox {
     /// Cancels the scheduled message of this name, unless it has gone into the outbox. If another transaction is
     /// sending or changing that message, this method waits for it.
     ///
-    /// @throws IllegalStateException without a transaction of the outbox's data source, or if scheduling
-    /// is not enabled
+    /// @throws IllegalStateException without a transaction of the outbox's data source, or without scheduling
     /// @throws UnsupportedOperationException from an implementation that does not override this method
     default CancelResult cancel(String name) {
         throw new UnsupportedOperationException(getClass().getName() + " does not schedule messages");

@@ -33,8 +33,8 @@ public record Schedule(
 
     /// Names the message, so that it can be replaced or cancelled.
     ///
-    /// @param name of 1 to 256 characters. All topics of an outbox share the names, so say what it is:
-    /// `reminder/42`
+    /// @param name of 1 to 256 characters. All topics of an outbox share the names, so say what it is for,
+    ///             as in `reminder/42`
     public Schedule withName(String name) {
         return new Schedule(time, delay, Objects.requireNonNull(name, "the name is null"));
     }

@@ -150,8 +150,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /// Lets time pass for the messages that were scheduled since the last [#reset], in the databases of the relays.
     /// Returns when the application has moved those that are due into its outbox. No clock changes: the
-    /// messages' due
-    /// times are brought forward.
+    /// messages' due times are brought forward.
     ///
     /// @param time not negative
     /// @throws IllegalStateException without a relay whose user may update a table of scheduled messages

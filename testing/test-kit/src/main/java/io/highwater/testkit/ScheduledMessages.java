@@ -50,9 +50,8 @@ final class ScheduledMessages {
 
     /// Returns when the due messages are in the outbox table.
     ///
-    /// @param advanced the tables for which this time has passed, as through another relay of the same
-    /// database. Those
-    ///                 of this database are added
+    /// @param advanced the tables for which this time has passed already, as through another relay of the same
+    ///                 database. Those of this database are added
     void advance(Duration time, Set<String> advanced) {
         try (var connection = DriverManager.getConnection(login.jdbcUrl(), login.user(), login.password())) {
             var since = testBegan(connection);

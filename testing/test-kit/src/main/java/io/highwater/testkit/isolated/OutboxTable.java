@@ -63,7 +63,8 @@ final class OutboxTable implements AutoCloseable {
             FROM pg_publication_tables JOIN pg_namespace n ON nspname = schemaname
                 JOIN pg_class t ON relnamespace = n.oid AND relname = tablename
             WHERE NOT relispartition
-                AND ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = t.oid) @> '{topic,message_key,created_at}'
+                AND ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = t.oid) @> '{topic,message_key,source,type}'
+                AND EXISTS (SELECT FROM pg_attribute WHERE attrelid = t.oid AND attname = 'created_at')
             GROUP BY schemaname, tablename
             ORDER BY schemaname <> current_schema(), bool_and(pubname <> 'outbox') FETCH FIRST ROW WITH TIES\
             """);

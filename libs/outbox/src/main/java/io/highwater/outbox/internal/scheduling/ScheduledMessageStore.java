@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Stores, replaces and cancels scheduled messages in the caller's transaction. A change locks the
-/// row of its name until
-/// the commit, and [DueMessageMover] takes only rows that it can lock. So exactly one of them decides about a message.
+/// Stores, replaces and cancels scheduled messages in the caller's transaction. A change locks the row of its name
+/// until the commit, and [DueMessageMover] takes only rows that it can lock. So exactly one of them decides about a
+/// message.
 ///
 /// Thread-safety: any thread.
 public final class ScheduledMessageStore {
