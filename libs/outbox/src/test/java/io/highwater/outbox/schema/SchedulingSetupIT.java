@@ -83,6 +83,19 @@ class SchedulingSetupIT {
     }
 
     @Test
+    void anOutboxCalledOutboxDoesNotShareTheTableOfADefaultOne() {
+        application.withPropertyValues(ENABLED).run(context -> append(context, Duration.ofDays(1)));
+
+        application
+                .withPropertyValues(
+                        ENABLED, "highwater.schema.table-prefix=b_", "highwater.schema.tables.outbox=outbox")
+                .run(context -> append(context, Duration.ofDays(1)));
+
+        assertThat(tablesOfScheduledMessages())
+                .containsExactlyInAnyOrder("public.outbox_scheduled_message", "public.outbox_scheduled");
+    }
+
+    @Test
     void aStrangersTableOrColumnIsRefusedOnlyWithScheduling() {
         jdbc.sql("CREATE TABLE outbox_scheduled_message (job text)").update();
         application.run(context -> assertThat(context).hasNotFailed());
@@ -105,7 +118,7 @@ class SchedulingSetupIT {
     }
 
     private List<String> tablesOfScheduledMessages() {
-        return jdbc.sql("SELECT schemaname || '.' || tablename FROM pg_tables WHERE tablename LIKE '%scheduled'")
+        return jdbc.sql("SELECT schemaname || '.' || tablename FROM pg_tables WHERE tablename LIKE '%scheduled%'")
                 .query(String.class)
                 .list();
     }
