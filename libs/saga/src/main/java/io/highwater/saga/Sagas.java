@@ -8,6 +8,7 @@ import io.highwater.saga.engine.Operation;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaEvent.Replied;
 import io.highwater.saga.engine.SagaState;
+import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.TimelineEntry.What;
 import io.highwater.saga.internal.execution.BusinessKeys;
 import io.highwater.saga.internal.execution.LocalStepKey;
@@ -26,6 +27,8 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -35,6 +38,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 ///
 /// Thread-safety: any thread, and any number of instances on one database.
 public final class Sagas {
+    private static final Logger LOG = LoggerFactory.getLogger(Sagas.class);
 
     private final SagaDefinitionRegistry definitions;
     private final SagaInputQueue inputQueue;
@@ -59,7 +63,8 @@ public final class Sagas {
     }
 
     /// Starts a saga under the highest version of its type. If the type has a saga with this key already, running or
-    /// ended, the start is only noted there.
+    /// ended, the start is only noted there. A warning is logged if that saga has ended or is compensating, because
+    /// the caller cannot tell: [#startIfAbsent] and [#startIfNotRunning] return what they have done.
     ///
     /// @param businessKey what the saga is about, 1 to 64 characters
     /// @param data        what its commands are built from; stored as JSON
@@ -67,20 +72,29 @@ public final class Sagas {
     /// @throws IllegalArgumentException when the type is not defined, the key or the data does not fit
     ///     it, or a part of the data would be lost
     public UUID start(String type, String businessKey, Object data) {
-        if (!BusinessKeys.isValid(businessKey)) {
-            throw new IllegalArgumentException("the business key of a saga must have 1 to %s characters, and no NUL"
-                    .formatted(BusinessKeys.MAX_CHARS));
+        var result = startIfAbsent(type, businessKey, data);
+        if (!result.started() && (result.status().isFinal() || result.status() == SagaStatus.COMPENSATING)) {
+            LOG.warn(
+                    "start has started nothing, because the saga {} of the type {} has that key and is {}. Use"
+                            + " startIfNotRunning to reuse the key of an ended saga, or startIfAbsent if this is expected",
+                    result.sagaId(),
+                    type,
+                    result.status());
         }
-        var definition = definitions.newest(type);
-        if (!definition.dataType().isInstance(data)) {
-            throw new IllegalArgumentException("%s starts with a %s, not with a %s"
-                    .formatted(
-                            definition,
-                            definition.dataType().getName(),
-                            data.getClass().getName()));
-        }
-        return inTransaction(() -> executor.start(definition, businessKey, data, trace.current())
-                .orElseGet(() -> startAgain(type, businessKey)));
+        return result.sagaId();
+    }
+
+    /// As [#start], but returns whether it has started a saga, and logs no warning.
+    public StartResult startIfAbsent(String type, String businessKey, Object data) {
+        return start(type, businessKey, data, false);
+    }
+
+    /// As [#startIfAbsent], but also starts a saga if the one with this key has ended. That one keeps its id and its
+    /// timeline, and the key then addresses the new one. A cancelled saga has not ended while it compensates.
+    ///
+    /// This call is not idempotent: repeated after the new saga has ended, it starts another one.
+    public StartResult startIfNotRunning(String type, String businessKey, Object data) {
+        return start(type, businessKey, data, true);
     }
 
     /// Asks a saga to compensate. Once its pivot is sent, the request is only noted in its timeline. If this
@@ -155,14 +169,45 @@ public final class Sagas {
         return transactions.execute(transaction -> change.get());
     }
 
-    private UUID startAgain(String type, String businessKey) {
-        var address = Address.of(type, businessKey);
-        var known = inputQueue
-                .inLocalCode(address)
-                .or(() -> inputQueue.open(address))
+    private StartResult start(String type, String businessKey, Object data, boolean reusesKey) {
+        if (!BusinessKeys.isValid(businessKey)) {
+            throw new IllegalArgumentException("the business key of a saga must have 1 to %s characters, and no NUL"
+                    .formatted(BusinessKeys.MAX_CHARS));
+        }
+        var definition = definitions.newest(type);
+        if (!definition.dataType().isInstance(data)) {
+            throw new IllegalArgumentException("%s starts with a %s, not with a %s"
+                    .formatted(
+                            definition,
+                            definition.dataType().getName(),
+                            data.getClass().getName()));
+        }
+        return inTransaction(() -> startOrFind(definition, businessKey, data, reusesKey));
+    }
+
+    private StartResult startOrFind(SagaDefinition<?> definition, String businessKey, Object data, boolean reusesKey) {
+        Supplier<Optional<StartResult>> start = () ->
+                executor.start(definition, businessKey, data, trace.current()).map(saga -> resultOf(saga, true));
+        return start.get()
+                .or(() -> keyHolder(Address.of(definition.type(), businessKey), reusesKey))
+                .or(start)
                 .orElseThrow();
-        executor.noteRepeatedStart(known);
-        return known.id();
+    }
+
+    /// Empty when the key is free now, because its saga has released it or was just deleted.
+    private Optional<StartResult> keyHolder(Address address, boolean reusesKey) {
+        var busy = reusesKey ? inputQueue.inHangingCode(address) : inputQueue.inLocalCode(address);
+        var known = busy.or(() -> inputQueue.open(address));
+        if (reusesKey && known.filter(saga -> saga.state().status().isFinal()).isPresent()) {
+            executor.releaseKey(known.get());
+            return Optional.empty();
+        }
+        known.ifPresent(executor::noteRepeatedStart);
+        return known.map(saga -> resultOf(saga, false));
+    }
+
+    private static StartResult resultOf(StoredSaga saga, boolean started) {
+        return new StartResult(saga.id(), started, saga.state().status());
     }
 
     private boolean deliver(Address address, Object message) {

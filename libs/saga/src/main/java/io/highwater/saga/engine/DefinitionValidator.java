@@ -18,6 +18,7 @@ record DefinitionValidator<D>(SagaDefinition<D> definition) {
         requireDistinctNames();
         requireOrderOfKinds();
         definition.waits().forEach(this::requireOwnMessages);
+        definition.waits().forEach(this::requireOwnMoves);
     }
 
     private void requireDistinctNames() {
@@ -59,6 +60,18 @@ record DefinitionValidator<D>(SagaDefinition<D> definition) {
             require(
                     taken.stream().noneMatch(other -> ReplyTypes.overlap(type, other)),
                     "in %s, %s ends both %s and another step: give the wait a message of its own"
+                            .formatted(definition, type.getSimpleName(), wait.name()));
+        }
+    }
+
+    /// Waits may share a message that moves them.
+    private void requireOwnMoves(Wait<D> wait) {
+        var taken = definition.replyTypes();
+        definition.waits().forEach(other -> taken.addAll(other.messages().types()));
+        for (var type : wait.moves().updates().keySet()) {
+            require(
+                    taken.stream().noneMatch(other -> ReplyTypes.overlap(type, other)),
+                    "in %s, %s both moves %s and ends a step: use a message of its own to move the wait"
                             .formatted(definition, type.getSimpleName(), wait.name()));
         }
     }

@@ -51,6 +51,15 @@ final class MermaidDiagram<D> {
                         .toList());
         var next = index + 1 < stages.size() ? actions(index + 1) : "completed";
         lines.add("%s -- %s --> %s".formatted(actions(index), successes(stage, Leg.ACTION), next));
+        var moves = stage.names().stream()
+                .flatMap(name -> definition.waitOf(name).stream())
+                .flatMap(wait -> wait.moves().updates().keySet().stream())
+                .map(Class::getSimpleName)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (!moves.isEmpty()) {
+            lines.add("%1$s -- %2$s --> %1$s".formatted(actions(index), quoted("moved by " + moves)));
+        }
         if (stage.steps().stream().allMatch(Step.Conditional.class::isInstance)) {
             lines.add("%s -- \"omitted\" --> %s".formatted(actions(index), next));
         }

@@ -1,9 +1,12 @@
 package io.highwater.saga.engine;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /// One running saga.
 ///
@@ -12,6 +15,8 @@ import java.util.UUID;
 /// @param data        what it knew when its current stage began
 /// @param replies     those that change the data, and early messages for waits; by leg and step: `ACTION/book-hotel`
 public record Saga<D>(UUID id, String businessKey, D data, Map<String, Object> replies) {
+    private static final String MOVE = "MOVE/";
+
     public Saga {
         replies = Map.copyOf(replies);
     }
@@ -26,15 +31,36 @@ public record Saga<D>(UUID id, String businessKey, D data, Map<String, Object> r
     }
 
     Saga<D> withReply(Leg leg, String step, Object reply) {
-        var more = new HashMap<>(replies);
-        more.put(leg + "/" + step, reply);
-        return new Saga<>(id, businessKey, data, more);
+        return with(leg + "/" + step, reply);
     }
 
     Saga<D> withoutReply(Leg leg, String step) {
         var fewer = new HashMap<>(replies);
         fewer.remove(leg + "/" + step);
         return new Saga<>(id, businessKey, data, fewer);
+    }
+
+    /// The messages that wait for the end of the stage to move a wait, in the order of their arrival.
+    List<Object> earlyMoves() {
+        return Stream.iterate(0, number -> replies.containsKey(MOVE + number), number -> number + 1)
+                .map(number -> Objects.requireNonNull(replies.get(MOVE + number)))
+                .toList();
+    }
+
+    Saga<D> withEarlyMove(Object message) {
+        return with(MOVE + earlyMoves().size(), message);
+    }
+
+    Saga<D> withoutEarlyMoves() {
+        var fewer = new HashMap<>(replies);
+        fewer.keySet().removeIf(key -> key.startsWith(MOVE));
+        return new Saga<>(id, businessKey, data, fewer);
+    }
+
+    private Saga<D> with(String key, Object value) {
+        var more = new HashMap<>(replies);
+        more.put(key, value);
+        return new Saga<>(id, businessKey, data, more);
     }
 
     Saga<D> withData(D changed) {

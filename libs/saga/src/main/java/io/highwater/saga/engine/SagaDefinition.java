@@ -208,7 +208,7 @@ public final class SagaDefinition<D> {
     /// The types of the messages that its waits take, whether a topic brings them or not.
     public Set<Class<?>> signalTypes() {
         var types = new LinkedHashSet<Class<?>>();
-        waits.values().forEach(wait -> types.addAll(wait.messages().types()));
+        waits.values().forEach(wait -> types.addAll(wait.signalTypes()));
         return types;
     }
 
@@ -219,13 +219,13 @@ public final class SagaDefinition<D> {
                         || (step.status() == StepStatus.PENDING
                                 && state.failure().isNone()))
                 .flatMap(step -> waitOf(step.name()).stream())
-                .flatMap(wait -> wait.messages().types().stream())
+                .flatMap(wait -> wait.signalTypes().stream())
                 .collect(Collectors.toSet());
     }
 
     /// Whether one of its waits takes this message.
     public boolean isSignal(Object message) {
-        return waits.values().stream().anyMatch(wait -> wait.messages().takes(message));
+        return waits.values().stream().anyMatch(wait -> wait.messages().takes(message) || wait.isMovedBy(message));
     }
 
     /// `saga trip version 2`

@@ -74,7 +74,7 @@ final class StepDispatcher<D> {
     private void dispatch(Leg leg, String step) {
         var wait = definition.waitOf(step);
         if (wait.isPresent()) {
-            beginWait(wait.get());
+            beginWait(wait.get(), wait.get().end(decision.data(), decision.now()));
         } else if (decision.isSuspended()) {
             decision.await(new Awaiting(leg, step, 0, null));
             decision.note(What.COMMAND_HELD, step, leg.name());
@@ -87,8 +87,8 @@ final class StepDispatcher<D> {
         }
     }
 
-    private void beginWait(Wait<D> wait) {
-        var end = wait.end(decision.data(), decision.now());
+    /// Also gives a wait that has begun another end.
+    void beginWait(Wait<D> wait, Instant end) {
         decision.mark(wait.name(), StepStatus.WAITING);
         decision.await(new Awaiting(Leg.ACTION, wait.name(), 1, end));
         decision.restartDeadline(end);

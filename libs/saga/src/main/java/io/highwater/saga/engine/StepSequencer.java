@@ -172,6 +172,7 @@ final class StepSequencer<D> {
         } else if (decision.isExpiredAt(decision.now()) && !decision.isSuspended()) {
             startCompensation(noteExpiry(done));
         } else {
+            new WaitMover<>(decision).applyEarlyMoves();
             enter(definition.stages().get(next));
         }
     }

@@ -19,6 +19,10 @@ final class WaitStepHandler<D> {
     }
 
     void signalled(SagaEvent.Replied signal) {
+        if (definition.waits().stream().anyMatch(wait -> wait.isMovedBy(signal.message()))) {
+            new WaitMover<>(decision).signalled(signal);
+            return;
+        }
         var fitting = definition.waits().stream()
                 .filter(wait -> wait.messages().takes(signal.message()))
                 .map(Wait::name)

@@ -15,6 +15,11 @@ final class SagaColumns {
     static final String SAGA = "saga_id, type, version, outline, business_key, data, state, traceparent, updated_at";
     static final String SELECT_SAGA = "SELECT " + SAGA + " FROM saga_instance ";
 
+    /// Whether a saga has [released][SagaStore#releaseKey] the key `:key`. The range is for the index: in the next 500
+    /// years an id begins with 0, and every collation sorts digits in their order.
+    static final String HAD_KEY =
+            "business_key > :key || ' 0' AND business_key < :key || ' 9' AND business_key = :key || ' ' || saga_id";
+
     private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\(u0000|.)");
 
     private SagaColumns() {}
@@ -33,7 +38,7 @@ final class SagaColumns {
                 row.getString("type"),
                 row.getInt("version"),
                 row.getString("outline"),
-                row.getString("business_key"),
+                businessKey(row),
                 data,
                 state.toState(),
                 row.getString("traceparent"),
@@ -41,6 +46,13 @@ final class SagaColumns {
                 Objects.requireNonNullElse(state.replies(), Map.of()),
                 hasParked,
                 exact == null ? null : exact.of(data));
+    }
+
+    /// Without the id that [SagaStore#releaseKey] has appended.
+    static String businessKey(ResultSet row) throws SQLException {
+        var key = row.getString("business_key");
+        var suffix = " " + row.getString("saga_id");
+        return key.endsWith(suffix) ? key.substring(0, key.length() - suffix.length()) : key;
     }
 
     static Instant instant(ResultSet row, String column) throws SQLException {

@@ -51,6 +51,8 @@ public final class SagaStore {
                     new Schema.Mark(3, "saga_route", "message_type", "seen_at"),
                     new Schema.Mark(4, "saga_input", "deferred_until")));
 
+    private static final String HAS_KEY = "type = :type AND business_key = :key";
+
     private static final int WITH_PARKING = 3;
     private static final int WITH_DEFERRAL = 4;
 
@@ -110,16 +112,50 @@ public final class SagaStore {
     }
 
     public Optional<StoredSaga> lock(String type, String businessKey) {
-        return current(locking("type = :type AND business_key = :key")
-                .param("type", type)
-                .param("key", businessKey));
+        var params = Map.of("type", type, "key", businessKey);
+        var exists = tables.in("SELECT EXISTS (SELECT FROM saga_instance WHERE %s)".formatted(HAS_KEY));
+        Optional<StoredSaga> saga;
+        // A statement that has waited while the key passed to a new saga finds neither the old row nor the new one.
+        do {
+            saga = current(locking(HAS_KEY).params(params));
+        } while (saga.isEmpty()
+                && jdbc.sql(exists).params(params).query(Boolean.class).single());
+        return saga;
+    }
+
+    /// Frees the business key of an ended saga, which the caller has locked, and drops what is parked under that key.
+    /// The row gets its id appended to the key, because running instances of earlier releases need the unique
+    /// constraint as it is.
+    public void releaseKey(StoredSaga ended) {
+        if (canPark()) {
+            jdbc.sql(tables.in("DELETE FROM saga_input WHERE saga_type = ? AND business_key = ?"))
+                    .params(ended.type(), ended.businessKey())
+                    .update();
+        }
+        jdbc.sql(tables.in("UPDATE saga_instance SET business_key = business_key || ' ' || saga_id WHERE saga_id = ?"))
+                .param(ended.id())
+                .update();
+    }
+
+    /// The id of the saga that has sent this command, among those that had the business key before this one.
+    public Optional<UUID> predecessorWith(UUID commandId, StoredSaga saga) {
+        return jdbc
+                .sql(tables.in(SagaColumns.SELECT_SAGA + "WHERE type = :type AND " + SagaColumns.HAD_KEY))
+                .param("type", saga.type())
+                .param("key", saga.businessKey())
+                .query(SagaColumns::saga)
+                .list()
+                .stream()
+                .filter(earlier -> earlier.state().hasCommand(earlier.id(), commandId))
+                .map(StoredSaga::id)
+                .findFirst();
     }
 
     /// Locks a saga without waiting.
     ///
     /// @return its last committed state if another transaction has it locked; else empty
     public Optional<StoredSaga> lockedByOther(ParkedInput.Address address) {
-        var condition = address.sagaId() == null ? "type = :type AND business_key = :key" : "saga_id = :id";
+        var condition = address.sagaId() == null ? HAS_KEY : "saga_id = :id";
         return jdbc.sql(tables.in(SagaColumns.SELECT_SAGA + """
             WHERE %1$s AND NOT EXISTS (SELECT FROM saga_instance WHERE %1$s FOR NO KEY UPDATE SKIP LOCKED)\
             """.formatted(condition)))

@@ -87,6 +87,7 @@ public final class SagaViews {
                 .optional();
     }
 
+    /// The latest one, if the key was [reused][io.highwater.saga.Sagas#startIfNotRunning].
     public Optional<StoredSaga> get(String type, String businessKey) {
         return select(SagaColumns.SELECT_SAGA + "WHERE type = :type AND business_key = :key")
                 .param("type", type)
@@ -118,7 +119,9 @@ public final class SagaViews {
                     .map("'%s'"::formatted)
                     .collect(Collectors.joining(", ", "status IN (", ")")));
         }
-        filter.businessKey().ifPresent(key -> conditions.add("business_key = :key", "key", key));
+        filter.businessKey()
+                .ifPresent(key ->
+                        conditions.add("(business_key = :key OR %s)".formatted(SagaColumns.HAD_KEY), "key", key));
         filter.traceId().ifPresent(id -> conditions.add("substr(traceparent, 4, 32) = :trace", "trace", id));
         filter.step().ifPresent(step -> {
             conditions.add(
@@ -197,7 +200,7 @@ public final class SagaViews {
                 row.getObject("saga_id", UUID.class),
                 row.getString("type"),
                 row.getInt("version"),
-                row.getString("business_key"),
+                SagaColumns.businessKey(row),
                 SagaStatus.valueOf(row.getString("status")),
                 row.getString("step"),
                 row.getString("reason"),

@@ -76,7 +76,8 @@ public final class SagaTester<D> {
         return this;
     }
 
-    /// A message from outside. Give each wait its message and each of its refusals.
+    /// A message from outside. Give each wait its message and each of its refusals. A message that moves a wait is
+    /// optional: it comes right after the wait has begun, or under [Fault.Early] after the saga's start.
     public SagaTester<D> signals(Object message) {
         participants.addExample(message);
         return this;
@@ -133,7 +134,7 @@ public final class SagaTester<D> {
 
     private List<Fault> faultsOf(SimulatedRun<D> run) {
         return run.tasks().stream()
-                .flatMap(task -> task.faultsIn(definition).stream())
+                .flatMap(task -> task.faultsIn(definition, participants.examples()).stream())
                 .toList();
     }
 

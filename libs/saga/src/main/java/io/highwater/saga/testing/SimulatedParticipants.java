@@ -19,6 +19,10 @@ final class SimulatedParticipants {
         examples.add(signalOrException);
     }
 
+    List<Object> examples() {
+        return List.copyOf(examples);
+    }
+
     /// @throws IllegalStateException when the test has given none
     Object exampleOf(Class<?> type) {
         var method = Throwable.class.isAssignableFrom(type) ? "refusesWith" : "signals";

@@ -42,6 +42,7 @@ final class SimulatedRun<D> {
     private final List<Fault> faults;
 
     private final List<Fault> faultsAhead;
+    private final List<Object> unsent;
     private final Set<Task> begun = new LinkedHashSet<>();
     private final Queue<Task> underWay = new ArrayDeque<>();
     private final Set<Task> unread = new LinkedHashSet<>();
@@ -64,6 +65,7 @@ final class SimulatedRun<D> {
         this.participants = participants;
         this.faults = faults;
         this.faultsAhead = new ArrayList<>(faults);
+        this.unsent = new ArrayList<>(participants.examples());
         var started = machine.start(saga, now);
         this.state = started.state();
         apply(started);
@@ -84,6 +86,7 @@ final class SimulatedRun<D> {
                 throw new IllegalStateException(early.step() + " is no wait");
             }
             begun.add(early);
+            move(early);
             answer(early);
         });
         for (int events = 0; events < MAX_EVENTS; events++) {
@@ -113,7 +116,15 @@ final class SimulatedRun<D> {
         if (happensOnce(Fault.Cancelled.class, task)) {
             on(new SagaEvent.CancelRequested("cancelled by the test"));
         }
+        move(task);
         answer(task);
+    }
+
+    /// Each message of the test moves a wait once, even if several waits take it.
+    private void move(Task task) {
+        var due = unsent.stream().filter(it -> task.isMovedBy(it, definition)).toList();
+        unsent.removeAll(due);
+        due.forEach(message -> on(checked(message, SagaEvent.Replied.UNSTATED)));
     }
 
     private void answer(Task task) {

@@ -22,13 +22,21 @@ record Task(Leg leg, String step) {
 
     /// The type of the message that it waits for from outside, if it does.
     Optional<Class<?>> signalIn(SagaDefinition<?> definition) {
-        return definition
-                .step(step)
-                .flatMap(it -> it.unconditional() instanceof Wait<?> wait ? wait.message() : Optional.empty());
+        return waitIn(definition).flatMap(Wait::message);
+    }
+
+    boolean isMovedBy(Object message, SagaDefinition<?> definition) {
+        return waitIn(definition).filter(wait -> wait.isMovedBy(message)).isPresent();
+    }
+
+    private Optional<Wait<?>> waitIn(SagaDefinition<?> definition) {
+        return definition.step(step).map(it -> it.unconditional() instanceof Wait<?> wait ? wait : null);
     }
 
     /// What can go wrong with it.
-    List<Fault> faultsIn(SagaDefinition<?> definition) {
+    ///
+    /// @param messages those that the test has given
+    List<Fault> faultsIn(SagaDefinition<?> definition, List<Object> messages) {
         var faults = new ArrayList<Fault>();
         if (leg == Leg.ACTION) {
             definition.refusalsOf(step).forEach(refusal -> faults.add(new Fault.Refused(step, refusal)));
@@ -40,9 +48,11 @@ record Task(Leg leg, String step) {
                 switch (kindIn(definition)) {
                     case COMPENSATABLE, PIVOT, RETRIABLE -> List.of(down, lost, repeated);
                     case LOCAL -> List.of(down, lost);
-                    case WAIT ->
-                        signalIn(definition).isPresent() ? List.of(down, repeated, new Fault.Early(step)) : List.of();
+                    case WAIT -> signalIn(definition).isPresent() ? List.of(down, repeated) : List.of();
                 });
+        if (signalIn(definition).isPresent() || messages.stream().anyMatch(it -> isMovedBy(it, definition))) {
+            faults.add(new Fault.Early(step));
+        }
         if (leg == Leg.ACTION) {
             faults.add(new Fault.Cancelled(step));
         }

@@ -52,7 +52,8 @@ public final class SagaExecutor {
     }
 
     /// Empty when the type has a saga with this key already.
-    public <D> Optional<UUID> start(SagaDefinition<D> definition, String businessKey, Object data, String traceparent) {
+    public <D> Optional<StoredSaga> start(
+            SagaDefinition<D> definition, String businessKey, Object data, String traceparent) {
         var encoded = definitions.codec(definition).write(data);
         var saga = new Saga<>(UuidV7.next(clock), businessKey, encoded.copy());
         var moved =
@@ -62,7 +63,7 @@ public final class SagaExecutor {
             return Optional.empty();
         }
         publish(stored, moved);
-        return Optional.of(stored.id());
+        return Optional.of(stored);
     }
 
     /// What is stored at its start.
@@ -86,6 +87,11 @@ public final class SagaExecutor {
     /// Needs no definition, because a running saga takes it as one that has ended does.
     public void noteRepeatedStart(StoredSaga saga) {
         publisher.publish(saga, EndedSaga.on(saga.state(), new SagaEvent.StartedAgain(), now()));
+    }
+
+    /// Frees the business key of a saga that has ended.
+    public void releaseKey(StoredSaga ended) {
+        store.releaseKey(ended);
     }
 
     /// Writes nothing.

@@ -110,6 +110,14 @@ public final class SagaInputQueue {
         return saga.map(it -> it.hasParked() ? catchUp(it, upTo) : it);
     }
 
+    /// Where a reply that was addressed to this saga's business key belongs. A late reply to a saga that had the key
+    /// before must not count for the new one.
+    public Optional<Address> predecessorAskedFor(Replied reply, StoredSaga saga) {
+        return reply.causedBy().equals(Replied.UNSTATED) || saga.state().hasCommand(saga.id(), reply.causedBy())
+                ? Optional.empty()
+                : store.predecessorWith(reply.causedBy(), saga).map(Address::of);
+    }
+
     /// Moves a saga that the caller has opened. If this instance cannot run it, it stays as it is.
     ///
     /// @param toPark the same event, for that case

@@ -84,7 +84,7 @@ public final class SagaMessageRouter {
         cancels.keySet().removeIf(address -> !received.isFor(address));
         var reached = reply(received, replies, starts.keySet());
         cancels.forEach((address, reason) -> cancel(received, address, reason, starts.keySet()));
-        starts.forEach((address, data) -> sagas.start(address.type(), address.businessKey(), data));
+        starts.forEach((address, data) -> sagas.startIfAbsent(address.type(), address.businessKey(), data));
         return reached;
     }
 
@@ -106,6 +106,7 @@ public final class SagaMessageRouter {
             inLocalCode.ifPresent(saga -> busy.add(saga.id()));
             inLocalCode
                     .or(() -> inputQueue.open(address, received.number()))
+                    .map(saga -> address.sagaId() == null ? orPredecessor(saga, reply) : saga)
                     .ifPresentOrElse(saga -> found.put(saga.id(), saga), () -> missing.add(address));
         }
         // Of several sagas that are not there yet, the cause will tell which one has asked.
@@ -125,6 +126,13 @@ public final class SagaMessageRouter {
         }
         deliver(received, reply, found.values(), busy);
         return found.values().stream().map(StoredSaga::type).collect(Collectors.toSet());
+    }
+
+    private StoredSaga orPredecessor(StoredSaga saga, Replied reply) {
+        return inputQueue
+                .predecessorAskedFor(reply, saga)
+                .flatMap(inputQueue::open)
+                .orElse(saga);
     }
 
     /// @param busy those in local code

@@ -1,0 +1,99 @@
+package io.highwater.saga;
+
+import static io.highwater.saga.engine.SagaStatus.COMPLETED;
+import static io.highwater.saga.engine.SagaStatus.REJECTED;
+import static io.highwater.saga.engine.SagaStatus.RUNNING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import io.highwater.saga.engine.TimelineEntry.What;
+import io.highwater.saga.engine.TripSaga.Paid;
+import io.highwater.saga.engine.TripSaga.Sorry;
+import io.highwater.saga.store.SagaViews;
+import io.highwater.saga.store.SagaViews.Summary;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+@ExtendWith(OutputCaptureExtension.class)
+class KeyReuseIT extends BareApplication {
+    @Test
+    void aCallerLearnsWhatAStartHasDone(CapturedOutput log) {
+        application(paying("trip")).run(app -> {
+            var sagas = app.getBean(Sagas.class);
+            var first = sagas.startIfAbsent("trip", "a", ADA);
+            var id = first.sagaId();
+
+            assertThat(first).isEqualTo(new StartResult(id, true, RUNNING));
+            assertThat(sagas.startIfNotRunning("trip", "a", ADA)).isEqualTo(new StartResult(id, false, RUNNING));
+            assertThat(sagas.start("trip", "a", ADA)).isEqualTo(id);
+            reply(app, id, new Paid());
+            assertThat(sagas.startIfAbsent("trip", "a", ADA)).isEqualTo(new StartResult(id, false, COMPLETED));
+            assertThat(log).doesNotContain("start has started nothing");
+            assertThat(sagas.start("trip", "a", ADA)).isEqualTo(id);
+            assertThat(log).contains("start has started nothing, because the saga " + id);
+        });
+    }
+
+    @Test
+    void anEndedSagaKeepsItsHistoryAndItsLateReplies() {
+        application(paying("trip")).run(app -> {
+            var sagas = app.getBean(Sagas.class);
+            var views = app.getBean(SagaViews.class);
+            var first = sagas.start("trip", "a", ADA);
+            deliver(app, "", commandOf(first), List.of(new Sorry("a")));
+            var second = sagas.startIfNotRunning("trip", "a", ADA).sagaId();
+            reply(app, second, new Paid());
+            var third = sagas.startIfNotRunning("trip", "a", ADA).sagaId();
+            sagas.start("trip", "a 0", ADA);
+
+            deliver(app, "", commandOf(first), List.of(new Sorry("a")));
+
+            assertThat(views.timeline(first).getLast().what()).isEqualTo(What.ANSWER_IGNORED);
+            assertThat(saga(app, first).businessKey()).isEqualTo("a");
+            assertThat(views.get("trip", "a").orElseThrow().id()).isEqualTo(third);
+            assertThat(views.find(withKey("a")))
+                    .extracting(Summary::sagaId, Summary::businessKey, Summary::status)
+                    .containsExactlyInAnyOrder(
+                            tuple(third, "a", RUNNING), tuple(second, "a", COMPLETED), tuple(first, "a", REJECTED));
+        });
+    }
+
+    @Test
+    void callersThatWaitWhileTheKeyChangesHandsFindTheNewSaga() {
+        application(paying("trip")).run(app -> {
+            var sagas = app.getBean(Sagas.class);
+            reply(app, sagas.start("trip", "a", ADA), new Paid());
+
+            var calls = transactions(app).execute(_ -> {
+                sagas.startIfNotRunning("trip", "a", ADA);
+                var cancel = CompletableFuture.supplyAsync(
+                        () -> sagas.cancel("trip", "a", "").isPresent(), Thread::startVirtualThread);
+                var start = CompletableFuture.supplyAsync(
+                        () -> sagas.startIfNotRunning("trip", "a", ADA).started(), Thread::startVirtualThread);
+                await().atMost(Duration.ofMinutes(1)).until(() -> blockedSessions() == 2);
+                return List.of(cancel, start);
+            });
+
+            assertThat(calls).extracting(CompletableFuture::join).containsExactly(true, false);
+        });
+    }
+
+    private static int blockedSessions() {
+        return JDBC.sql("SELECT count(*) FROM pg_stat_activity WHERE usename = user AND wait_event_type = 'Lock'")
+                .query(Integer.class)
+                .single();
+    }
+
+    private static SagaViews.Filter withKey(String key) {
+        return new SagaViews.Filter(
+                Set.of(), Optional.of(key), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), 10);
+    }
+}
