@@ -20,6 +20,8 @@ import io.highwater.saga.internal.data.SagaJson;
 import io.highwater.saga.internal.deadline.DeadlineProcessor;
 import io.highwater.saga.internal.deadline.DeadlineWatermark;
 import io.highwater.saga.internal.deadline.SagaConsumerGroup;
+import io.highwater.saga.internal.element.ElementRepository;
+import io.highwater.saga.internal.element.ElementStore;
 import io.highwater.saga.internal.execution.DecisionPublisher;
 import io.highwater.saga.internal.execution.RollbackRecorder;
 import io.highwater.saga.internal.execution.SagaExecutor;
@@ -110,6 +112,11 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
+    ElementRepository highwaterSagaElements(DataSource dataSource, Tables tables) {
+        return new ElementRepository(dataSource, tables);
+    }
+
+    @Bean
     SagaDefinitionRegistry highwaterSagaDefinitions(
             ObjectProvider<SagaDefinition<?>> beans, ObjectProvider<JsonMapper> json) {
         return new SagaDefinitionRegistry(
@@ -119,10 +126,17 @@ public final class SagaAutoConfiguration {
     /// Before anything listens. With `highwater.schema.mode=none`, a start does not touch the database.
     @Bean
     SmartInitializingSingleton highwaterStrandedSagas(
-            SagaDefinitionRegistry definitions, SagaViews views, PeerRoutes peerRoutes, SchemaSettings schema) {
+            SagaDefinitionRegistry definitions,
+            SagaViews views,
+            PeerRoutes peerRoutes,
+            ElementRepository elements,
+            SchemaSettings schema) {
         return () -> {
             if (schema.mode() != SchemaSettings.Mode.NONE) {
                 new StrandedSagaCheck(definitions, views).check(settings.allowStranded());
+                if (definitions.hasElements()) {
+                    elements.requireTable();
+                }
                 peerRoutes.refresh();
             }
         };
@@ -156,9 +170,11 @@ public final class SagaAutoConfiguration {
     SagaExecutor highwaterSagaTurns(
             SagaDefinitionRegistry definitions,
             SagaStore store,
+            ElementRepository elements,
             DecisionPublisher publisher,
             LocalStepQueue localQueue) {
-        return new SagaExecutor(definitions, store, publisher, localQueue::add, clock);
+        return new SagaExecutor(
+                definitions, store, new ElementStore(elements, definitions), publisher, localQueue::add, clock);
     }
 
     @Bean

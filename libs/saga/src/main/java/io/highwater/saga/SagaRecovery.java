@@ -62,7 +62,7 @@ public final class SagaRecovery {
     /// gets the highest version of its type. One with the same key and another id is deleted.
     ///
     /// @param expected what the stored saga with that key must be like, as of its lock
-    /// @return empty if it is not; a refusal for a definition with local steps or waits
+    /// @return empty if it is not; a refusal for a definition with local steps, waits or a `ForEach`
     /// @throws IllegalArgumentException when the type is not defined
     public Optional<Decision> rebuild(
             LoggedSaga saga, Predicate<Optional<StoredSaga>> expected, String operator, String reason) {
@@ -89,7 +89,7 @@ public final class SagaRecovery {
         var data = definitions.codec(definition).write(logged.data());
         var saga = new Saga<>(logged.id(), logged.businessKey(), data.copy());
         var decision = definitions
-                .machine(definition, saga.data(), data.stored())
+                .machine(definition, saga.data(), data::stored)
                 .replay(saga, historyOf(logged), operator, reason, executor.now());
         if (!(decision instanceof Moved moved)) {
             return decision;

@@ -21,10 +21,11 @@ class ArchitectureTest {
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
-                        "io.highwater.saga.engine",
+                        "io.highwater.saga.engine..",
                         "java.lang..",
                         "java.util",
                         "java.util.function..",
+                        "java.util.regex",
                         "java.util.stream..",
                         "java.time",
                         "java.nio.charset",

@@ -18,7 +18,8 @@ public record TableSettings(
     ///
     /// @param outbox    Name of the table outbox_event. With _scheduled, also of outbox_scheduled_message.
     /// @param inbox     Name of the table inbox_message. With _position, also of inbox_position.
-    /// @param sagas     Name of the table saga_instance. With _input and _route, also of saga_input and saga_route.
+    /// @param sagas     Name of the table saga_instance. With _input, _route and _element, also of saga_input,
+    ///                  saga_route and saga_element.
     /// @param sagaLog   Name of the table saga_log.
     /// @param sagaSteps Name of the table saga_step.
     public record Names(
@@ -51,7 +52,9 @@ public record TableSettings(
                         "saga_input",
                         beside(tables.sagas(), "_input"),
                         "saga_route",
-                        beside(tables.sagas(), "_route")));
+                        beside(tables.sagas(), "_route"),
+                        "saga_element",
+                        beside(tables.sagas(), "_element")));
     }
 
     /// Applications that keep a table apart by its name must not share the tables that belong to it.

@@ -23,6 +23,7 @@ public final class Tables {
             "saga_log",
             "saga_input",
             "saga_route",
+            "saga_element",
             "saga_step",
             "highwater_schema_history");
 

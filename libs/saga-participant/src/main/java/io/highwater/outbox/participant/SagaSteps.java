@@ -31,6 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// its reply is, under the id it had, so that a consumer that has already read it ignores it. So the
 /// listener of the commands needs `@EveryDelivery`.
 ///
+/// In the listener of a command for one element of a `ForEach` step, the element's index is appended to the step's
+/// name: `book-hotel[3]`. So each element is executed and compensated once. The name then has at most 53 characters.
+///
 /// Thread-safety: any thread, inside a transaction.
 public class SagaSteps {
     static final Schema SCHEMA = new Schema(
@@ -102,15 +105,9 @@ public class SagaSteps {
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void executeOnce(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
-        requireName(step, MAX_STEP_CHARS);
-        if (claim(sagaId, step)) {
-            var reply = action.get();
-            var id = UuidV7.next(clock);
-            send(replyTopic, sagaId, id, reply);
-            replied.add(List.of(new Done(sagaId, step, id, reply)));
-        } else {
-            stored(sagaId, step).ifPresent(stored -> send(replyTopic, sagaId, stored.replyId(), read(stored, replies)));
-        }
+        var name = step + ElementCommands.suffixOfCurrent(sagaId);
+        requireName(name, MAX_STEP_CHARS);
+        execute(replyTopic, sagaId, name, replies, action);
     }
 
     /// Compensates a step once, and replies to the saga each time. A saga also compensates a step whose result it does
@@ -122,11 +119,12 @@ public class SagaSteps {
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void compensate(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Consumer<? super R> undo, R reply) {
-        requireName(step, MAX_STEP_CHARS - COMPENSATION.length());
+        var name = step + ElementCommands.suffixOfCurrent(sagaId);
+        requireName(name, MAX_STEP_CHARS - COMPENSATION.length());
         executeOnce(replyTopic, sagaId, COMPENSATION + step, replies, () -> {
             // A claim that never gets a reply is the fence.
-            if (!claim(sagaId, step)) {
-                stored(sagaId, step).ifPresent(stored -> undo.accept(read(stored, replies)));
+            if (!claim(sagaId, name)) {
+                stored(sagaId, name).ifPresent(stored -> undo.accept(read(stored, replies)));
             }
             return reply;
         });
@@ -135,7 +133,7 @@ public class SagaSteps {
     /// Stores a reply that was sent before the database was restored from a backup, in place of any other. Nothing is
     /// sent. If its command comes again, it gets this reply. The caller restores the step's effect.
     ///
-    /// @param step as it is given to `executeOnce`
+    /// @param step as it is given to `executeOnce`; for an element, with its index: `book-hotel[3]`
     /// @return false if the step had this reply already
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean restore(UUID sagaId, String step, UUID replyId, Object reply) {
@@ -164,6 +162,18 @@ public class SagaSteps {
     public <R> void carryOut(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
         executeOnce(replyTopic, sagaId, step, replies, action);
+    }
+
+    private <R> void execute(
+            String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
+        if (claim(sagaId, step)) {
+            var reply = action.get();
+            var id = UuidV7.next(clock);
+            send(replyTopic, sagaId, id, reply);
+            replied.add(List.of(new Done(sagaId, step, id, reply)));
+        } else {
+            stored(sagaId, step).ifPresent(stored -> send(replyTopic, sagaId, stored.replyId(), read(stored, replies)));
+        }
     }
 
     private static void requireName(String step, int maxChars) {

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.BatchWriter;
+import io.highwater.outbox.CurrentMessage;
+import io.highwater.outbox.Envelope;
 import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.schema.Schemas;
 import io.highwater.outbox.schema.TableSettings;
 import io.highwater.outbox.schema.Tables;
 import io.highwater.testing.TestDatabase;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -108,6 +111,33 @@ class SagaStepsIT {
         assertThat(sent)
                 .extracting(OutboxMessage::topic, OutboxMessage::payload)
                 .containsExactly(tuple("saga_replies", new Booked(1)), tuple("trip_replies", new Booked(1)));
+    }
+
+    @Test
+    void theElementsOfAStepAreExecutedAndCompensatedApart() {
+        inOneBatch(asElement(0, this::book), asElement(1, this::book), asElement(1, this::book));
+        inOneBatch(asElement(1, this::cancel), asElement(2, this::cancel), asElement(2, this::book));
+
+        assertThat(bookings).isEqualTo(2);
+        assertThat(undone).containsExactly(new Booked(2));
+    }
+
+    @Test
+    void otherIdsOfCommandsMakeNoElements() {
+        var otherSaga = "00000000-0000-8000-9abc-def012340003";
+
+        inOneBatch(asCommand(otherSaga, this::book), asCommand("any text", this::book), this::book);
+
+        assertThat(bookings).isOne();
+    }
+
+    private Runnable asElement(int index, Runnable handler) {
+        return asCommand("00000000-0000-8000-%s000%s".formatted(saga.toString().substring(19, 32), index), handler);
+    }
+
+    private static Runnable asCommand(String id, Runnable handler) {
+        var command = new Envelope(id, "", "", "", Instant.EPOCH, "", "", "", "", new byte[0], "commands", 0, 0);
+        return () -> CurrentMessage.during(command, handler);
     }
 
     private void book() {

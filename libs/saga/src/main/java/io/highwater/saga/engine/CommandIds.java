@@ -2,22 +2,46 @@ package io.highwater.saga.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.saga.engine.internal.ElementName;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /// Ids of a saga's commands: made from the saga, the step and the leg, so that a command that is sent again, by
 /// whatever instance and after whatever crash, carries the same id.
+///
+/// The command of an element has a UUID of version 8, whose layout RFC 9562 leaves to us. Its upper half is that of its
+/// step. Its lower half is that of the saga's id, with the element's index in the last 16 bits. The participant library
+/// relies on this layout to tell elements apart.
 final class CommandIds {
+    private static final long VERSION_BITS = 0xF000;
+    private static final long VERSION_8 = 0x8000;
+    private static final long INDEX_BITS = 0xFFFF;
+
     private CommandIds() {}
 
     static UUID of(UUID sagaId, Leg leg, String step) {
         return UUID.nameUUIDFromBytes("%s/%s/%s".formatted(sagaId, leg, step).getBytes(UTF_8));
     }
 
+    static UUID of(UUID sagaId, Leg leg, ElementName element) {
+        return withIndex(of(sagaId, leg, element.step()), sagaId, element.index());
+    }
+
+    /// The index of the element that has this command, if the command is that of an element.
+    static int indexIn(UUID id) {
+        return (int) (id.getLeastSignificantBits() & INDEX_BITS);
+    }
+
     /// Whether a saga with these steps has a command with this id.
     static boolean contain(UUID id, UUID sagaId, Stream<String> steps) {
         return id.equals(of(sagaId, Leg.REJECTION, SagaDefinition.REJECTION))
-                || steps.anyMatch(step ->
-                        id.equals(of(sagaId, Leg.ACTION, step)) || id.equals(of(sagaId, Leg.COMPENSATION, step)));
+                || steps.flatMap(step -> Stream.of(of(sagaId, Leg.ACTION, step), of(sagaId, Leg.COMPENSATION, step)))
+                        .anyMatch(ofStep -> id.equals(ofStep) || id.equals(withIndex(ofStep, sagaId, indexIn(id))));
+    }
+
+    private static UUID withIndex(UUID ofStep, UUID sagaId, int index) {
+        return new UUID(
+                (ofStep.getMostSignificantBits() & ~VERSION_BITS) | VERSION_8,
+                (sagaId.getLeastSignificantBits() & ~INDEX_BITS) | index);
     }
 }

@@ -8,6 +8,13 @@ public interface Copier<D> {
         return data;
     }
 
+    /// For the elements of a [ForEach].
+    ///
+    /// @throws IllegalArgumentException when a part of the element would be lost
+    default <E> E copyElement(Class<E> type, E element) {
+        return element;
+    }
+
     default Object copyMessage(Object message) {
         return message;
     }

@@ -3,14 +3,11 @@ package io.highwater.saga.engine;
 import io.highwater.saga.engine.Decision.Command;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.SagaState.Awaiting;
-import io.highwater.saga.engine.SagaState.StepState;
 import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
@@ -30,8 +27,8 @@ final class DecisionBuilder<D> {
     private Saga<D> saga;
     private boolean sagaChanged;
 
-    // The state, taken apart; the maps are by the name of the step.
-    private final Map<String, StepStatus> steps = new LinkedHashMap<>();
+    // The state, taken apart; by the name of the step or of the element.
+    private final StepStatuses steps;
     private final SequencedMap<String, Awaiting> awaiting = new LinkedHashMap<>();
     private boolean suspended;
     private Failure failure;
@@ -44,7 +41,7 @@ final class DecisionBuilder<D> {
         this.isStart = state.awaiting().isEmpty();
         this.saga = saga;
         this.now = now;
-        state.steps().forEach(step -> steps.put(step.name(), step.status()));
+        this.steps = new StepStatuses(definition, state.steps());
         state.awaiting().forEach(awaited -> awaiting.put(awaited.step(), awaited));
         this.suspended = state.suspended();
         this.failure = state.failure();
@@ -54,6 +51,10 @@ final class DecisionBuilder<D> {
 
     SagaDefinition<D> definition() {
         return definition;
+    }
+
+    Copier<D> copier() {
+        return copier;
     }
 
     Saga<D> saga() {
@@ -96,6 +97,8 @@ final class DecisionBuilder<D> {
     /// @param what begins the note
     /// @return empty when one has thrown
     <T> Optional<T> attempt(String step, Supplier<String> what, Supplier<T> functions) {
+        // An element is loaded first, because a failure to load it is not a function's.
+        definition.element(step).ifPresent(it -> saga.elements(it.step()).get(it.index()));
         try {
             return Optional.of(functions.get());
         } catch (Throwable e) { // Kotlin and Lombok throw checked exceptions, too.
@@ -152,7 +155,11 @@ final class DecisionBuilder<D> {
     }
 
     StepStatus status(String step) {
-        return Objects.requireNonNull(steps.get(step), step);
+        return steps.get(step);
+    }
+
+    StepStatuses statuses() {
+        return steps;
     }
 
     List<Awaiting> awaited() {
@@ -177,18 +184,24 @@ final class DecisionBuilder<D> {
     }
 
     void mark(String step, StepStatus status) {
-        steps.put(step, status);
+        steps.set(step, status);
     }
 
-    /// A step that was asked for before keeps its `UNKNOWN`.
-    void markBegun(String step) {
-        steps.replace(step, StepStatus.PENDING, StepStatus.IN_FLIGHT);
+    /// Also marks the step of an element. An action that was asked for before keeps its `UNKNOWN`.
+    void markBegun(Leg leg, String name) {
+        for (var step : List.of(name, definition.stepName(name))) {
+            if (leg == Leg.COMPENSATION) {
+                steps.set(step, StepStatus.COMPENSATING);
+            } else if (leg == Leg.ACTION && steps.get(step) == StepStatus.PENDING) {
+                steps.set(step, StepStatus.IN_FLIGHT);
+            }
+        }
     }
 
     /// Marks an awaited action, unless it was never sent; compensations and the rejection keep their status.
     void markUnanswered(Awaiting awaited) {
         if (awaited.leg() == Leg.ACTION && !awaited.isHeld() && !failedToBegin(awaited)) {
-            steps.put(
+            steps.set(
                     awaited.step(),
                     definition.sendsCommand(awaited.step()) ? StepStatus.UNKNOWN : StepStatus.ABANDONED);
         }
@@ -233,11 +246,8 @@ final class DecisionBuilder<D> {
     }
 
     Moved moved() {
-        var progress = steps.entrySet().stream()
-                .map(step -> new StepState(step.getKey(), step.getValue()))
-                .toList();
         return new Moved(
-                new SagaState(progress, awaited(), suspended, failure, startedAt, expiresAt),
+                new SagaState(steps.toStates(), awaited(), suspended, failure, startedAt, expiresAt),
                 commands,
                 timeline,
                 sagaChanged ? saga : null,

@@ -17,6 +17,7 @@ record DefinitionValidator<D>(SagaDefinition<D> definition) {
         require(!definition.stages().isEmpty(), "%s needs at least one step".formatted(definition));
         requireDistinctNames();
         requireOrderOfKinds();
+        definition.elementTypes().keySet().forEach(this::requireIntactForEach);
         definition.waits().forEach(this::requireOwnMessages);
         definition.waits().forEach(this::requireOwnMoves);
     }
@@ -27,6 +28,17 @@ record DefinitionValidator<D>(SagaDefinition<D> definition) {
             requireName("a step's name", step.name(), MAX_STEP_CHARS);
             require(names.add(step.name()), "in %s the step name %s is taken".formatted(definition, step.name()));
         }
+    }
+
+    private void requireIntactForEach(String name) {
+        var declared = definition.elementStep(name).orElseThrow();
+        require(
+                definition.step(name).orElseThrow().unconditional().equals(declared.asStep()),
+                "in %s, %s is made from the parts of a ForEach: change the step that is given to the ForEach instead"
+                        .formatted(definition, name));
+        require(
+                definition.steps().stream().noneMatch(step -> step.name().startsWith(name + "[")),
+                "in %s, step names that begin with %s[ are taken by its elements".formatted(definition, name));
     }
 
     private void requireOrderOfKinds() {

@@ -3,6 +3,7 @@ package io.highwater.saga.engine;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -53,6 +54,13 @@ public record Exchange<D>(
         public D data() {
             return saga.data();
         }
+
+        /// In a [ForEach], the place of the element in its list, from 0.
+        ///
+        /// @throws IllegalStateException in any other step
+        public int index() {
+            return saga.index();
+        }
     }
 
     /// Sends what `command` builds to `topic`, until a `success` comes back. Operators cannot skip it.
@@ -100,6 +108,12 @@ public record Exchange<D>(
     /// The success, then the refusals.
     public Set<Class<?>> replyTypes() {
         return replies().types();
+    }
+
+    /// @param hasReply false for a compensation, if no reply to its action has changed the data
+    Object build(Ask<D> ask, boolean hasReply) {
+        var function = hasReply || withoutReply == null ? command : withoutReply;
+        return Objects.requireNonNull(function.apply(ask), "a command must not be null");
     }
 
     boolean canBeRefused() {

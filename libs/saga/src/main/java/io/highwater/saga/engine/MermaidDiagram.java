@@ -60,7 +60,7 @@ final class MermaidDiagram<D> {
         if (!moves.isEmpty()) {
             lines.add("%1$s -- %2$s --> %1$s".formatted(actions(index), quoted("moved by " + moves)));
         }
-        if (stage.steps().stream().allMatch(Step.Conditional.class::isInstance)) {
+        if (stage.steps().stream().allMatch(step -> step instanceof Step.Conditional || isForEach(step))) {
             lines.add("%s -- \"omitted\" --> %s".formatted(actions(index), next));
         }
     }
@@ -70,6 +70,9 @@ final class MermaidDiagram<D> {
         if (step.kind() != StepKind.COMPENSATABLE && step.kind() != StepKind.RETRIABLE) {
             remarks.add(step.kind().name().toLowerCase(Locale.ROOT));
         }
+        ElementStep.of(step)
+                .ifPresent(it -> remarks.add(
+                        "for each %s, %s at once".formatted(it.elementType().getSimpleName(), it.maxConcurrency())));
         if (step instanceof Step.Conditional) {
             remarks.add("conditional");
         }
@@ -85,7 +88,9 @@ final class MermaidDiagram<D> {
                 .collect(Collectors.joining(", "));
         if (!refusals.isEmpty()) {
             // A refused step has changed nothing, but those beside it may have.
-            failure(index, refusals, compensations(stage.steps().size() > 1 ? index : index - 1));
+            var isOneCommand =
+                    stage.steps().size() == 1 && !isForEach(stage.steps().getFirst());
+            failure(index, refusals, compensations(isOneCommand ? index - 1 : index));
         }
         if (!definition.isDecidedIn(stage)) {
             // Only a command may have taken effect without the saga knowing.
@@ -139,11 +144,18 @@ final class MermaidDiagram<D> {
     private String success(Leg leg, String step) {
         var replies = definition.replies(leg, step);
         var ways = new StringJoiner(" or ").setEmptyValue("done");
+        var isCollected = leg == Leg.ACTION
+                && definition.elementStep(step).map(ElementStep::collector).isPresent();
         if (replies.success() != null) {
-            ways.add(replies.success().getSimpleName() + (replies.successChangesData() ? " (changes the data)" : ""));
+            ways.add(replies.success().getSimpleName()
+                    + (replies.successChangesData() || isCollected ? " (changes the data)" : ""));
         }
         definition.waitOf(step).filter(Wait::continuesOnTimeout).ifPresent(wait -> ways.add(wait.limit()));
         return ways.toString();
+    }
+
+    private boolean isForEach(Step<D> step) {
+        return ElementStep.of(step).isPresent();
     }
 
     private boolean hasCompensation(int index) {

@@ -3,7 +3,8 @@ package io.highwater.saga.engine;
 /// An operator acts on a saga.
 ///
 /// @param step     only if this step is awaited, so that a saga that has moved on meanwhile is left alone. Of steps
-///                 that run in parallel, only this one is retried or skipped. Empty for any
+///                 that run in parallel, only this one is retried or skipped. A [ForEach] step stands for all its
+///                 awaited elements, and `book-hotel[3]` for one. Empty for any
 /// @param operator name of the operator
 /// @param reason   why, for the audit
 public record Operation(Action action, String step, String operator, String reason) {

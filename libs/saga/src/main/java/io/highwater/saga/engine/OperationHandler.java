@@ -23,8 +23,8 @@ final class OperationHandler<D> {
 
     Decision operated(Operation operation) {
         var meant = decision.awaited().stream()
-                .filter(awaited ->
-                        operation.step().isEmpty() || operation.step().equals(awaited.step()))
+                .filter(awaited -> List.of("", awaited.step(), definition.stepName(awaited.step()))
+                        .contains(operation.step()))
                 .toList();
         if (meant.isEmpty()) {
             return new Refused("the saga waits for %s, not for %s".formatted(awaitedSteps(), operation.step()));

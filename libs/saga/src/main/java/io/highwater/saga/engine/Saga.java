@@ -1,5 +1,6 @@
 package io.highwater.saga.engine;
 
+import io.highwater.saga.engine.internal.ElementValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +14,11 @@ import java.util.stream.Stream;
 /// @param id          its own id: key of its commands
 /// @param businessKey what it is about, unique among the sagas of a type: an order id
 /// @param data        what it knew when its current stage began
-/// @param replies     those that change the data, and early messages for waits; by leg and step: `ACTION/book-hotel`
+/// @param replies     those that change the data, and early messages for waits; by leg and step: `ACTION/book-hotel`.
+///                    The engine also keeps the elements of a [ForEach] here
 public record Saga<D>(UUID id, String businessKey, D data, Map<String, Object> replies) {
     private static final String MOVE = "MOVE/";
+    private static final String INDEX = "INDEX";
 
     public Saga {
         replies = Map.copyOf(replies);
@@ -55,6 +58,26 @@ public record Saga<D>(UUID id, String businessKey, D data, Map<String, Object> r
         var fewer = new HashMap<>(replies);
         fewer.keySet().removeIf(key -> key.startsWith(MOVE));
         return new Saga<>(id, businessKey, data, fewer);
+    }
+
+    ElementValues elements(String step) {
+        return (ElementValues) Objects.requireNonNull(replies.get(ElementValues.keyOf(step)), step);
+    }
+
+    Saga<D> withElements(String step, ElementValues values) {
+        return with(ElementValues.keyOf(step), values);
+    }
+
+    /// What the functions of one element see.
+    <E> Saga<E> forElement(int index, E element) {
+        return new Saga<>(id, businessKey, element, Map.of(INDEX, index));
+    }
+
+    int index() {
+        if (replies.get(INDEX) instanceof Integer index) {
+            return index;
+        }
+        throw new IllegalStateException("only the commands of a ForEach have an index");
     }
 
     private Saga<D> with(String key, Object value) {

@@ -1,5 +1,6 @@
 package io.highwater.saga.engine;
 
+import io.highwater.saga.engine.internal.ElementName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /// One version of what a saga does: compensatable steps, then at most one pivot, then retriable steps. [Local]
-/// steps and [waits][Wait] may stand anywhere.
+/// steps and [waits][Wait] may stand anywhere. [ForEach] runs a step for each element of a list.
 ///
 /// ```java
 /// SagaDefinition.of("trip", 1, Trip.class)
@@ -56,6 +57,7 @@ public final class SagaDefinition<D> {
     private final Map<String, Step<D>> stepsByName = new HashMap<>();
     private final Map<String, Wait<D>> waits = new LinkedHashMap<>();
     private final Map<String, Local<D>> locals = new HashMap<>();
+    private final Map<String, ElementStep<D, ?>> elementSteps = new LinkedHashMap<>();
     private final @Nullable Exchange<D> rejection;
     private final Timing timing;
     private final List<Route> routes;
@@ -80,6 +82,7 @@ public final class SagaDefinition<D> {
             } else if (step.unconditional() instanceof Local<D> local) {
                 locals.put(local.name(), local);
             }
+            ElementStep.of(step).ifPresent(declared -> elementSteps.put(step.name(), declared));
         }
         new DefinitionValidator<>(this).run();
         routes = Stream.concat(
@@ -129,9 +132,16 @@ public final class SagaDefinition<D> {
         return steps;
     }
 
-    /// The step of that name.
+    /// The step of that name, or the one that has an element of that name.
     public Optional<Step<D>> step(String name) {
-        return Optional.ofNullable(stepsByName.get(name));
+        return Optional.ofNullable(stepsByName.get(stepName(name)));
+    }
+
+    /// By name, the class of the elements of each [ForEach] step.
+    public Map<String, Class<?>> elementTypes() {
+        var types = new LinkedHashMap<String, Class<?>>();
+        elementSteps.forEach((name, step) -> types.put(name, step.elementType()));
+        return types;
     }
 
     /// What is sent last when everything is compensated.
@@ -235,7 +245,29 @@ public final class SagaDefinition<D> {
     }
 
     Stage<D> stageOf(String step) {
-        return Objects.requireNonNull(stagesByStep.get(step), step);
+        return Objects.requireNonNull(stagesByStep.get(stepName(step)), step);
+    }
+
+    Optional<ElementStep<D, ?>> elementStep(String step) {
+        return Optional.ofNullable(elementSteps.get(step));
+    }
+
+    /// Empty unless it is the name of an element.
+    Optional<ElementName> element(String name) {
+        return elementSteps.isEmpty()
+                ? Optional.empty()
+                : ElementName.parse(name).filter(element -> elementSteps.containsKey(element.step()));
+    }
+
+    /// For the name of an element, that of its step. Any other name stays as it is.
+    String stepName(String name) {
+        return element(name).map(ElementName::step).orElse(name);
+    }
+
+    UUID commandId(UUID sagaId, Leg leg, String name) {
+        return element(name)
+                .map(element -> CommandIds.of(sagaId, leg, element))
+                .orElseGet(() -> CommandIds.of(sagaId, leg, name));
     }
 
     Collection<Wait<D>> waits() {
@@ -278,7 +310,9 @@ public final class SagaDefinition<D> {
     }
 
     RetryPolicy retryPolicy(Leg leg, String step) {
-        return leg == Leg.ACTION ? timing.ofAction(step, isDecidedIn(stageOf(step))) : timing.mustSucceedPolicy();
+        return leg == Leg.ACTION
+                ? timing.ofAction(stepName(step), isDecidedIn(stageOf(step)))
+                : timing.mustSucceedPolicy();
     }
 
     /// Of its commands.

@@ -2,8 +2,11 @@ package io.highwater.saga.engine;
 
 import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.TimelineEntry.What;
+import io.highwater.saga.engine.internal.ElementName;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /// Applies an event to a saga that has not ended. [StepSequencer] knows where that leads.
 ///
@@ -22,6 +25,9 @@ final class SagaEventHandler<D> {
     }
 
     void begin() {
+        sequencer.listAboveLimit(definition.elementTypes().keySet()).ifPresent(why -> {
+            throw new IllegalArgumentException("%s cannot start: %s".formatted(definition, why));
+        });
         decision.note(
                 What.STARTED, "", definition.type() + " " + decision.saga().businessKey());
         sequencer.enter(definition.stages().getFirst());
@@ -32,10 +38,7 @@ final class SagaEventHandler<D> {
     }
 
     void replied(SagaEvent.Replied reply) {
-        var named = decision.awaited().stream()
-                .filter(awaited ->
-                        reply.causedBy().equals(CommandIds.of(decision.saga().id(), awaited.leg(), awaited.step())))
-                .findFirst();
+        var named = awaitedWith(reply.causedBy());
         if (definition.isSignal(reply.message())) {
             new WaitStepHandler<>(decision).signalled(reply);
         } else if (named.isPresent()) {
@@ -47,6 +50,18 @@ final class SagaEventHandler<D> {
         }
     }
 
+    /// Of a step's elements, only the one whose index is in the id can have this command.
+    private Optional<Awaiting> awaitedWith(UUID commandId) {
+        return definition.namesInStageOf(decision.first().step()).stream()
+                .map(step -> definition.elementStep(step).isPresent()
+                        ? new ElementName(step, CommandIds.indexIn(commandId)).toString()
+                        : step)
+                .flatMap(name -> decision.awaited(name).stream())
+                .filter(it ->
+                        commandId.equals(definition.commandId(decision.saga().id(), it.leg(), it.step())))
+                .findFirst();
+    }
+
     /// Also the steps of the stage that are done count: the reply may be a repetition of theirs.
     private void takeByType(SagaEvent.Replied reply) {
         var leg = decision.first().leg();
@@ -55,6 +70,9 @@ final class SagaEventHandler<D> {
                 .toList();
         if (fitting.size() > 1) {
             decision.ignore(reply, "it names no command, and fits " + String.join(" and ", fitting));
+        } else if (fitting.stream()
+                .anyMatch(step -> definition.elementStep(step).isPresent())) {
+            decision.ignore(reply, "it names no command, and fits every element of " + fitting.getFirst());
         } else {
             take(
                     reply,

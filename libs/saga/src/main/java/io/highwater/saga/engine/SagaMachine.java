@@ -30,6 +30,8 @@ public final class SagaMachine<D> {
     }
 
     /// Begins a saga: the commands of its first stage go out. Throws what a function of that stage throws.
+    ///
+    /// @throws IllegalArgumentException when the list of a [ForEach] is too long
     public Moved start(Saga<D> saga, Instant now) {
         var decision = new DecisionBuilder<>(definition, copier, saga, initial(now, now), now);
         new SagaEventHandler<>(decision).begin();
@@ -113,12 +115,16 @@ public final class SagaMachine<D> {
     }
 
     /// Makes the state of a saga anew from its history. Commands without a reply go out again, with all their attempts
-    /// and a whole deadline. Refused if the definition has local steps or waits, which no topic knows of.
+    /// and a whole deadline. Refused if the definition has local steps or waits, which no topic knows of, or a
+    /// [ForEach].
     ///
     /// @param saga as it was at its start
     public Decision replay(Saga<D> saga, SagaHistory history, String operator, String reason, Instant now) {
         if (!definition.steps().stream().allMatch(step -> definition.sendsCommand(step.name()))) {
             return new Decision.Refused("%s has local steps or waits, which are not in the log".formatted(definition));
+        }
+        if (!definition.elementTypes().isEmpty()) {
+            return new Decision.Refused("%s has a ForEach step, which cannot be rebuilt".formatted(definition));
         }
         var decision = new DecisionBuilder<>(definition, copier, saga, initial(history.startedAt(), now), now);
         return new HistoryReplayer<>(decision, history)

@@ -1,5 +1,6 @@
 package io.highwater.saga.engine;
 
+import io.highwater.saga.engine.internal.ElementName;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +25,9 @@ import org.jspecify.annotations.Nullable;
 ///   RUNNING, COMPENSATING ⇄ SUSPENDED        by operators: replies count, nothing is sent
 /// ```
 ///
-/// @param steps     each step's progress, in the definition's order
+/// @param steps     each step's progress, in the definition's order. A [ForEach] that has begun is
+/// followed by ranges of
+///                  its elements, such as `book-hotel[0..41]`
 /// @param awaiting  the commands whose replies are awaited, all of one leg; empty when the saga has ended
 /// @param suspended whether an operator has stopped it from sending
 /// @param failure   why the saga compensates, or [Failure#NONE]
@@ -44,7 +47,7 @@ public record SagaState(
     /// A command that has no reply yet, code that is to run, or a wait. An action that has an attempt while its step is
     /// `PENDING` could not begin, because a function of the definition threw.
     ///
-    /// @param step    the step's name, or [SagaDefinition#REJECTION]
+    /// @param step    the step's name, that of an element such as `book-hotel[3]`, or [SagaDefinition#REJECTION]
     /// @param attempt how often it was sent in this round; 0 while it is held back
     /// @param dueAt   when the reply is overdue, the code runs or the wait ends. Null when an operator is needed,
     ///                and except for a wait when the saga is suspended
@@ -104,7 +107,11 @@ public record SagaState(
     /// The ids of the awaited commands, which their replies name as the cause.
     public Set<UUID> awaitedCommands(UUID sagaId) {
         return awaiting.stream()
-                .map(awaited -> CommandIds.of(sagaId, awaited.leg(), awaited.step()))
+                .map(awaited -> ElementName.parse(awaited.step())
+                        .filter(element ->
+                                steps.stream().noneMatch(step -> step.name().equals(awaited.step())))
+                        .map(element -> CommandIds.of(sagaId, awaited.leg(), element))
+                        .orElseGet(() -> CommandIds.of(sagaId, awaited.leg(), awaited.step())))
                 .collect(Collectors.toUnmodifiableSet());
     }
 

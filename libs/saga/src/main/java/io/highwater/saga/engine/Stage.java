@@ -28,9 +28,12 @@ public record Stage<D>(List<Step<D>> steps) {
         return steps.stream().map(Step::name).toList();
     }
 
-    /// `book-flight + book-hotel (compensatable)`
+    /// `book-flight + book-hotel[*] (compensatable)`, where the second is a [ForEach]
     String outline() {
-        return "%s (%s)".formatted(names(steps), kind().name().toLowerCase(Locale.ROOT));
+        var names = steps.stream()
+                .map(step -> step.name() + ElementStep.of(step).map(it -> "[*]").orElse(""))
+                .collect(Collectors.joining(" + "));
+        return "%s (%s)".formatted(names, kind().name().toLowerCase(Locale.ROOT));
     }
 
     private static <D> String names(List<Step<D>> steps) {

@@ -4,7 +4,7 @@ import io.highwater.saga.engine.Decision.Command;
 import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
-import java.util.Objects;
+import java.util.List;
 
 /// Starts a step: sends its command, makes its code due, or begins its wait.
 ///
@@ -18,17 +18,30 @@ final class StepDispatcher<D> {
         this.decision = decision;
     }
 
-    /// Begins the action of a step, or omits it. If a function throws, the step is awaited until its next attempt.
-    void reach(Step<D> step, int attempt) {
-        beginAction(step.name(), attempt, () -> {
-            if (!(step instanceof Step.Conditional<D>) || step.appliesTo(decision.data())) {
-                dispatch(Leg.ACTION, step.name());
+    /// Begins the action of a step or an element, or omits the step. If a function throws, the step is
+    /// awaited until its
+    /// next attempt.
+    void reach(String name, int attempt) {
+        var step = definition.step(name).orElseThrow();
+        var elements = ElementHandler.of(decision, name);
+        beginAction(name, attempt, () -> {
+            if (definition.element(name).isPresent()) {
+                dispatch(Leg.ACTION, name);
+            } else if (step instanceof Step.Conditional<D> && !step.appliesTo(decision.data())) {
+                omit(name, "its condition is not met");
+            } else if (elements.isEmpty()) {
+                dispatch(Leg.ACTION, name);
+            } else if (elements.get().readList()) {
+                decision.stopAwaiting(name);
+                beginAll(Leg.ACTION, elements.get().next(Leg.ACTION));
             } else {
-                decision.stopAwaiting(step.name());
-                decision.mark(step.name(), StepStatus.OMITTED);
-                decision.note(What.STEP_OMITTED, step.name(), "its condition is not met");
+                omit(name, "its list is empty");
             }
         });
+    }
+
+    void beginAll(Leg leg, List<String> steps) {
+        steps.forEach(step -> begin(leg, step));
     }
 
     /// With all its attempts, and without asking its condition.
@@ -49,6 +62,12 @@ final class StepDispatcher<D> {
         } else {
             decision.await(new Awaiting(leg, step, last.attempt() + 1, attemptDeadline(leg, step, last.attempt())));
         }
+    }
+
+    private void omit(String step, String why) {
+        decision.stopAwaiting(step);
+        decision.mark(step, StepStatus.OMITTED);
+        decision.note(What.STEP_OMITTED, step, why);
     }
 
     private void beginAction(String step, int attempt, Runnable beginning) {
@@ -80,9 +99,9 @@ final class StepDispatcher<D> {
             decision.note(What.COMMAND_HELD, step, leg.name());
         } else if (definition.sendsCommand(step)) {
             send(leg, step, 1);
-            markBegun(leg, step);
+            decision.markBegun(leg, step);
         } else {
-            markBegun(leg, step);
+            decision.markBegun(leg, step);
             decision.await(new Awaiting(leg, step, 1, decision.now()));
         }
     }
@@ -128,17 +147,11 @@ final class StepDispatcher<D> {
     private Command command(Leg leg, String step) {
         var saga = decision.saga();
         var exchange = definition.exchange(leg, step);
-        var lacksReply = leg == Leg.COMPENSATION && saga.reply(Leg.ACTION, step).isEmpty();
-        var build = lacksReply && exchange.withoutReply() != null ? exchange.withoutReply() : exchange.command();
-        var message = Objects.requireNonNull(build.apply(decision.ask()), "a command must not be null");
-        return new Command(CommandIds.of(saga.id(), leg, step), exchange.topic(), saga.id(), leg, step, message);
-    }
-
-    private void markBegun(Leg leg, String step) {
-        switch (leg) {
-            case ACTION -> decision.markBegun(step);
-            case COMPENSATION -> decision.mark(step, StepStatus.COMPENSATING);
-            case REJECTION -> {}
-        }
+        var hasReply = leg != Leg.COMPENSATION || saga.reply(Leg.ACTION, step).isPresent();
+        var message = definition
+                .element(step)
+                .map(element -> ElementHandler.of(decision, step).orElseThrow().command(leg, element.index()))
+                .orElseGet(() -> exchange.build(decision.ask(), hasReply));
+        return new Command(definition.commandId(saga.id(), leg, step), exchange.topic(), saga.id(), leg, step, message);
     }
 }

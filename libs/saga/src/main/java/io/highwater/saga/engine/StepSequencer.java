@@ -2,7 +2,10 @@ package io.highwater.saga.engine;
 
 import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.TimelineEntry.What;
+import io.highwater.saga.engine.internal.ElementName;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 
 /// Moves a saga through its definition: forward from stage to stage, and back through the compensations.
@@ -23,8 +26,20 @@ final class StepSequencer<D> {
     }
 
     void enter(Stage<D> stage) {
-        stage.steps().forEach(step -> dispatcher.reach(step, 1));
-        afterReaching(stage);
+        var tooLong = listAboveLimit(stage.names());
+        if (tooLong.isPresent() && decision.canCompensate()) {
+            startCompensation(new Failure(Failure.FAILED, tooLong.get()));
+        } else {
+            stage.names().forEach(step -> dispatcher.reach(step, 1));
+            afterReaching(stage);
+        }
+    }
+
+    /// Says which of these steps has too many elements in the current data, if one has.
+    Optional<String> listAboveLimit(Collection<String> steps) {
+        return steps.stream()
+                .flatMap(step -> ElementHandler.of(decision, step).flatMap(ElementHandler::whyTooLong).stream())
+                .findFirst();
     }
 
     /// Another attempt for steps of the current stage that have [failed to begin][DecisionBuilder#failedToBegin].
@@ -32,15 +47,14 @@ final class StepSequencer<D> {
     /// @param next the number of that attempt, from that of the last one
     void reachAgain(List<Awaiting> failed, IntUnaryOperator next) {
         if (!failed.isEmpty()) {
-            failed.forEach(
-                    it -> dispatcher.reach(definition.step(it.step()).orElseThrow(), next.applyAsInt(it.attempt())));
+            failed.forEach(it -> dispatcher.reach(it.step(), next.applyAsInt(it.attempt())));
             afterReaching(definition.stageOf(failed.getFirst().step()));
         }
     }
 
     private void afterReaching(Stage<D> stage) {
         if (decision.awaited().isEmpty()) {
-            applyReplies(Leg.ACTION, stage.names().getLast());
+            applyReplies(Leg.ACTION, stage.names().getLast(), false);
             forward(stage.names().getLast());
         } else if (stage.kind() == StepKind.WAIT) {
             var begun = stage.names().stream()
@@ -77,6 +91,9 @@ final class StepSequencer<D> {
     /// @param message the success or a refusal of a command or a wait
     void answered(Awaiting awaited, Object message) {
         var replies = definition.replies(awaited.leg(), awaited.step());
+        definition
+                .element(awaited.step())
+                .ifPresent(element -> elementsOf(element).update(awaited.leg(), element.index(), message));
         if (replies.changesData(message)) {
             if (decision.awaited().size() > 1) {
                 // If the update throws, this message is to fail, not the one that ends the stage.
@@ -116,6 +133,7 @@ final class StepSequencer<D> {
                 .orElse(new Failure(Failure.REFUSED, reply));
         decision.stopAwaiting(step);
         decision.mark(step, StepStatus.REFUSED);
+        decision.mark(definition.stepName(step), StepStatus.REFUSED);
         decision.note(What.STEP_REFUSED, step, reply);
         abort(step, reason);
     }
@@ -129,8 +147,16 @@ final class StepSequencer<D> {
         if (definition.waitOf(done.step()).isPresent()) {
             decision.restartDeadline(decision.now());
         }
+        var elements = definition.element(done.step()).map(this::elementsOf);
+        var next = elements.map(it -> it.next(done.leg())).orElse(List.of());
+        if (!next.isEmpty() && hasExpired()) {
+            expireIn(done.step());
+            return;
+        }
+        dispatcher.beginAll(done.leg(), next);
+        elements.ifPresent(it -> it.endIfDone(done.leg()));
         if (decision.awaited().isEmpty()) {
-            applyReplies(done.leg(), done.step());
+            applyReplies(done.leg(), done.step(), done.leg() != Leg.ACTION);
             switch (done.leg()) {
                 case ACTION -> forward(done.step());
                 case COMPENSATION -> compensateNextStage();
@@ -143,7 +169,7 @@ final class StepSequencer<D> {
     /// an action that it overtakes.
     void abort(String step, Failure reason) {
         decision.awaited().forEach(decision::markUnanswered);
-        applyReplies(Leg.ACTION, step);
+        applyReplies(Leg.ACTION, step, true);
         startCompensation(reason);
     }
 
@@ -169,7 +195,7 @@ final class StepSequencer<D> {
         int next = definition.stages().indexOf(definition.stageOf(done)) + 1;
         if (next == definition.stages().size()) {
             end(What.COMPLETED);
-        } else if (decision.isExpiredAt(decision.now()) && !decision.isSuspended()) {
+        } else if (hasExpired()) {
             startCompensation(noteExpiry(done));
         } else {
             new WaitMover<>(decision).applyEarlyMoves();
@@ -177,8 +203,17 @@ final class StepSequencer<D> {
         }
     }
 
-    private void applyReplies(Leg leg, String stepOfStage) {
+    private boolean hasExpired() {
+        return decision.isExpiredAt(decision.now()) && !decision.isSuspended();
+    }
+
+    private ElementHandler<D, ?> elementsOf(ElementName element) {
+        return ElementHandler.of(decision, element.step()).orElseThrow();
+    }
+
+    private void applyReplies(Leg leg, String stepOfStage, boolean turnsBack) {
         for (var step : definition.namesInStageOf(stepOfStage)) {
+            ElementHandler.of(decision, step).ifPresent(elements -> elements.collect(leg, turnsBack));
             decision.saga()
                     .reply(leg, step)
                     .filter(reply -> leg != Leg.ACTION || hasBegun(step))
@@ -213,8 +248,8 @@ final class StepSequencer<D> {
     private void compensateNextStage() {
         for (var stage : definition.stages().reversed()) {
             stage.names().stream()
-                    .filter(step -> decision.status(step).leavesTraces() && definition.hasCompensation(step))
-                    .forEach(step -> dispatcher.begin(Leg.COMPENSATION, step));
+                    .filter(definition::hasCompensation)
+                    .forEach(step -> dispatcher.beginAll(Leg.COMPENSATION, toCompensate(step)));
             if (!decision.awaited().isEmpty()) {
                 return;
             }
@@ -224,6 +259,13 @@ final class StepSequencer<D> {
         } else {
             end(What.REJECTED);
         }
+    }
+
+    /// The step itself, the next of its elements, or nothing.
+    private List<String> toCompensate(String step) {
+        return ElementHandler.of(decision, step)
+                .map(elements -> elements.next(Leg.COMPENSATION))
+                .orElseGet(() -> decision.status(step).leavesTraces() ? List.of(step) : List.of());
     }
 
     private void end(What how) {

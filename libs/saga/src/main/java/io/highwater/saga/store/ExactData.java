@@ -24,8 +24,12 @@ public record ExactData(String json, Map<String, String> types, boolean isLegacy
         this(json, Map.of(), false);
     }
 
-    /// False when the column was changed by hand. Then the column counts.
-    boolean matches(String column) {
+    /// [#IN_COLUMN] when the column was changed by hand, because then the column counts.
+    ExactData checkedAgainst(String column) {
+        return equals(IN_COLUMN) || matches(column) ? this : IN_COLUMN;
+    }
+
+    private boolean matches(String column) {
         return JsonValues.parse(SagaColumns.json(json)).equals(ExactData::compareScalars, JsonValues.parse(column));
     }
 

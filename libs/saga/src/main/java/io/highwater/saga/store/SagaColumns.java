@@ -13,6 +13,12 @@ import java.util.regex.Pattern;
 /// Converts between values and the columns of `saga_instance`.
 final class SagaColumns {
     static final String SAGA = "saga_id, type, version, outline, business_key, data, state, traceparent, updated_at";
+
+    /// The same, but the data of a saga with a `ForEach` step is empty. It contains the list, and most replies do not
+    /// need it.
+    static final String SAGA_WITHOUT_LISTS =
+            SAGA.replace("data", "CASE WHEN outline LIKE '%[*]%' THEN '' ELSE data::text END AS data");
+
     static final String SELECT_SAGA = "SELECT " + SAGA + " FROM saga_instance ";
 
     /// Whether a saga has [released][SagaStore#releaseKey] the key `:key`. The range is for the index: in the next 500
@@ -32,7 +38,7 @@ final class SagaColumns {
     static StoredSaga saga(ResultSet row, boolean hasParked) throws SQLException {
         var state = StateJson.read(row.getString("state"));
         var data = row.getString("data");
-        var exact = state.exactData();
+        var exact = state.exactData() == null ? null : state.exactData().toExactData();
         return new StoredSaga(
                 row.getObject("saga_id", UUID.class),
                 row.getString("type"),
@@ -45,7 +51,7 @@ final class SagaColumns {
                 instant(row, "updated_at"),
                 Objects.requireNonNullElse(state.replies(), Map.of()),
                 hasParked,
-                exact == null ? null : exact.of(data));
+                exact == null || data.isEmpty() ? exact : exact.checkedAgainst(data));
     }
 
     /// Without the id that [SagaStore#releaseKey] has appended.

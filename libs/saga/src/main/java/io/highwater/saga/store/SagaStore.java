@@ -41,7 +41,8 @@ public final class SagaStore {
                     "io/highwater/saga/schema/1-sagas.sql",
                     "io/highwater/saga/schema/2-versions.sql",
                     "io/highwater/saga/schema/3-inputs.sql",
-                    "io/highwater/saga/schema/4-early-inputs.sql"),
+                    "io/highwater/saga/schema/4-early-inputs.sql",
+                    "io/highwater/saga/schema/5-elements.sql"),
             2,
             List.of(
                     new Schema.Mark(1, "saga_instance", "saga_id", "business_key", "state", "wake_at", "failed_turns"),
@@ -49,7 +50,8 @@ public final class SagaStore {
                     new Schema.Mark(2, "saga_instance", "version", "outline"),
                     new Schema.Mark(3, "saga_input", "kind", "payload", "parked_at"),
                     new Schema.Mark(3, "saga_route", "message_type", "seen_at"),
-                    new Schema.Mark(4, "saga_input", "deferred_until")));
+                    new Schema.Mark(4, "saga_input", "deferred_until"),
+                    new Schema.Mark(5, "saga_element", "saga_id", "step", "position", "value", "types", "has_reply")));
 
     private static final String HAS_KEY = "type = :type AND business_key = :key";
 
@@ -107,6 +109,7 @@ public final class SagaStore {
                 .single();
     }
 
+    /// A saga with a `ForEach` step comes without its data: see [#withData].
     public Optional<StoredSaga> lock(UUID sagaId) {
         return current(locking("saga_id = :id").param("id", sagaId));
     }
@@ -121,6 +124,19 @@ public final class SagaStore {
         } while (saga.isEmpty()
                 && jdbc.sql(exists).params(params).query(Boolean.class).single());
         return saga;
+    }
+
+    /// Loads the data of a saga that the caller has locked, if the lock has left it out.
+    public StoredSaga withData(StoredSaga saga) {
+        if (!saga.data().isEmpty()) {
+            return saga;
+        }
+        var data = jdbc.sql(tables.in("SELECT data FROM saga_instance WHERE saga_id = ?"))
+                .param(saga.id())
+                .query(String.class)
+                .single();
+        var exact = saga.exactData();
+        return saga.with(data, exact == null ? null : exact.checkedAgainst(data), saga.replies());
     }
 
     /// Frees the business key of an ended saga, which the caller has locked, and drops what is parked under that key.
@@ -335,7 +351,7 @@ public final class SagaStore {
                 ? "failed_turns > 0 OR EXISTS (SELECT FROM saga_input i WHERE " + ParkedInputs.IS_FOR_SAGA + ")"
                 : "false";
         return jdbc.sql(tables.in("SELECT %s, %s AS has_parked FROM saga_instance s WHERE %s FOR NO KEY UPDATE"
-                .formatted(SagaColumns.SAGA, hasParked, condition)));
+                .formatted(SagaColumns.SAGA_WITHOUT_LISTS, hasParked, condition)));
     }
 
     private Optional<StoredSaga> current(JdbcClient.StatementSpec statement) {

@@ -25,6 +25,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// Thread-safety: any thread.
 public final class SagaViews {
     private static final String NOT_ENDED = "status NOT IN ('COMPLETED', 'REJECTED')";
+    private static final String AWAITED =
+            "SELECT step UNION ALL SELECT jsonb_array_elements(state -> 'alongside') ->> 'step'";
 
     private final JdbcClient jdbc;
     private final Tables tables;
@@ -40,7 +42,7 @@ public final class SagaViews {
 
     /// Which sagas to find; whatever is empty does not restrict.
     ///
-    /// @param step          only sagas that wait for this step
+    /// @param step          only sagas that wait for this step, or for one of its elements
     /// @param startedBefore only sagas that started before then
     /// @param after         the last saga of the page before
     public record Filter(
@@ -125,7 +127,8 @@ public final class SagaViews {
         filter.traceId().ifPresent(id -> conditions.add("substr(traceparent, 4, 32) = :trace", "trace", id));
         filter.step().ifPresent(step -> {
             conditions.add(
-                    "(step = :step OR state -> 'alongside' @> jsonb_build_array(jsonb_build_object('step', :step)))",
+                    "EXISTS (SELECT FROM (%s) AS awaited (name) WHERE name = :step OR starts_with(name, :step || '['))"
+                            .formatted(AWAITED),
                     "step",
                     step);
             if (!step.isEmpty()) {
@@ -167,7 +170,8 @@ public final class SagaViews {
         return select("""
             SELECT saga_instance.*, count FROM saga_instance JOIN (
                 SELECT min(saga_id::text)::uuid AS saga_id, count(*) FROM saga_instance WHERE %s
-                GROUP BY type, version, outline, jsonb_path_query_array(state, '$.steps[*].name')
+                GROUP BY type, version, outline,
+                    CASE outline WHEN '' THEN jsonb_path_query_array(state, '$.steps[*].name') END
             ) AS cohort USING (saga_id) ORDER BY type, version, saga_id\
             """.formatted(NOT_ENDED))
                 .query((row, number) -> new Cohort(row.getLong("count"), SagaColumns.saga(row, number)))

@@ -64,11 +64,10 @@ record StateJson(
     /// See [ExactData].
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Exact(@Nullable String json, @Nullable Map<String, String> types) {
-        ExactData of(String column) {
-            return Optional.ofNullable(json)
-                    .map(text -> new ExactData(text, Objects.requireNonNullElse(types, Map.of()), false))
-                    .filter(exact -> exact.matches(column))
-                    .orElse(ExactData.IN_COLUMN);
+        ExactData toExactData() {
+            return json == null
+                    ? ExactData.IN_COLUMN
+                    : new ExactData(json, Objects.requireNonNullElse(types, Map.of()), false);
         }
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param version     of the definition that it started with
 /// @param outline     of that definition; empty when it was not recorded
-/// @param data        what its commands are built from, as JSON
+/// @param data        what its commands are built from, as JSON; empty if [SagaStore#lock(UUID)] has left it out
 /// @param traceparent trace in which it started; empty when it was not traced
 /// @param replies     see [io.highwater.saga.engine.Saga#replies]
 /// @param hasParked   whether parked inputs may wait for it, as of its lock; false when it was only read

@@ -6,7 +6,8 @@ import io.highwater.saga.engine.Leg;
 public sealed interface Fault {
     Leg leg();
 
-    /// The name of the step, or [io.highwater.saga.engine.SagaDefinition#REJECTION].
+    /// The name of the step, that of an element such as `book-hotel[0]`, or
+    /// [io.highwater.saga.engine.SagaDefinition#REJECTION].
     String step();
 
     /// The step is refused with a message of this type; a local one with such an exception.

@@ -40,6 +40,8 @@ public final class SagaTester<D> {
     /// The id of the saga in every run.
     public static final UUID SAGA_ID = UUID.fromString("00000000-0000-7000-8000-000000000001");
 
+    private static final int FAILING_ELEMENTS = 5;
+
     private final SagaDefinition<D> definition;
     private final String businessKey;
     private final Function<SimulatedStorage<D>, D> data;
@@ -104,7 +106,9 @@ public final class SagaTester<D> {
     }
 
     /// Runs the saga without a fault, with each [Fault] of each step, and with each pair of them. So each
-    /// compensation fails in each way, after each failure that leads to it.
+    /// compensation fails in each way, after each failure that leads to it. Of the elements of a step,
+    /// only the first five
+    /// fail, because the pairs grow with the square of their number. [#run] takes a fault for any element.
     public List<Outcome> runUnderEveryFailure() {
         var faultless = play(List.of());
         var outcomes = new ArrayList<>(List.of(faultless.outcome()));
@@ -134,6 +138,7 @@ public final class SagaTester<D> {
 
     private List<Fault> faultsOf(SimulatedRun<D> run) {
         return run.tasks().stream()
+                .filter(task -> task.indexIn(definition) < FAILING_ELEMENTS)
                 .flatMap(task -> task.faultsIn(definition, participants.examples()).stream())
                 .toList();
     }

@@ -42,6 +42,11 @@ final class SimulatedStorage<D> implements Copier<D> {
     }
 
     @Override
+    public <E> E copyElement(Class<E> type, E element) {
+        return copyOf(element, () -> new DataCodec<>(json, type).write(element).copy());
+    }
+
+    @Override
     public Object copyMessage(Object message) {
         return copyOf(message, () -> JsonCopier.copyMessage(json, message));
     }

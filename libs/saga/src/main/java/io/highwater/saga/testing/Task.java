@@ -5,11 +5,12 @@ import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.Step;
 import io.highwater.saga.engine.StepKind;
 import io.highwater.saga.engine.Wait;
+import io.highwater.saga.engine.internal.ElementName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// One leg of one step: a command, a wait or local code.
+/// One leg of one step or element: a command, a wait or local code.
 record Task(Leg leg, String step) {
     static Task of(Fault fault) {
         return new Task(fault.leg(), fault.step());
@@ -18,6 +19,14 @@ record Task(Leg leg, String step) {
     /// The rejection is sent as a retriable step is.
     StepKind kindIn(SagaDefinition<?> definition) {
         return definition.step(step).map(Step::kind).orElse(StepKind.RETRIABLE);
+    }
+
+    /// That of its element; 0 for a step without elements.
+    int indexIn(SagaDefinition<?> definition) {
+        return ElementName.parse(step)
+                .filter(element -> definition.elementTypes().containsKey(element.step()))
+                .map(ElementName::index)
+                .orElse(0);
     }
 
     /// The type of the message that it waits for from outside, if it does.

@@ -4,15 +4,18 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.highwater.saga.engine.Leg;
 import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.SagaState.StepState;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.Step;
 import io.highwater.saga.engine.StepKind;
 import io.highwater.saga.engine.StepStatus;
 import io.highwater.saga.engine.TimelineEntry;
+import io.highwater.saga.engine.internal.ElementRange;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -52,11 +55,19 @@ record SagaResource(
     ///
     /// @param kind absent when the saga's version is no longer defined
     /// @param topic of its command; absent then too, and for a step without a command
+    /// @param elements of a `ForEach` step that has begun, in their order
     record StepResource(
             String name,
             @Nullable StepKind kind,
             StepStatus state,
-            @Nullable String topic) {}
+            @Nullable String topic,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ElementsResource> elements) {}
+
+    /// Adjacent elements of a step that are in the same state.
+    ///
+    /// @param first index in the step's list, from 0
+    /// @param last inclusive
+    record ElementsResource(int first, int last, StepStatus state) {}
 
     static SagaResource of(
             StoredSaga saga,
@@ -70,11 +81,13 @@ record SagaResource(
                         it.step(), it.leg().name(), it.attempt(), topic(definition, it.leg(), it.step())))
                 .toList();
         var steps = state.steps().stream()
+                .filter(step -> rangeOf(step, saga).isEmpty())
                 .map(step -> new StepResource(
                         step.name(),
                         kind(definition, step.name()),
                         step.status(),
-                        topic(definition, Leg.ACTION, step.name())))
+                        topic(definition, Leg.ACTION, step.name()),
+                        elementsOf(step.name(), saga)))
                 .toList();
         return new SagaResource(
                 saga.id(),
@@ -94,6 +107,20 @@ record SagaResource(
                 signals,
                 steps,
                 timeline);
+    }
+
+    private static List<ElementsResource> elementsOf(String step, StoredSaga saga) {
+        return saga.state().steps().stream()
+                .flatMap(state -> rangeOf(state, saga)
+                        .filter(range -> range.step().equals(step))
+                        .map(range -> new ElementsResource(range.first(), range.last(), state.status()))
+                        .stream())
+                .toList();
+    }
+
+    /// The outline tells a range from a step with such a name, also where the definition is gone.
+    private static Optional<ElementRange> rangeOf(StepState state, StoredSaga saga) {
+        return ElementRange.parse(state.name()).filter(range -> saga.outline().contains(range.step() + "[*]"));
     }
 
     private static @Nullable StepKind kind(@Nullable SagaDefinition<?> definition, String step) {

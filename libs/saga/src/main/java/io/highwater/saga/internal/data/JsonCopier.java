@@ -2,6 +2,7 @@ package io.highwater.saga.internal.data;
 
 import io.highwater.saga.engine.Copier;
 import io.highwater.saga.store.ExactData;
+import java.util.function.Supplier;
 
 /// Copies by storing and loading, so a function sees the same before and after a restart.
 ///
@@ -10,10 +11,10 @@ public final class JsonCopier<D> implements Copier<D> {
     private final SagaJson json;
     private final DataCodec<D> codec;
     private final D loaded;
-    private final ExactData stored;
+    private final Supplier<ExactData> stored;
 
-    /// @param loaded the data that was read from `stored`, and need not be written again
-    public JsonCopier(SagaJson json, DataCodec<D> codec, D loaded, ExactData stored) {
+    /// @param loaded stands for the data in `stored`, and need not be written again
+    public JsonCopier(SagaJson json, DataCodec<D> codec, D loaded, Supplier<ExactData> stored) {
         this.json = json;
         this.codec = codec;
         this.loaded = loaded;
@@ -23,7 +24,14 @@ public final class JsonCopier<D> implements Copier<D> {
     @Override
     @SuppressWarnings("ReferenceEquality") // An `equals` may look only at an id.
     public D copyData(D data) {
-        return data == loaded ? codec.readAgain(stored) : codec.write(data).copy();
+        return data == loaded
+                ? codec.readAgain(stored.get())
+                : codec.write(data).copy();
+    }
+
+    @Override
+    public <E> E copyElement(Class<E> type, E element) {
+        return new DataCodec<>(json, type).write(element).copy();
     }
 
     @Override

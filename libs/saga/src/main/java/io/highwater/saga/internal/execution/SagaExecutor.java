@@ -12,6 +12,8 @@ import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaEvent;
 import io.highwater.saga.engine.SagaMachine;
 import io.highwater.saga.engine.SagaState;
+import io.highwater.saga.engine.internal.ElementValues;
+import io.highwater.saga.internal.element.ElementStore;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
 import io.highwater.saga.store.ExactData;
 import io.highwater.saga.store.SagaStore;
@@ -25,14 +27,19 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.springframework.util.function.SingletonSupplier;
 
 /// Lets the engine decide about a stored saga, and stores the decision. The caller has a transaction, and has the saga
 /// locked. Where this instance cannot run the saga, a `StrandedSagaException` comes before anything is written.
 ///
 /// Thread-safety: any thread.
 public final class SagaExecutor {
+    /// Stands for data that was not loaded. The engine only passes it to its copier, which loads the data then.
+    private static final Object NOT_LOADED = new Object();
+
     private final SagaDefinitionRegistry definitions;
     private final SagaStore store;
+    private final ElementStore elements;
     private final DecisionPublisher publisher;
     private final BiConsumer<UUID, LocalStepKey> localSteps;
     private final Clock clock;
@@ -41,11 +48,13 @@ public final class SagaExecutor {
     public SagaExecutor(
             SagaDefinitionRegistry definitions,
             SagaStore store,
+            ElementStore elements,
             DecisionPublisher publisher,
             BiConsumer<UUID, LocalStepKey> localSteps,
             Clock clock) {
         this.definitions = definitions;
         this.store = store;
+        this.elements = elements;
         this.publisher = publisher;
         this.localSteps = localSteps;
         this.clock = clock;
@@ -57,11 +66,12 @@ public final class SagaExecutor {
         var encoded = definitions.codec(definition).write(data);
         var saga = new Saga<>(UuidV7.next(clock), businessKey, encoded.copy());
         var moved =
-                definitions.machine(definition, saga.data(), encoded.stored()).start(saga, now());
+                definitions.machine(definition, saga.data(), encoded::stored).start(saga, now());
         var stored = firstRow(definition, saga, encoded.stored(), moved.state(), traceparent);
         if (!store.add(stored)) {
             return Optional.empty();
         }
+        elements.save(stored, moved);
         publish(stored, moved);
         return Optional.of(stored);
     }
@@ -96,13 +106,14 @@ public final class SagaExecutor {
 
     /// Writes nothing.
     Moved decide(StoredSaga saga, SagaEvent event) {
-        return saga.state().status().isFinal()
-                ? EndedSaga.on(saga.state(), event, now())
-                : running(saga).on(event);
+        if (saga.state().status().isFinal()) {
+            return EndedSaga.on(saga.state(), event, now());
+        }
+        return (elements.areAwaitedBy(saga) ? runningWithoutData(saga) : running(saga)).on(event);
     }
 
     public Running<?> running(StoredSaga saga) {
-        return running(saga, definitions.toRun(saga));
+        return running(withData(saga), definitions.toRun(saga));
     }
 
     public boolean hasDueCode(StoredSaga saga) {
@@ -118,20 +129,40 @@ public final class SagaExecutor {
     }
 
     /// Returns the saga as it is then.
-    public StoredSaga store(StoredSaga before, Moved moved) {
-        var after = before.with(moved.state(), now());
+    public StoredSaga store(StoredSaga saga, Moved moved) {
         var changed = moved.changed();
+        var hasData = changed != null && !NOT_LOADED.equals(changed.data());
+        var awaitsElements = elements.areAwaitedBy(saga.with(moved.state(), now()));
+        var before = hasData || !awaitsElements ? withData(saga) : saga;
+        var after = before.with(moved.state(), now());
         if (changed != null) {
-            var replies = new HashMap<>(before.replies());
-            replies.keySet().retainAll(changed.replies().keySet());
-            changed.replies().forEach((step, reply) -> replies.computeIfAbsent(step, key -> definitions.write(reply)));
+            after = after.with(after.data(), repliesOf(changed, before));
+        }
+        if (changed != null && hasData) {
             var codec = definitions.codec(definitions.toRun(before));
             var data = codec.update(before.fullData(), changed.data());
-            after = after.with(data.json(), codec.fitsJsonb(data) ? ExactData.IN_COLUMN : data, replies);
+            after = after.with(data.json(), codec.fitsJsonb(data) ? ExactData.IN_COLUMN : data, after.replies());
         }
-        store.move(before, after);
+        store.move(before, awaitsElements ? elements.withExactDataSetAside(after) : after);
+        elements.save(after, moved);
         publish(after, moved);
         return after;
+    }
+
+    private StoredSaga withData(StoredSaga saga) {
+        return store.withData(elements.withExactData(saga));
+    }
+
+    /// Those that were stored before stay as they were written.
+    private Map<String, StoredSaga.Reply> repliesOf(Saga<?> changed, StoredSaga before) {
+        var replies = new HashMap<>(before.replies());
+        replies.keySet().retainAll(changed.replies().keySet());
+        changed.replies().forEach((step, reply) -> {
+            if (!(reply instanceof ElementValues)) {
+                replies.computeIfAbsent(step, key -> definitions.write(reply));
+            }
+        });
+        return replies;
     }
 
     private void publish(StoredSaga saga, Moved moved) {
@@ -142,9 +173,22 @@ public final class SagaExecutor {
     }
 
     private <D> Running<D> running(StoredSaga stored, SagaDefinition<D> definition) {
-        var saga = definitions.read(stored, definition);
+        var saga = elements.attachTo(definitions.read(stored, definition), stored);
         return new Running<>(
-                definitions.machine(definition, saga.data(), stored.fullData()), saga, stored.state(), now());
+                definitions.machine(definition, saga.data(), stored::fullData), saga, stored.state(), now());
+    }
+
+    /// The data contains the list, so loading it for the reply to each element would take quadratic time.
+    @SuppressWarnings("unchecked") // No function of the definition gets the placeholder.
+    private Running<Object> runningWithoutData(StoredSaga stored) {
+        var definition = (SagaDefinition<Object>) definitions.toRun(stored);
+        var data = SingletonSupplier.of(() -> {
+            var whole = withData(stored);
+            definitions.readData(whole, definition); // Copies are read without the checks.
+            return whole.fullData();
+        });
+        var saga = elements.attachTo(definitions.withReplies(stored, NOT_LOADED), stored);
+        return new Running<>(definitions.machine(definition, NOT_LOADED, data::obtain), saga, stored.state(), now());
     }
 
     /// The database keeps microseconds; what is compared with it should not be finer.

@@ -4,6 +4,8 @@ import io.highwater.outbox.LogText;
 import io.highwater.saga.engine.Leg;
 import io.highwater.saga.engine.SagaState.StepState;
 import io.highwater.saga.engine.TimelineEntry;
+import io.highwater.saga.engine.internal.ElementName;
+import io.highwater.saga.engine.internal.ElementRange;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -85,8 +87,14 @@ public record TimelineLogger(boolean withBusinessKey) {
     }
 
     private static String numbered(StoredSaga saga, String step) {
-        var steps = saga.state().steps().stream().map(StepState::name).toList();
-        return "step %s/%s %s".formatted(steps.indexOf(step) + 1, steps.size(), step);
+        var steps = saga.state().steps().stream()
+                .map(StepState::name)
+                .filter(name -> ElementRange.parse(name).isEmpty())
+                .toList();
+        var owner = steps.contains(step)
+                ? step
+                : ElementName.parse(step).map(ElementName::step).orElse(step);
+        return "step %s/%s %s".formatted(steps.indexOf(owner) + 1, steps.size(), step);
     }
 
     private static String age(StoredSaga saga, TimelineEntry entry) {

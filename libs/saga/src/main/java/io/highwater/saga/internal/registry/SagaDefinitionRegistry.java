@@ -62,6 +62,10 @@ public final class SagaDefinitionRegistry {
         return all().stream().flatMap(it -> it.steps().stream()).anyMatch(step -> step.kind() == StepKind.LOCAL);
     }
 
+    public boolean hasElements() {
+        return all().stream().anyMatch(it -> !it.elementTypes().isEmpty());
+    }
+
     /// Whether a wait in any version of the type takes this message.
     public boolean isSignal(String type, Object message) {
         return all().stream().anyMatch(it -> it.type().equals(type) && it.isSignal(message));
@@ -111,8 +115,13 @@ public final class SagaDefinitionRegistry {
         return new DataCodec<>(json, definition);
     }
 
-    /// @param loaded the data that was read from `stored`
-    public <D> SagaMachine<D> machine(SagaDefinition<D> definition, D loaded, ExactData stored) {
+    /// For the elements of a step.
+    public <E> DataCodec<E> codec(Class<E> type) {
+        return new DataCodec<>(json, type);
+    }
+
+    /// @param loaded stands for the data in `stored`
+    public <D> SagaMachine<D> machine(SagaDefinition<D> definition, D loaded, Supplier<ExactData> stored) {
         return new SagaMachine<>(definition, new JsonCopier<>(json, codec(definition), loaded, stored));
     }
 
@@ -124,6 +133,21 @@ public final class SagaDefinitionRegistry {
 
     /// @throws StrandedSagaException when the stored data or replies do not fit the definition's classes
     public <D> Saga<D> read(StoredSaga saga, SagaDefinition<D> definition) {
+        return withReplies(saga, readData(saga, definition));
+    }
+
+    /// @throws StrandedSagaException when the stored data does not fit the definition's class
+    public <D> D readData(StoredSaga saga, SagaDefinition<D> definition) {
+        return read(saga, definition.dataType(), () -> codec(definition).read(saga.fullData()));
+    }
+
+    /// @throws StrandedSagaException when the stored element does not fit its class
+    public Object readElement(StoredSaga saga, Class<?> type, ExactData element) {
+        return read(saga, type, () -> codec(type).read(element));
+    }
+
+    /// @throws StrandedSagaException when the stored replies do not fit the definition's classes
+    public <D> Saga<D> withReplies(StoredSaga saga, D data) {
         var replies = new HashMap<String, Object>();
         saga.replies().forEach((step, reply) -> {
             var type = messageTypes
@@ -132,11 +156,7 @@ public final class SagaDefinitionRegistry {
                             saga, "which no longer reads %s: restore that reply".formatted(reply.type())));
             replies.put(step, read(saga, type, () -> new DataCodec<>(json, type).readMessage(reply.json())));
         });
-        return new Saga<>(
-                saga.id(),
-                saga.businessKey(),
-                read(saga, definition.dataType(), () -> codec(definition).read(saga.fullData())),
-                replies);
+        return new Saga<>(saga.id(), saga.businessKey(), data, replies);
     }
 
     private <T> T read(StoredSaga saga, Class<?> type, Supplier<T> reading) {

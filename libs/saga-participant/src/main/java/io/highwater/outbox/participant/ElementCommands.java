@@ -1,0 +1,34 @@
+package io.highwater.outbox.participant;
+
+import io.highwater.outbox.CurrentMessage;
+import io.highwater.outbox.Envelope;
+import java.util.Optional;
+import java.util.UUID;
+
+/// Recognizes the command for one element of a saga's `ForEach` step by its id. That is a UUID of version 8, whose
+/// lower half is that of the saga's id, with the element's index in the last 16 bits. Unlike a header, the id survives
+/// every relay, retry and redrive.
+final class ElementCommands {
+    private static final long INDEX_BITS = 0xFFFF;
+
+    private ElementCommands() {}
+
+    /// `[3]` while such a command of this saga is handled, and otherwise empty.
+    static String suffixOfCurrent(UUID sagaId) {
+        return CurrentMessage.get()
+                .flatMap(ElementCommands::idOf)
+                .filter(id -> id.version() == 8)
+                .map(UUID::getLeastSignificantBits)
+                .filter(bits -> (bits & ~INDEX_BITS) == (sagaId.getLeastSignificantBits() & ~INDEX_BITS))
+                .map(bits -> "[" + (bits & INDEX_BITS) + "]")
+                .orElse("");
+    }
+
+    private static Optional<UUID> idOf(Envelope message) {
+        try {
+            return Optional.of(UUID.fromString(message.id()));
+        } catch (IllegalArgumentException e) { // Other producers may use any text.
+            return Optional.empty();
+        }
+    }
+}

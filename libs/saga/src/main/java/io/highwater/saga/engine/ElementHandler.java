@@ -1,0 +1,146 @@
+package io.highwater.saga.engine;
+
+import io.highwater.saga.engine.Exchange.Ask;
+import io.highwater.saga.engine.TimelineEntry.What;
+import io.highwater.saga.engine.internal.ElementName;
+import io.highwater.saga.engine.internal.ElementValues;
+import io.highwater.saga.engine.internal.ElementValues.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Keeps the elements of one [ForEach] step: which come next, what they send, and what their replies make of them.
+/// Everything else treats an element as a step that runs in parallel with others.
+///
+/// Lives for one call; not thread-safe.
+record ElementHandler<D, E>(DecisionBuilder<D> decision, ElementStep<D, E> step) {
+    /// For the name of such a step, or of one of its elements. Empty for other steps.
+    static <D> Optional<ElementHandler<D, ?>> of(DecisionBuilder<D> decision, String name) {
+        var definition = decision.definition();
+        return definition.elementStep(definition.stepName(name)).map(step -> new ElementHandler<>(decision, step));
+    }
+
+    /// Empty if the list is within the limit, or cannot be told from the current data.
+    Optional<String> whyTooLong() {
+        try {
+            var data = decision.data();
+            return decision.definition().step(step.name()).orElseThrow().appliesTo(data)
+                    ? step.whyTooLong(step.elementsOf(data))
+                    : Optional.empty();
+        } catch (RuntimeException e) { // Earlier steps may have to fill in the data. If not, the step notes this.
+            return Optional.empty();
+        }
+    }
+
+    /// Takes the elements from the data, and returns whether there are any. Throws what the list's function throws.
+    ///
+    /// @throws IllegalArgumentException when there are too many, or one cannot be stored
+    boolean readList() {
+        var given = step.elementsOf(decision.data());
+        step.whyTooLong(given).ifPresent(why -> {
+            throw new IllegalArgumentException(why);
+        });
+        var copies = given.stream().map(this::copyOf).toList();
+        if (!copies.isEmpty()) {
+            decision.statuses().addElements(step.name(), copies.size());
+            store(ElementValues.of(copies));
+        }
+        return !copies.isEmpty();
+    }
+
+    /// The elements that may begin this leg now. Compensations go backwards, so that those in flight are blocked first.
+    List<String> next(Leg leg) {
+        var next = new ArrayList<String>();
+        long free = step.maxConcurrency() - awaitedCount();
+        int count = decision.statuses().elementCount(step.name());
+        for (int position = 0; position < count && next.size() < free; position++) {
+            int index = leg == Leg.ACTION ? position : count - 1 - position;
+            var status = decision.statuses().get(step.name(), index);
+            if (leg == Leg.ACTION ? status == StepStatus.PENDING : needsCompensation(status)) {
+                var name = new ElementName(step.name(), index).toString();
+                if (decision.awaited(name).isEmpty()) {
+                    next.add(name);
+                }
+            }
+        }
+        return next;
+    }
+
+    /// Call it after the next elements have begun.
+    void endIfDone(Leg leg) {
+        if (awaitedCount() == 0) {
+            decision.mark(step.name(), leg == Leg.ACTION ? StepStatus.SUCCEEDED : StepStatus.COMPENSATED);
+        }
+    }
+
+    Object command(Leg leg, int index) {
+        var element = values().get(index);
+        var saga = decision.saga().forElement(index, copyOf(element.value()));
+        return step.exchange(leg).build(new Ask<>(saga, decision.failure()), leg == Leg.ACTION || element.hasReply());
+    }
+
+    /// Throws what the function of the reply throws.
+    void update(Leg leg, int index, Object reply) {
+        var replies = step.exchange(leg).replies();
+        if (replies.changesData(reply)) {
+            var element = values().get(index);
+            var value =
+                    replies.dataAfter(copyOf(element.value()), decision.copier().copyMessage(reply));
+            store(values().with(index, new Element(copyOf(value), element.hasReply() || leg == Leg.ACTION)));
+        }
+    }
+
+    /// Puts the elements into the data, at the end of this leg of their stage.
+    ///
+    /// @param turnsBack then a function that throws is only noted, because nothing may keep a saga from
+    /// compensating
+    void collect(Leg leg, boolean turnsBack) {
+        // Replies to elements come without the data. It is loaded here, where a failure does not count as a function's.
+        var data = decision.data();
+        var collector = step.collector();
+        if (collector == null
+                || decision.statuses().elementCount(step.name()) == 0
+                || (leg == Leg.COMPENSATION && step.exchange(leg).updates().isEmpty())) {
+            return;
+        }
+        var values = values().values();
+        Runnable update = () -> {
+            var elements = values.stream().map(this::copyOf).collect(Collectors.toCollection(ArrayList::new));
+            var changed = Objects.requireNonNull(collector.apply(data, elements), "a saga's data must not be null");
+            decision.change(decision.saga().withData(decision.copyOf(changed)));
+            decision.note(What.DATA_CHANGED, step.name(), "the elements of " + step.name());
+        };
+        if (turnsBack) {
+            decision.succeeds(step.name(), () -> "the elements are not collected", update);
+        } else {
+            update.run();
+        }
+    }
+
+    private long awaitedCount() {
+        var prefix = step.name() + "[";
+        return decision.awaited().stream()
+                .filter(awaited -> awaited.step().startsWith(prefix))
+                .count();
+    }
+
+    private static boolean needsCompensation(StepStatus status) {
+        return status.leavesTraces() && status != StepStatus.COMPENSATING;
+    }
+
+    private ElementValues values() {
+        return decision.saga().elements(step.name());
+    }
+
+    private void store(ElementValues values) {
+        decision.change(decision.saga().withElements(step.name(), values));
+    }
+
+    private E copyOf(Object value) {
+        Objects.requireNonNull(value, () -> "an element of %s is null".formatted(step.name()));
+        return decision.copier()
+                .copyElement(step.elementType(), step.elementType().cast(value));
+    }
+}

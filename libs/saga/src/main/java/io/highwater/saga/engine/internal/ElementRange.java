@@ -1,0 +1,26 @@
+package io.highwater.saga.engine.internal;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Names adjacent elements that have the same status in a saga's state: `book-hotel[0..41]`. Ranges keep the state
+/// small, however long the list is.
+///
+/// @param last inclusive
+public record ElementRange(String step, int first, int last) {
+    private static final Pattern FORMAT = Pattern.compile("(?s)(.+)\\[(\\d{1,4})\\.\\.(\\d{1,4})]");
+
+    /// An ordinary step may have such a name too, so the caller must rule that out where it matters.
+    public static Optional<ElementRange> parse(String name) {
+        var parts = FORMAT.matcher(name);
+        return name.endsWith("]") && parts.matches()
+                ? Optional.of(new ElementRange(
+                        parts.group(1), Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3))))
+                : Optional.empty();
+    }
+
+    @Override
+    public String toString() {
+        return step + "[" + first + ".." + last + "]";
+    }
+}

@@ -1,0 +1,83 @@
+package io.highwater.saga.engine.internal;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The elements of one step: those that are stored, and the changes to them. A decision loads only the elements that it
+/// needs, so a reply costs the same however long the list is.
+///
+/// Thread-safety: immutable, apart from its loader.
+public final class ElementValues {
+    private static final String KEY_PREFIX = "ELEMENTS/";
+
+    /// Null when all elements are among the changes.
+    private final @Nullable Loader stored;
+
+    /// By index. An array, because it is copied for each change.
+    private final @Nullable Element[] changed;
+
+    /// @param hasReply whether a reply to its action has changed it
+    public record Element(Object value, boolean hasReply) {}
+
+    /// Loads the stored elements of one step, each at most once.
+    public interface Loader {
+        Element get(int index);
+
+        /// In their order.
+        List<Element> all();
+    }
+
+    private ElementValues(@Nullable Loader stored, @Nullable Element[] changed) {
+        this.stored = stored;
+        this.changed = changed;
+    }
+
+    /// Of a step that begins.
+    public static ElementValues of(List<?> values) {
+        return new ElementValues(
+                null, values.stream().map(value -> new Element(value, false)).toArray(Element[]::new));
+    }
+
+    public static ElementValues storedIn(Loader loader) {
+        return new ElementValues(loader, new Element[0]);
+    }
+
+    /// Under which a saga has them among its replies.
+    public static String keyOf(String step) {
+        return KEY_PREFIX + step;
+    }
+
+    public Element get(int index) {
+        var element = index < changed.length ? changed[index] : null;
+        return element == null ? Objects.requireNonNull(stored).get(index) : element;
+    }
+
+    public List<Object> values() {
+        var all = stored == null ? List.<Element>of() : stored.all();
+        return IntStream.range(0, Math.max(all.size(), changed.length))
+                .mapToObj(index -> get(index).value())
+                .toList();
+    }
+
+    public ElementValues with(int index, Element element) {
+        var more = Arrays.copyOf(changed, Math.max(changed.length, index + 1));
+        more[index] = element;
+        return new ElementValues(stored, more);
+    }
+
+    /// By index, what is not stored yet.
+    public Map<Integer, Element> changes() {
+        var changes = new HashMap<Integer, Element>();
+        for (int index = 0; index < changed.length; index++) {
+            if (changed[index] != null) {
+                changes.put(index, changed[index]);
+            }
+        }
+        return changes;
+    }
+}

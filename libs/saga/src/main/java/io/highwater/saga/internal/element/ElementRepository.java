@@ -1,0 +1,86 @@
+package io.highwater.saga.internal.element;
+
+import io.highwater.outbox.schema.Catalog;
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.outbox.schema.Tables;
+import io.highwater.saga.store.ExactData;
+import io.highwater.saga.store.SagaStore;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The table `saga_element`. The caller has a transaction, and has the saga locked.
+///
+/// Thread-safety: any thread.
+public final class ElementRepository {
+    private static final int SCHEMA_VERSION = 5;
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final TypeReference<Map<String, String>> TYPES = new TypeReference<>() {};
+
+    private final JdbcClient jdbc;
+    private final Tables tables;
+
+    public ElementRepository(DataSource database, Tables tables) {
+        this.jdbc = JdbcClient.create(database);
+        this.tables = tables;
+    }
+
+    record Row(int index, ExactData value, boolean hasReply) {}
+
+    /// @throws SetupException when the table is missing, as it may be where tables are made by hand
+    public void requireTable() {
+        if (new Catalog(jdbc, tables).versionOf(SagaStore.SCHEMA) < SCHEMA_VERSION) {
+            throw new SetupException("A saga has a ForEach step, which needs the table %s: apply the scripts up to %s."
+                    .formatted(
+                            tables.nameOf("saga_element"),
+                            SagaStore.SCHEMA.scripts().get(SCHEMA_VERSION - 1)));
+        }
+    }
+
+    /// In their order, from `first` to `last` inclusive.
+    List<Row> find(UUID sagaId, String step, int first, int last) {
+        return jdbc.sql(tables.in("""
+            SELECT position, value, types, has_reply FROM saga_element
+            WHERE saga_id = ? AND step = ? AND position BETWEEN ? AND ? ORDER BY position\
+            """))
+                .params(sagaId, step, first, last)
+                .query((row, number) -> new Row(
+                        row.getInt("position"),
+                        new ExactData(row.getString("value"), JSON.readValue(row.getString("types"), TYPES), false),
+                        row.getBoolean("has_reply")))
+                .list();
+    }
+
+    void save(UUID sagaId, String step, List<Row> rows) {
+        jdbc.sql(tables.in("""
+            INSERT INTO saga_element (saga_id, step, position, value, types, has_reply)
+            SELECT ?, ?, position::integer, value, types, has_reply::boolean
+            FROM unnest(?, ?, ?, ?) AS element (position, value, types, has_reply)
+            ON CONFLICT (saga_id, step, position) DO UPDATE
+            SET value = excluded.value, types = excluded.types, has_reply = excluded.has_reply\
+            """))
+                .params(
+                        sagaId,
+                        step,
+                        column(rows, Row::index),
+                        column(rows, row -> row.value().json()),
+                        column(rows, row -> JSON.writeValueAsString(row.value().types())),
+                        column(rows, Row::hasReply))
+                .update();
+    }
+
+    void delete(UUID sagaId) {
+        jdbc.sql(tables.in("DELETE FROM saga_element WHERE saga_id = ?"))
+                .param(sagaId)
+                .update();
+    }
+
+    private static String[] column(List<Row> rows, Function<Row, Object> value) {
+        return rows.stream().map(value).map(Object::toString).toArray(String[]::new);
+    }
+}
