@@ -5,6 +5,7 @@ import io.highwater.catalog.ServiceCatalog;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -40,19 +41,47 @@ public record Saga(
     /// One step and its progress.
     ///
     /// @param kind absent when the orchestrator lacks the saga's version
+    /// @param elements absent unless it runs for each element of a list, and has begun
     public record Step(
             String name,
             @Nullable String kind,
             String state,
-            @Nullable String topic) {
+            @Nullable String topic,
+            @Nullable List<Elements> elements) {
         public String service() {
             return isOwn() ? "saga-orchestrator" : serviceOf(topic);
+        }
+
+        private boolean isAwaitedAs(String awaited) {
+            return name.equals(awaited) || (elements != null && awaited.startsWith(name + "["));
+        }
+
+        /// @param pending the state to show for elements that have not begun
+        private List<ElementCount> elementCounts(String pending) {
+            var counts = new LinkedHashMap<String, Integer>();
+            for (var range : Objects.requireNonNullElse(elements, List.<Elements>of())) {
+                counts.merge(
+                        range.state.equals("PENDING") ? pending : range.state,
+                        range.last - range.first + 1,
+                        Integer::sum);
+            }
+            return counts.entrySet().stream()
+                    .map(count -> new ElementCount(count.getValue(), count.getKey()))
+                    .toList();
         }
 
         private boolean isOwn() {
             return Objects.equals(kind, "LOCAL") || Objects.equals(kind, "WAIT");
         }
     }
+
+    /// Adjacent elements of a step that are in the same state.
+    ///
+    /// @param last inclusive
+    public record Elements(int first, int last, String state) {}
+
+    /// How many elements of a step are in a state.
+    public record ElementCount(int count, String state) {}
 
     /// One line of its history.
     ///
@@ -63,7 +92,7 @@ public record Saga(
     ///
     /// @param state   `NEVER` for one that will not run
     /// @param attempt 0 unless its answer is awaited
-    public record Progress(String name, String service, String state, int attempt) {
+    public record Progress(String name, String service, String state, int attempt, List<ElementCount> elements) {
         public boolean isNever() {
             return state.equals("NEVER");
         }
@@ -83,8 +112,19 @@ public record Saga(
                         step.name,
                         step.service(),
                         hasFailed && step.state.equals("PENDING") ? "NEVER" : step.state,
-                        awaiting != null && awaiting.step.equals(step.name) ? awaiting.attempt : 0))
+                        awaiting != null && step.isAwaitedAs(awaiting.step) ? awaiting.attempt : 0,
+                        step.elementCounts(hasFailed ? "NOT_BEGUN" : "PENDING")))
                 .toList();
+    }
+
+    /// The step that it is at. For an element that is the whole step, so that an action reaches all awaited elements.
+    public String awaitedStep() {
+        var awaited = awaiting == null ? "" : awaiting.step;
+        return steps.stream()
+                .filter(step -> step.isAwaitedAs(awaited))
+                .map(Step::name)
+                .findFirst()
+                .orElse(awaited);
     }
 
     /// The service that is to reply; absent when it has ended, or is at a wait or a local step.

@@ -17,6 +17,11 @@ record SagaAction(String path, String label, String effect) {
             new SagaAction("suspend", "Suspend", "Sends no command until the saga is resumed. Answers still count."),
             new SagaAction("resume", "Resume", "Lets a suspended saga go on."));
 
+    /// Only one element is skipped at a time, because somebody has done just that one by hand.
+    boolean isSkip() {
+        return path.equals("skip-step");
+    }
+
     static SagaAction at(String path) {
         return ALL.stream()
                 .filter(action -> action.path.equals(path))

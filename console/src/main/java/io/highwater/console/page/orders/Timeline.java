@@ -92,7 +92,8 @@ record Timeline(List<Saga> sagas, List<Notification> notifications) {
                 .collect(Collectors.joining(" · "));
         String what = entry.what().equals("TURNED_BACK") ? "COMPENSATES" : entry.what();
         String title = "Saga: " + what.replace('_', ' ').toLowerCase(Locale.ROOT);
-        return new Moment(entry.what() + entry.at(), entry.at(), "saga-orchestrator", title, detail, "", null);
+        return new Moment(
+                entry.what() + entry.step() + entry.at(), entry.at(), "saga-orchestrator", title, detail, "", null);
     }
 
     private static Moment moment(Notification told, Notification.Attempt attempt) {

@@ -1,11 +1,22 @@
 package io.highwater.examples.trips;
 
+import static io.highwater.examples.trips.Messages.COMMANDS;
 import static io.highwater.examples.trips.Messages.REPLIES;
 import static io.highwater.examples.trips.TripSagas.TYPE;
+import static io.highwater.examples.trips.TripSagas.approval;
 import static io.highwater.examples.trips.TripSagas.book;
+import static io.highwater.examples.trips.TripSagas.booking;
 import static io.highwater.examples.trips.TripSagas.charge;
+import static io.highwater.examples.trips.TripSagas.invoice;
+import static java.util.Objects.requireNonNull;
 
+import io.highwater.examples.trips.Messages.Booked;
+import io.highwater.examples.trips.Messages.Cancel;
+import io.highwater.examples.trips.Messages.CancelHotel;
+import io.highwater.examples.trips.Messages.Cancelled;
+import io.highwater.saga.engine.Exchange;
 import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.Step;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -28,6 +39,26 @@ class EarlierVersions {
         return SagaDefinition.of(TYPE, 2, Trip.class)
                 .parallel(book("flight"), book("hotel"), book("car"))
                 .step(charge())
+                .repliesOn(REPLIES)
+                .build();
+    }
+
+    /// Adds the approval and the invoice, and cancels its one hotel by the number from the reply.
+    @Bean
+    static SagaDefinition<Trip> tripVersion3(Invoices invoices) {
+        Exchange<Trip> cancel = Exchange.ask(
+                COMMANDS,
+                ask -> new CancelHotel(ask.sagaId(), requireNonNull(ask.data().hotelBooking())),
+                Cancelled.class);
+        var hotel = Step.compensatable(
+                "book-hotel",
+                booking("hotel").onReply(Booked.class, (trip, booked) -> trip.withHotelBooking(booked.number())),
+                cancel.orWithoutReply(ask -> new Cancel(ask.sagaId(), "hotel")).skippable());
+        return SagaDefinition.of(TYPE, 3, Trip.class)
+                .parallel(book("flight"), hotel, book("car"))
+                .step(approval())
+                .step(charge())
+                .step(invoice(invoices))
                 .repliesOn(REPLIES)
                 .build();
     }

@@ -22,7 +22,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
 /// The participants: the airline, the hotel, the car rental and the bank. Each would be a service with a topic and a
-/// database of its own.
+/// database of its own. [SagaSteps] keeps the hotels of one trip apart, although they share the step name `hotel`.
 @Component
 @EveryDelivery
 @KafkaListener(groupId = "partners", topics = COMMANDS)

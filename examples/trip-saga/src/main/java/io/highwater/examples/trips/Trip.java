@@ -1,24 +1,40 @@
 package io.highwater.examples.trips;
 
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The data of a saga.
 ///
-/// @param hotelBooking null until the hotel has replied
+/// @param stays        empty for trips that were stored before version 4
+/// @param hotelBooking of the only hotel of version 3, once it has replied
 record Trip(
         String id,
         String destination,
         long priceCents,
+        List<Stay> stays,
         @Nullable UUID hotelBooking) {
     private static final long APPROVAL_ABOVE_CENTS = 200_000;
 
-    Trip(String id, String destination, long priceCents) {
-        this(id, destination, priceCents, null);
+    Trip {
+        stays = stays == null ? List.of() : List.copyOf(stays);
+    }
+
+    /// With a hotel in each town on the way, and one at the destination.
+    static Trip of(String id, List<String> via, String destination, long priceCents) {
+        var stays = Stream.concat(via.stream(), Stream.of(destination))
+                .map(town -> new Stay(town, null))
+                .toList();
+        return new Trip(id, destination, priceCents, stays, null);
+    }
+
+    Trip withStays(List<Stay> booked) {
+        return new Trip(id, destination, priceCents, booked, hotelBooking);
     }
 
     Trip withHotelBooking(UUID number) {
-        return new Trip(id, destination, priceCents, number);
+        return new Trip(id, destination, priceCents, stays, number);
     }
 
     boolean needsApproval() {

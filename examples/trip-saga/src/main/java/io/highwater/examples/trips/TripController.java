@@ -4,7 +4,9 @@ import io.highwater.examples.trips.Messages.Approved;
 import io.highwater.examples.trips.Messages.Denied;
 import io.highwater.saga.SagaEnded;
 import io.highwater.saga.Sagas;
+import io.highwater.saga.engine.ForEach;
 import io.highwater.saga.engine.SagaStatus;
+import java.util.List;
 import java.util.UUID;
 import org.springframework.context.event.EventListener;
 import org.springframework.http.HttpStatus;
@@ -16,6 +18,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
 
 /// Takes a trip and its approval, and shows its status.
 @RestController
@@ -31,8 +34,14 @@ class TripController {
     /// The row, the saga and its first commands are committed together.
     @PostMapping("/trips")
     @Transactional
-    String book(@RequestParam String destination, @RequestParam long priceCents) {
-        var trip = new Trip(UUID.randomUUID().toString(), destination, priceCents);
+    String book(
+            @RequestParam(defaultValue = "") List<String> via,
+            @RequestParam String destination,
+            @RequestParam long priceCents) {
+        if (via.size() >= ForEach.MAX_ELEMENTS) {
+            throw new ResponseStatusException(HttpStatus.BAD_REQUEST, "via names too many towns");
+        }
+        var trip = Trip.of(UUID.randomUUID().toString(), via, destination, priceCents);
         jdbc.sql("INSERT INTO trip VALUES (?, 'PENDING')").param(trip.id()).update();
         sagas.start(TripSagas.TYPE, trip.id(), trip);
         return trip.id();

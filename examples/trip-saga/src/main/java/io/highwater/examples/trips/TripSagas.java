@@ -17,6 +17,7 @@ import io.highwater.examples.trips.Messages.Denied;
 import io.highwater.examples.trips.Messages.SoldOut;
 import io.highwater.saga.engine.Exchange;
 import io.highwater.saga.engine.Failure;
+import io.highwater.saga.engine.ForEach;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.Step;
 import java.time.Duration;
@@ -29,34 +30,52 @@ class TripSagas {
     static final String TYPE = "trip";
 
     @Bean
-    static SagaDefinition<Trip> tripVersion3(Invoices invoices) {
-        return SagaDefinition.of(TYPE, 3, Trip.class)
-                .parallel(book("flight"), hotel(), book("car"))
-                .step(approval().onlyIf(Trip::needsApproval))
+    static SagaDefinition<Trip> tripVersion4(Invoices invoices) {
+        return SagaDefinition.of(TYPE, 4, Trip.class)
+                .parallel(book("flight"), hotels(5), book("car"))
+                .step(approval())
                 .step(charge())
-                .step(Step.local("write-invoice", ask -> {
-                    invoices.write(ask.data());
-                    return ask.data();
-                }))
+                .step(invoice(invoices))
                 .repliesOn(REPLIES)
                 .build();
     }
 
-    /// Is cancelled by the number from its reply. If the saga turns back before that has come, by the saga's id.
-    private static Step<Trip> hotel() {
-        Exchange<Trip> cancel = Exchange.ask(
+    /// Each hotel is cancelled by the number from its reply. If the saga turns back before that has come, by the saga's
+    /// id.
+    static Step<Trip> hotels(int atOnce) {
+        Exchange<Stay> book = Exchange.ask(
                 COMMANDS,
-                ask -> new CancelHotel(ask.sagaId(), requireNonNull(ask.data().hotelBooking())),
+                ask -> new Book(
+                        ask.sagaId(),
+                        ask.saga().businessKey(),
+                        "hotel",
+                        ask.data().town()),
+                Booked.class);
+        Exchange<Stay> cancel = Exchange.ask(
+                COMMANDS,
+                ask -> new CancelHotel(ask.sagaId(), requireNonNull(ask.data().booking())),
                 Cancelled.class);
-        return Step.compensatable(
-                "book-hotel",
-                booking("hotel").onReply(Booked.class, (trip, booked) -> trip.withHotelBooking(booked.number())),
-                cancel.orWithoutReply(ask -> new Cancel(ask.sagaId(), "hotel")).skippable());
+        return ForEach.of(Trip::stays, Stay.class)
+                .maxConcurrency(atOnce)
+                .collect(Trip::withStays)
+                .step(Step.compensatable(
+                        "book-hotel",
+                        orSoldOut(book).onReply(Booked.class, (stay, booked) -> stay.withBooking(booked.number())),
+                        cancel.orWithoutReply(ask -> new Cancel(ask.sagaId(), "hotel"))
+                                .skippable()));
     }
 
-    private static Step<Trip> approval() {
+    static Step<Trip> approval() {
         return Step.<Trip>waitFor("approval", Approved.class, Duration.ofDays(3))
-                .orRefusal(Denied.class, _ -> new Failure("DENIED", "by the manager"));
+                .orRefusal(Denied.class, _ -> new Failure("DENIED", "by the manager"))
+                .onlyIf(Trip::needsApproval);
+    }
+
+    static Step<Trip> invoice(Invoices invoices) {
+        return Step.local("write-invoice", ask -> {
+            invoices.write(ask.data());
+            return ask.data();
+        });
     }
 
     static Step<Trip> book(String item) {
@@ -64,11 +83,15 @@ class TripSagas {
         return Step.compensatable("book-" + item, booking(item), cancel.skippable());
     }
 
-    private static Exchange<Trip> booking(String item) {
+    static Exchange<Trip> booking(String item) {
         Exchange<Trip> book = Exchange.ask(
                 COMMANDS,
                 ask -> new Book(ask.sagaId(), ask.data().id(), item, ask.data().destination()),
                 Booked.class);
+        return orSoldOut(book);
+    }
+
+    private static <D> Exchange<D> orSoldOut(Exchange<D> book) {
         return book.orRefusal(SoldOut.class, soldOut -> new Failure("SOLD_OUT", "no " + soldOut.item()));
     }
 

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 
 /// The definitions alone: no Spring, no broker, no database.
 class TripSagasTest {
-    private static final SagaDefinition<Trip> TRIP = TripSagas.tripVersion3(_ -> {});
+    private static final SagaDefinition<Trip> TRIP = TripSagas.tripVersion4(_ -> {});
     private static final UUID NUMBER = new UUID(0, 1);
 
     @Test
-    void theHotelIsCancelledByItsNumberIfItHasReplied() {
+    void aHotelIsCancelledByItsNumberIfItHasReplied() {
         var unapproved = tester(TRIP).run(new Fault.Down(Leg.ACTION, "approval"));
-        var silent = tester(TRIP).run(new Fault.Down(Leg.ACTION, "book-hotel"));
+        var silent = tester(TRIP).run(new Fault.Down(Leg.ACTION, "book-hotel[1]"));
 
         assertThat(unapproved.messages()).contains(new CancelHotel(SagaTester.SAGA_ID, NUMBER));
         assertThat(silent.messages()).contains(new Cancel(SagaTester.SAGA_ID, "hotel"));
@@ -43,17 +43,24 @@ class TripSagasTest {
     }
 
     @Test
-    void aHotelThatIsSoldOutCancelsTheFlightAndTheCar() {
-        var outcome = tester(TRIP).run(new Fault.Refused("book-hotel", SoldOut.class));
+    void aHotelThatIsSoldOutCancelsEverythingElse() {
+        var outcome = tester(TRIP).run(new Fault.Refused("book-hotel[1]", SoldOut.class));
 
         assertThat(outcome.messages())
-                .endsWith(new Cancel(SagaTester.SAGA_ID, "flight"), new Cancel(SagaTester.SAGA_ID, "car"));
+                .endsWith(
+                        new Cancel(SagaTester.SAGA_ID, "flight"),
+                        new CancelHotel(SagaTester.SAGA_ID, NUMBER),
+                        new Cancel(SagaTester.SAGA_ID, "car"));
         assertThat(outcome.failure().detail()).isEqualTo("no hotel");
     }
 
     @Test
     void whateverFailsNobodyPaysForATripThatIsNotBooked() {
-        for (var version : List.of(EarlierVersions.tripVersion1(), EarlierVersions.tripVersion2(), TRIP)) {
+        for (var version : List.of(
+                EarlierVersions.tripVersion1(),
+                EarlierVersions.tripVersion2(),
+                EarlierVersions.tripVersion3(_ -> {}),
+                TRIP)) {
             assertThat(tester(version).runUnderEveryFailure())
                     .filteredOn(outcome -> outcome.status() == SagaStatus.REJECTED)
                     .isNotEmpty()
@@ -63,7 +70,7 @@ class TripSagasTest {
     }
 
     private static SagaTester<Trip> tester(SagaDefinition<Trip> definition) {
-        return SagaTester.of(definition, "trip-1", new Trip("trip-1", "Lisbon", 300_000))
+        return SagaTester.of(definition, "trip-1", Trip.of("trip-1", List.of("Porto"), "Lisbon", 300_000))
                 .signals(new Approved())
                 .signals(new Denied())
                 .replies(CancelHotel.class, _ -> new Cancelled())

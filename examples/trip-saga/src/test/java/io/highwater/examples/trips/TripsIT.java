@@ -47,6 +47,7 @@ class TripsIT {
         try (var first = startWithout(
                 "tripVersion2",
                 "tripVersion3",
+                "tripVersion4",
                 "participantListener")) { // The partners are down, so the sagas stay running.
             early = book(first, "Lisbon", 90_000);
             earlyWithoutHotel = book(first, "Antarctica", 90_000);
@@ -87,30 +88,31 @@ class TripsIT {
         try (var first = startWithout();
                 var second = startWithout();
                 var _ = broker.startRelay(first.getBean(DataSource.class))) {
-            approved = book(first, "Tokyo", 300_000);
-            denied = book(second, "Tokyo", 300_000);
+            approved = book(first, "Tokyo", 300_000, "Osaka", "Osaka");
+            denied = book(second, "Tokyo", 300_000, "Osaka");
+            var soldOut = book(first, "Tokyo", 300_000, "A", "B", "C", "D", "E", "F", "Antarctica", "G", "H", "I", "J");
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> first.getBean(SagaViews.class).load().keySet().equals(Set.of(SagaStatus.WAITING)));
+            assertThat(status(first, soldOut) + " " + bookings(first, soldOut)).isEqualTo("SOLD_OUT []");
         }
 
         try (var first = startWithout();
                 var second = startWithout();
                 var _ = broker.startRelay(first.getBean(DataSource.class))) {
-            var hotel = rows(first, "SELECT number FROM booking WHERE item = 'hotel' AND trip = ?", denied)
-                    .getFirst();
+            var hotels = rows(first, "SELECT number FROM booking WHERE item = 'hotel' AND trip = ?", denied);
             decide(second, approved, true);
             decide(first, denied, false);
 
             await().atMost(Duration.ofMinutes(2))
                     .untilAsserted(() -> assertThat(Stream.of(approved, denied)
                                     .map(trip -> status(first, trip) + " " + bookings(first, trip)))
-                            .containsExactly("BOOKED [car, flight, hotel]", "DENIED []"));
+                            .containsExactly("BOOKED [car, flight, hotel, hotel, hotel]", "DENIED []"));
             assertThat(rows(
                             first,
-                            "SELECT payload FROM outbox_event WHERE type = 'CancelHotel.v1' AND subject = ?",
+                            "SELECT DISTINCT payload::jsonb ->> 'number' FROM outbox_event WHERE type = 'CancelHotel.v1' AND subject = ?",
                             denied))
-                    .isNotEmpty()
-                    .allMatch(command -> command.contains(hotel));
+                    .hasSize(2)
+                    .containsExactlyInAnyOrderElementsOf(hotels);
             assertThat(rows(first, "SELECT cents FROM invoice WHERE trip = ?", approved))
                     .containsExactly("300000");
             assertThatThrownBy(() -> decide(second, denied, true)).hasMessageStartingWith("409");
@@ -133,10 +135,14 @@ class TripsIT {
                         "--spring.kafka.bootstrap-servers=" + broker.bootstrapServers());
     }
 
-    private static String book(ApplicationContext app, String destination, long priceCents) {
+    private static String book(ApplicationContext app, String destination, long priceCents, String... via) {
         return Objects.requireNonNull(http(app)
                 .post()
-                .uri("/trips?destination={destination}&priceCents={price}", destination, priceCents)
+                .uri(
+                        "/trips?destination={destination}&priceCents={price}&via={via}",
+                        destination,
+                        priceCents,
+                        String.join(",", via))
                 .retrieve()
                 .body(String.class));
     }
