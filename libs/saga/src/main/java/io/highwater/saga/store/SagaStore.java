@@ -7,6 +7,8 @@ import io.highwater.outbox.schema.Schema;
 import io.highwater.outbox.schema.Tables;
 import io.highwater.saga.engine.SagaState;
 import io.highwater.saga.engine.TimelineEntry;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,7 +113,13 @@ public final class SagaStore {
 
     /// A saga with a `ForEach` step comes without its data: see [#withData].
     public Optional<StoredSaga> lock(UUID sagaId) {
-        return current(locking("saga_id = :id").param("id", sagaId));
+        if (changed().contains(sagaId)) {
+            states.flush();
+        }
+        return locking("saga_id = :id")
+                .param("id", sagaId)
+                .query(SagaStore::lockedSaga)
+                .optional();
     }
 
     public Optional<StoredSaga> lock(String type, String businessKey) {
@@ -355,13 +363,17 @@ public final class SagaStore {
     }
 
     private Optional<StoredSaga> current(JdbcClient.StatementSpec statement) {
-        var select = statement.query((row, number) -> SagaColumns.saga(row, row.getBoolean("has_parked")));
+        var select = statement.query(SagaStore::lockedSaga);
         var found = select.optional();
         if (found.isEmpty() || !changed().contains(found.get().id())) {
             return found;
         }
         states.flush();
         return select.optional();
+    }
+
+    private static StoredSaga lockedSaga(ResultSet row, int number) throws SQLException {
+        return SagaColumns.saga(row, row.getBoolean("has_parked"));
     }
 
     /// The sagas that this thread's transaction has changed. One too many costs only a query, so inner transactions
