@@ -20,7 +20,6 @@ import io.highwater.saga.internal.data.SagaJson;
 import io.highwater.saga.internal.deadline.DeadlineProcessor;
 import io.highwater.saga.internal.deadline.DeadlineWatermark;
 import io.highwater.saga.internal.deadline.SagaConsumerGroup;
-import io.highwater.saga.internal.element.ElementRepository;
 import io.highwater.saga.internal.element.ElementStore;
 import io.highwater.saga.internal.execution.DecisionPublisher;
 import io.highwater.saga.internal.execution.RollbackRecorder;
@@ -112,8 +111,8 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
-    ElementRepository highwaterSagaElements(DataSource dataSource, Tables tables) {
-        return new ElementRepository(dataSource, tables);
+    ElementStore highwaterSagaElements(DataSource dataSource, Tables tables, SagaDefinitionRegistry definitions) {
+        return new ElementStore(dataSource, tables, definitions);
     }
 
     @Bean
@@ -129,14 +128,11 @@ public final class SagaAutoConfiguration {
             SagaDefinitionRegistry definitions,
             SagaViews views,
             PeerRoutes peerRoutes,
-            ElementRepository elements,
+            ElementStore elements,
             SchemaSettings schema) {
         return () -> {
             if (schema.mode() != SchemaSettings.Mode.NONE) {
-                new StrandedSagaCheck(definitions, views).check(settings.allowStranded());
-                if (definitions.hasElements()) {
-                    elements.requireTable();
-                }
+                new StrandedSagaCheck(definitions, views).check(settings.allowStranded(), () -> elements.check(views));
                 peerRoutes.refresh();
             }
         };
@@ -170,11 +166,10 @@ public final class SagaAutoConfiguration {
     SagaExecutor highwaterSagaTurns(
             SagaDefinitionRegistry definitions,
             SagaStore store,
-            ElementRepository elements,
+            ElementStore elements,
             DecisionPublisher publisher,
             LocalStepQueue localQueue) {
-        return new SagaExecutor(
-                definitions, store, new ElementStore(elements, definitions), publisher, localQueue::add, clock);
+        return new SagaExecutor(definitions, store, elements, publisher, localQueue::add, clock);
     }
 
     @Bean

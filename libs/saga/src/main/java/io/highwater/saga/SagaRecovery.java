@@ -67,7 +67,7 @@ public final class SagaRecovery {
     public Optional<Decision> rebuild(
             LoggedSaga saga, Predicate<Optional<StoredSaga>> expected, String operator, String reason) {
         return transactions.execute(transaction -> {
-            var stored = store.lock(saga.type(), saga.businessKey());
+            var stored = store.lock(saga.type(), saga.businessKey()).map(store::withData);
             if (!expected.test(stored)) {
                 return Optional.empty();
             }

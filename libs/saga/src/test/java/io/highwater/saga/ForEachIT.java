@@ -14,8 +14,10 @@ import io.highwater.saga.engine.TourSaga.Done;
 import io.highwater.saga.engine.TourSaga.Order;
 import io.highwater.saga.engine.TourSaga.StayBooked;
 import io.highwater.saga.engine.TourSaga.Tour;
+import io.highwater.saga.engine.TripSaga.Approved;
 import io.highwater.saga.engine.TripSaga.Sorry;
 import io.highwater.saga.store.SagaViews;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,6 +87,7 @@ class ForEachIT extends BareApplication {
                             .query(String.class)
                             .single())
                     .doesNotContain("letters");
+            assertThat(saga(app, id).fullData().json()).containsSubsequence("urgent", "id");
 
             answer(app, id, "Order.v1", "2 Long", new Done());
             answer(app, id, "Order.v1", "[urgent, id] Long", new Done());
@@ -98,19 +101,47 @@ class ForEachIT extends BareApplication {
         var mailing = new Mailing(Collections.nCopies(2, new Letter(5L)), Map.of("id", 7L));
         application(mailing(Letter.class)).run(app -> app.getBean(Sagas.class).start("mailing", "a", mailing));
 
-        application(mailing(OldLetter.class)).run(app -> {
-            var id = app.getBean(SagaViews.class)
-                    .get("mailing", "a")
-                    .orElseThrow()
-                    .id();
-            answer(app, id, "Order.v1", "0 Long", new Done());
-            assertThat(sent(id)).hasSize(1);
-        });
+        assertRefused(application(mailing(OldLetter.class)), "OldLetter cannot read an element");
+        application(mailing(OldLetter.class))
+                .withPropertyValues("highwater.saga.allow-stranded=true")
+                .run(app -> {
+                    var id = app.getBean(SagaViews.class)
+                            .get("mailing", "a")
+                            .orElseThrow()
+                            .id();
+                    answer(app, id, "Order.v1", "0 Long", new Done());
+                    assertThat(sent(id)).hasSize(1);
+                });
 
         application(mailing(Letter.class)).run(app -> {
             app.getBean(DueSagas.class).scan();
             assertThat(sent(app.getBean(Sagas.class).start("mailing", "a", mailing)))
                     .hasSize(2);
+        });
+    }
+
+    @Test
+    void noInputOvertakesACancellationThatIsParkedForAnUnreadableElement() {
+        var approved = TourSaga.builder(TIMING)
+                .step(TourSaga.stays().step(TourSaga.stay()))
+                .step(Step.waitFor("approval", Approved.class, Duration.ofDays(1)))
+                .step(TourSaga.pay())
+                .build();
+        application(approved).run(app -> {
+            var sagas = app.getBean(Sagas.class);
+            var id = sagas.start("tour", "a", Tour.through("Rome"));
+            answer(app, id, "BookStay.v1", "Rome", new StayBooked("r0"));
+            JDBC.sql("UPDATE saga_element SET value = replace(value, 'town', 'city')")
+                    .update();
+
+            sagas.cancel("tour", "a", "");
+            sagas.signal("tour", "a", new Approved("boss"));
+            assertThat(sent(id)).containsExactly("BookStay.v1");
+
+            JDBC.sql("UPDATE saga_element SET value = replace(value, 'city', 'town')")
+                    .update();
+            app.getBean(DueSagas.class).scan();
+            assertThat(sent(id)).containsExactly("BookStay.v1", "CancelStay.v1");
         });
     }
 

@@ -33,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// In the listener of a command for one element of a `ForEach` step, the element's index is appended to the step's
 /// name: `book-hotel[3]`. So each element is executed and compensated once. The name then has at most 53 characters.
+/// That needs the [current message][io.highwater.outbox.CurrentMessage], which a listener of lists does not have.
 ///
 /// Thread-safety: any thread, inside a transaction.
 public class SagaSteps {

@@ -68,8 +68,9 @@ record ElementHandler<D, E>(DecisionBuilder<D> decision, ElementStep<D, E> step)
         return next;
     }
 
-    /// Call it after the next elements have begun.
-    void endIfDone(Leg leg) {
+    /// Updates the step's own status after an element has ended and the next ones have begun.
+    void markProgress(Leg leg) {
+        decision.markBegun(leg, step.name()); // An element that an operator has skipped was never sent.
         if (awaitedCount() == 0) {
             decision.mark(step.name(), leg == Leg.ACTION ? StepStatus.SUCCEEDED : StepStatus.COMPENSATED);
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safety: immutable.
 ///
 /// @param <D> the saga's data
-/// @param <E> an element; stored as JSON, under the same rules as the data
+/// @param <E> an element; stored as JSON, under the rules for the data, but without its migrations
 public final class ForEach<D, E> {
     /// A saga whose data has a longer list does not start. If the list grows beyond this later, the saga fails before
     /// the step sends anything.

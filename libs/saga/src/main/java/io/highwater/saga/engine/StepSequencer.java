@@ -154,7 +154,7 @@ final class StepSequencer<D> {
             return;
         }
         dispatcher.beginAll(done.leg(), next);
-        elements.ifPresent(it -> it.endIfDone(done.leg()));
+        elements.ifPresent(it -> it.markProgress(done.leg()));
         if (decision.awaited().isEmpty()) {
             applyReplies(done.leg(), done.step(), done.leg() != Leg.ACTION);
             switch (done.leg()) {

@@ -16,6 +16,9 @@ public record ExactData(String json, Map<String, String> types, boolean isLegacy
     /// For [StoredSaga#exactData]: the column says it all.
     public static final ExactData IN_COLUMN = new ExactData("");
 
+    /// For [StoredSaga#exactData]: it is among the [ExactDataRows]. Earlier releases find that it matches no column.
+    static final ExactData SET_ASIDE = new ExactData("null");
+
     public ExactData {
         types = Collections.unmodifiableMap(new TreeMap<>(types));
     }
@@ -26,7 +29,11 @@ public record ExactData(String json, Map<String, String> types, boolean isLegacy
 
     /// [#IN_COLUMN] when the column was changed by hand, because then the column counts.
     ExactData checkedAgainst(String column) {
-        return equals(IN_COLUMN) || matches(column) ? this : IN_COLUMN;
+        return isPlaceholder() || matches(column) ? this : IN_COLUMN;
+    }
+
+    boolean isPlaceholder() {
+        return equals(IN_COLUMN) || equals(SET_ASIDE);
     }
 
     private boolean matches(String column) {

@@ -22,9 +22,9 @@ final class SagaColumns {
     static final String SELECT_SAGA = "SELECT " + SAGA + " FROM saga_instance ";
 
     /// Whether a saga has [released][SagaStore#releaseKey] the key `:key`. The range is for the index: in the next 500
-    /// years an id begins with 0, and every collation sorts digits in their order.
+    /// years an id begins with 0, and collations sort digits either one by one or as numbers.
     static final String HAD_KEY =
-            "business_key > :key || ' 0' AND business_key < :key || ' 9' AND business_key = :key || ' ' || saga_id";
+            "business_key > :key || ' 0' AND business_key < :key || ' 999999999' AND business_key = :key || ' ' || saga_id";
 
     private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\(u0000|.)");
 

@@ -68,6 +68,7 @@ public final class SagaStore {
     private final NamedParameterJdbcTemplate batches;
     private final JdbcClient jdbc;
     private final Tables tables;
+    private final ExactDataRows exactRows;
     private final BatchWriter<SqlParameterSource> states = new BatchWriter<>(this::update);
     private final BatchWriter<Line> timelines = new BatchWriter<>(this::insert);
 
@@ -82,6 +83,7 @@ public final class SagaStore {
         this.tables = tables;
         this.batches = new NamedParameterJdbcTemplate(new JdbcTemplate(database));
         this.jdbc = JdbcClient.create(batches);
+        this.exactRows = new ExactDataRows(jdbc, tables);
     }
 
     private record Line(UUID sagaId, TimelineEntry entry) {}
@@ -144,7 +146,12 @@ public final class SagaStore {
                 .query(String.class)
                 .single();
         var exact = saga.exactData();
-        return saga.with(data, exact == null ? null : exact.checkedAgainst(data), saga.replies());
+        return exactRows.restore(saga.with(data, exact == null ? null : exact.checkedAgainst(data), saga.replies()));
+    }
+
+    /// What to store for a saga that waits for elements, so that its state stays small. The caller has it locked.
+    public StoredSaga setExactDataAside(StoredSaga saga) {
+        return exactRows.setAside(saga);
     }
 
     /// Frees the business key of an ended saga, which the caller has locked, and drops what is parked under that key.

@@ -30,6 +30,7 @@ public final class SagaViews {
 
     private final JdbcClient jdbc;
     private final Tables tables;
+    private final ExactDataRows exactRows;
 
     public SagaViews(DataSource database) {
         this(database, Tables.DEFAULT);
@@ -38,6 +39,7 @@ public final class SagaViews {
     public SagaViews(DataSource database, Tables tables) {
         this.tables = tables;
         this.jdbc = JdbcClient.create(database);
+        this.exactRows = new ExactDataRows(jdbc, tables);
     }
 
     /// Which sagas to find; whatever is empty does not restrict.
@@ -86,7 +88,8 @@ public final class SagaViews {
         return select(SagaColumns.SELECT_SAGA + "WHERE saga_id = :id")
                 .param("id", sagaId)
                 .query(SagaColumns::saga)
-                .optional();
+                .optional()
+                .map(exactRows::restore);
     }
 
     /// The latest one, if the key was [reused][io.highwater.saga.Sagas#startIfNotRunning].
@@ -95,7 +98,8 @@ public final class SagaViews {
                 .param("type", type)
                 .param("key", businessKey)
                 .query(SagaColumns::saga)
-                .optional();
+                .optional()
+                .map(exactRows::restore);
     }
 
     /// Oldest first.
@@ -167,21 +171,19 @@ public final class SagaViews {
 
     /// The sagas that have not ended, by type, version and steps.
     public List<Cohort> cohorts() {
-        return select("""
+        return cohorts("""
             SELECT saga_instance.*, count FROM saga_instance JOIN (
                 SELECT min(saga_id::text)::uuid AS saga_id, count(*) FROM saga_instance WHERE %s
                 GROUP BY type, version, outline,
                     CASE outline WHEN '' THEN jsonb_path_query_array(state, '$.steps[*].name') END
             ) AS cohort USING (saga_id) ORDER BY type, version, saga_id\
-            """.formatted(NOT_ENDED))
-                .query((row, number) -> new Cohort(row.getLong("count"), SagaColumns.saga(row, number)))
-                .list();
+            """.formatted(NOT_ENDED));
     }
 
     /// The sagas that have not ended, by type, version and the name of a field that has a value in their data. Only
     /// the 1,000 largest groups, because the keys of maps count as names.
     public List<Cohort> cohortsByField() {
-        return select("""
+        return cohorts("""
             SELECT saga_instance.*, count FROM saga_instance JOIN (
                 SELECT DISTINCT min(saga_id::text)::uuid AS saga_id, count(*) FROM saga_instance, LATERAL (
                     SELECT DISTINCT key FROM jsonb_path_query(data, 'strict $.**') AS part,
@@ -189,9 +191,16 @@ public final class SagaViews {
                     WHERE value <> 'null') AS field
                 WHERE %s GROUP BY type, version, key ORDER BY count DESC LIMIT 1000
             ) AS cohort USING (saga_id) ORDER BY count, saga_id\
-            """.formatted(NOT_ENDED))
+            """.formatted(NOT_ENDED));
+    }
+
+    private List<Cohort> cohorts(String sql) {
+        return select(sql)
                 .query((row, number) -> new Cohort(row.getLong("count"), SagaColumns.saga(row, number)))
-                .list();
+                .list()
+                .stream()
+                .map(cohort -> new Cohort(cohort.count(), exactRows.restore(cohort.oldest())))
+                .toList();
     }
 
     private JdbcClient.StatementSpec select(String sql) {

@@ -67,7 +67,7 @@ public record StoredSaga(
 
     /// What its data is read from.
     public ExactData fullData() {
-        return exactData == null || exactData.equals(ExactData.IN_COLUMN)
+        return exactData == null || exactData.isPlaceholder()
                 ? new ExactData(data, Map.of(), exactData == null)
                 : exactData;
     }
@@ -75,6 +75,22 @@ public record StoredSaga(
     public StoredSaga with(SagaState next, Instant now) {
         return new StoredSaga(
                 id, type, version, outline, businessKey, data, next, traceparent, now, replies, hasParked, exactData);
+    }
+
+    public StoredSaga withParked(boolean parked) {
+        return new StoredSaga(
+                id,
+                type,
+                version,
+                outline,
+                businessKey,
+                data,
+                state,
+                traceparent,
+                updatedAt,
+                replies,
+                parked,
+                exactData);
     }
 
     public StoredSaga with(String newData, Map<String, Reply> newReplies) {

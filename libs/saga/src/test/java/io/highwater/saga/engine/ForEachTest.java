@@ -241,6 +241,19 @@ class ForEachTest {
     }
 
     @Test
+    void aRetriableElementThatWasDoneByHandDecidesTheSaga() {
+        var vouchers = TourSaga.definition(TIMING, 2).step("voucher").orElseThrow();
+        start(TOUR, TourSaga.builder(TIMING).step(TourSaga.bus()).step(vouchers).build());
+        operate(Action.SUSPEND, "");
+        reply(Leg.ACTION, "bus", new Done());
+
+        operate(Action.SKIP_STEP, "voucher[0]");
+        apply(machine.on(saga, state, new SagaEvent.CancelRequested("late"), now));
+
+        assertThat(timeline.getLast().what()).isEqualTo(What.CANCEL_IGNORED);
+    }
+
+    @Test
     void whatCannotRunForEachElementIsRefusedByName() {
         Stream.of(
                         Step.pivot("stay", stay().action()),

@@ -49,7 +49,8 @@ public final class TourSaga {
                         .maxConcurrency(maxConcurrency)
                         .step(Step.retriable(
                                 "voucher",
-                                Exchange.ask("post", ask -> new Order("voucher " + ask.data()), Done.class))))
+                                Exchange.<String>ask("post", ask -> new Order("voucher " + ask.data()), Done.class)
+                                        .skippable())))
                 .build();
     }
 

@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// The table `saga_element`. The caller has a transaction, and has the saga locked.
 ///
 /// Thread-safety: any thread.
-public final class ElementRepository {
+final class ElementRepository {
     private static final int SCHEMA_VERSION = 5;
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final TypeReference<Map<String, String>> TYPES = new TypeReference<>() {};
@@ -25,21 +25,36 @@ public final class ElementRepository {
     private final JdbcClient jdbc;
     private final Tables tables;
 
-    public ElementRepository(DataSource database, Tables tables) {
+    ElementRepository(DataSource database, Tables tables) {
         this.jdbc = JdbcClient.create(database);
         this.tables = tables;
     }
 
     record Row(int index, ExactData value, boolean hasReply) {}
 
+    /// The oldest of so many sagas of one version that have elements in this step.
+    record Sample(UUID sagaId, String step, long count) {}
+
     /// @throws SetupException when the table is missing, as it may be where tables are made by hand
-    public void requireTable() {
+    void requireTable() {
         if (new Catalog(jdbc, tables).versionOf(SagaStore.SCHEMA) < SCHEMA_VERSION) {
             throw new SetupException("A saga has a ForEach step, which needs the table %s: apply the scripts up to %s."
                     .formatted(
                             tables.nameOf("saga_element"),
                             SagaStore.SCHEMA.scripts().get(SCHEMA_VERSION - 1)));
         }
+    }
+
+    /// Needs no transaction and no lock.
+    List<Sample> samples() {
+        return jdbc.sql(tables.in("""
+            SELECT min(saga_id::text)::uuid AS saga_id, e.step, count(*)
+            FROM saga_element e JOIN saga_instance USING (saga_id)
+            WHERE position = 0 GROUP BY type, version, e.step\
+            """))
+                .query((row, number) ->
+                        new Sample(row.getObject("saga_id", UUID.class), row.getString("step"), row.getLong("count")))
+                .list();
     }
 
     /// In their order, from `first` to `last` inclusive.

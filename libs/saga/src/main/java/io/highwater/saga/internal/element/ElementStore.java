@@ -1,5 +1,6 @@
 package io.highwater.saga.internal.element;
 
+import io.highwater.outbox.schema.Tables;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.ForEach;
 import io.highwater.saga.engine.Saga;
@@ -9,29 +10,26 @@ import io.highwater.saga.engine.internal.ElementValues;
 import io.highwater.saga.engine.internal.ElementValues.Element;
 import io.highwater.saga.internal.element.ElementRepository.Row;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
-import io.highwater.saga.store.ExactData;
+import io.highwater.saga.internal.registry.StrandedSagaException;
+import io.highwater.saga.store.SagaViews;
 import io.highwater.saga.store.StoredSaga;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import javax.sql.DataSource;
 
 /// Gives the engine access to the stored elements of a saga, and stores what a decision has changed. The caller has a
 /// transaction, and has the saga locked.
 ///
 /// Thread-safety: any thread.
 public final class ElementStore {
-    /// In a saga's state, stands for exact data that is in the row of [#NO_STEP]. It matches no column, so readers that
-    /// do not look there use the column.
-    private static final ExactData SET_ASIDE = new ExactData("null");
-
-    private static final String NO_STEP = "";
-
     private final ElementRepository repository;
     private final SagaDefinitionRegistry definitions;
 
-    public ElementStore(ElementRepository repository, SagaDefinitionRegistry definitions) {
-        this.repository = repository;
+    public ElementStore(DataSource database, Tables tables, SagaDefinitionRegistry definitions) {
+        this.repository = new ElementRepository(database, tables);
         this.definitions = definitions;
     }
 
@@ -53,25 +51,26 @@ public final class ElementStore {
         return new Saga<>(saga.id(), saga.businessKey(), saga.data(), replies);
     }
 
-    /// Moves the saga's [ExactData] out of its state. That is written for the reply to each element, so it must not
-    /// contain the list.
-    public StoredSaga withExactDataSetAside(StoredSaga saga) {
-        var exact = saga.exactData();
-        if (exact == null || exact.equals(ExactData.IN_COLUMN) || exact.equals(SET_ASIDE)) {
-            return saga;
+    /// For the start of the application: reads one stored element of each step and version.
+    ///
+    /// @return which sagas are stranded, if one of these elements cannot be read
+    /// @throws io.highwater.outbox.schema.SetupException when a definition needs the table, and it is missing
+    public Optional<String> check(SagaViews views) {
+        if (!definitions.hasElements()) {
+            return Optional.empty();
         }
-        repository.save(saga.id(), NO_STEP, List.of(new Row(0, exact, false)));
-        return saga.with(saga.data(), SET_ASIDE, saga.replies());
-    }
-
-    /// Undoes [#withExactDataSetAside].
-    public StoredSaga withExactData(StoredSaga saga) {
-        return SET_ASIDE.equals(saga.exactData())
-                ? saga.with(
-                        saga.data(),
-                        repository.find(saga.id(), NO_STEP, 0, 0).getFirst().value(),
-                        saga.replies())
-                : saga;
+        repository.requireTable();
+        for (var sample : repository.samples()) {
+            try {
+                views.get(sample.sagaId())
+                        .ifPresent(saga -> Optional.ofNullable(
+                                        elementTypesOf(saga).get(sample.step()))
+                                .ifPresent(type -> new Loader(saga, sample.step(), type).load(0, 0)));
+            } catch (StrandedSagaException e) {
+                return Optional.of(e.of(sample.count()));
+            }
+        }
+        return Optional.empty();
     }
 
     /// Deletes the elements of a saga that has ended.

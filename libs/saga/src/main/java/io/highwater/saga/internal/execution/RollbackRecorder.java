@@ -100,7 +100,8 @@ public final class RollbackRecorder {
     }
 
     /// Another instance may be able to run a stranded saga, and no operation would help it.
-    private void escalate(StoredSaga saga, Throwable cause) {
+    private void escalate(StoredSaga locked, Throwable cause) {
+        var saga = locked.withParked(false); // Calling an operator need not wait for parked inputs.
         store.noteOnce(saga.id(), entry(saga, "could not go on", cause));
         if (!(cause instanceof StrandedSagaException)) {
             var running = executor.running(saga);

@@ -15,6 +15,7 @@ import io.highwater.saga.engine.SagaState;
 import io.highwater.saga.engine.internal.ElementValues;
 import io.highwater.saga.internal.element.ElementStore;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
+import io.highwater.saga.internal.registry.StrandedSagaException;
 import io.highwater.saga.store.ExactData;
 import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
@@ -113,7 +114,7 @@ public final class SagaExecutor {
     }
 
     public Running<?> running(StoredSaga saga) {
-        return running(withData(saga), definitions.toRun(saga));
+        return running(store.withData(saga), definitions.toRun(saga));
     }
 
     public boolean hasDueCode(StoredSaga saga) {
@@ -133,7 +134,7 @@ public final class SagaExecutor {
         var changed = moved.changed();
         var hasData = changed != null && !NOT_LOADED.equals(changed.data());
         var awaitsElements = elements.areAwaitedBy(saga.with(moved.state(), now()));
-        var before = hasData || !awaitsElements ? withData(saga) : saga;
+        var before = hasData || !awaitsElements ? store.withData(saga) : saga;
         var after = before.with(moved.state(), now());
         if (changed != null) {
             after = after.with(after.data(), repliesOf(changed, before));
@@ -143,14 +144,10 @@ public final class SagaExecutor {
             var data = codec.update(before.fullData(), changed.data());
             after = after.with(data.json(), codec.fitsJsonb(data) ? ExactData.IN_COLUMN : data, after.replies());
         }
-        store.move(before, awaitsElements ? elements.withExactDataSetAside(after) : after);
+        store.move(before, awaitsElements ? store.setExactDataAside(after) : after);
         elements.save(after, moved);
         publish(after, moved);
         return after;
-    }
-
-    private StoredSaga withData(StoredSaga saga) {
-        return store.withData(elements.withExactData(saga));
     }
 
     /// Those that were stored before stay as they were written.
@@ -174,6 +171,7 @@ public final class SagaExecutor {
 
     private <D> Running<D> running(StoredSaga stored, SagaDefinition<D> definition) {
         var saga = elements.attachTo(definitions.read(stored, definition), stored);
+        requireNoEarlierInput(stored);
         return new Running<>(
                 definitions.machine(definition, saga.data(), stored::fullData), saga, stored.state(), now());
     }
@@ -183,12 +181,21 @@ public final class SagaExecutor {
     private Running<Object> runningWithoutData(StoredSaga stored) {
         var definition = (SagaDefinition<Object>) definitions.toRun(stored);
         var data = SingletonSupplier.of(() -> {
-            var whole = withData(stored);
+            var whole = store.withData(stored);
             definitions.readData(whole, definition); // Copies are read without the checks.
             return whole.fullData();
         });
         var saga = elements.attachTo(definitions.withReplies(stored, NOT_LOADED), stored);
+        requireNoEarlierInput(stored);
         return new Running<>(definitions.machine(definition, NOT_LOADED, data::obtain), saga, stored.state(), now());
+    }
+
+    /// Only some inputs need the data or an element. One that does not must not overtake one that is parked because
+    /// this instance cannot read them: an approval would send the pivot of a cancelled saga.
+    private static void requireNoEarlierInput(StoredSaga saga) {
+        if (saga.hasParked()) {
+            throw new StrandedSagaException(saga, "which has a parked input that this instance cannot deliver");
+        }
     }
 
     /// The database keeps microseconds; what is compared with it should not be finer.

@@ -182,9 +182,11 @@ public final class SagaInputQueue {
         LOG.atError().setCause(cause).log("the parked input {} could not be delivered; put off", number);
     }
 
-    /// Delivers the parked inputs up to this number, and returns the saga as it is then.
+    /// Delivers the parked inputs up to this number, and returns the saga as it is then. If this
+    /// instance cannot deliver
+    /// one, the saga still [has parked inputs][StoredSaga#hasParked], and nothing else moves it.
     public StoredSaga catchUp(StoredSaga locked, long upTo) {
-        var saga = locked;
+        var saga = locked.withParked(false);
         for (var entry : parked.lock(saga.id(), upTo)) {
             var before = saga;
             Optional<Moved> moved;
@@ -194,7 +196,7 @@ public final class SagaInputQueue {
                 if (upTo != LATEST) { // The scan took this version for one that runs here.
                     parked.putOff(upTo, null, clock.instant());
                 }
-                break;
+                return saga.withParked(true);
             } catch (RuntimeException e) { // It must not take the caller's own input with it.
                 postpone(entry.number(), e);
                 continue;

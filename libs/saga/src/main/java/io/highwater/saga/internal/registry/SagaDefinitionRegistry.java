@@ -143,7 +143,15 @@ public final class SagaDefinitionRegistry {
 
     /// @throws StrandedSagaException when the stored element does not fit its class
     public Object readElement(StoredSaga saga, Class<?> type, ExactData element) {
-        return read(saga, type, () -> codec(type).read(element));
+        try {
+            return codec(type).read(element);
+        } catch (IllegalArgumentException e) {
+            throw stranded(
+                    saga,
+                    e,
+                    "whose class %s cannot read an element of saga %s (%s): migrateData does not reach elements, so use @JsonAlias or restore the class"
+                            .formatted(type.getSimpleName(), saga.id(), LogText.of(e.getMessage())));
+        }
     }
 
     /// @throws StrandedSagaException when the stored replies do not fit the definition's classes
@@ -163,16 +171,21 @@ public final class SagaDefinitionRegistry {
         try {
             return reading.get();
         } catch (IllegalArgumentException e) {
-            var stranded = new StrandedSagaException(
+            throw stranded(
                     saga,
+                    e,
                     "whose class %s cannot read the data of saga %s (%s): migrate the data, or restore the class and give the new one to version %s"
                             .formatted(
                                     type.getSimpleName(),
                                     saga.id(),
                                     LogText.of(e.getMessage()),
                                     newest(saga.type()).version() + 1));
-            stranded.initCause(e);
-            throw stranded;
         }
+    }
+
+    private static StrandedSagaException stranded(StoredSaga saga, Throwable cause, String flaw) {
+        var stranded = new StrandedSagaException(saga, flaw);
+        stranded.initCause(cause);
+        return stranded;
     }
 }

@@ -5,6 +5,7 @@ import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.SagaViews;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.BadSqlGrammarException;
@@ -23,8 +24,9 @@ public final class StrandedSagaCheck {
     }
 
     /// @param allowed whether they are only logged
+    /// @param flawOfElements is asked if the sagas themselves can be read
     /// @throws SetupException when some cannot go on
-    public void check(boolean allowed) {
+    public void check(boolean allowed, Supplier<Optional<String>> flawOfElements) {
         var flaws =
                 cohorts().stream().flatMap(cohort -> flawOf(cohort).stream()).toList();
         if (flaws.isEmpty()) { // The oldest saga may have no value in a field that was renamed.
@@ -32,6 +34,9 @@ public final class StrandedSagaCheck {
                     .flatMap(cohort -> flawOf(cohort).stream())
                     .limit(1)
                     .toList();
+        }
+        if (flaws.isEmpty()) {
+            flaws = flawOfElements.get().stream().toList();
         }
         if (flaws.isEmpty()) {
             return;

@@ -7,7 +7,7 @@ public final class StrandedSagaException extends IllegalStateException {
     private final String origin;
 
     /// @param flaw what is wrong with the saga's version, and what to do
-    StrandedSagaException(StoredSaga saga, String flaw) {
+    public StrandedSagaException(StoredSaga saga, String flaw) {
         this("of %s version %s, %s".formatted(saga.type(), saga.version(), flaw));
     }
 
@@ -17,7 +17,7 @@ public final class StrandedSagaException extends IllegalStateException {
     }
 
     /// The same for so many sagas.
-    String of(long count) {
+    public String of(long count) {
         return "%s running %s %s".formatted(count, count == 1 ? "saga" : "sagas", origin);
     }
 }
