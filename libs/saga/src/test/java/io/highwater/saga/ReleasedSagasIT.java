@@ -17,9 +17,11 @@ import io.highwater.saga.engine.TripSaga.RoomCancelled;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
 
+@Tag("full")
 class ReleasedSagasIT extends BareApplication {
     private static final UUID PARALLEL = UUID.fromString("03bb2cc3-d800-7000-8000-000000000001");
     private static final UUID WAITING = UUID.fromString("03bb2cc3-d800-7000-8000-000000000002");

@@ -35,8 +35,8 @@ class ForEachBenchmark {
     private static final int ROUNDS = 5;
     private static final List<Integer> CONCURRENCIES = List.of(10, 100);
 
-    /// The relay sees a commit when its log is written. Without `synchronous_commit`, that wait would
-    /// hide all other costs.
+    /// The relay sees a commit when its log is written. Without `synchronous_commit`, that wait would hide all other
+    /// costs.
     @AutoClose
     private static final TestServer POSTGRES =
             Postgres.start(Map.of("wal_level", "logical", "fsync", "off", "synchronous_commit", "on"));

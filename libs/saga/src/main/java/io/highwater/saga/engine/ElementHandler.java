@@ -44,7 +44,7 @@ record ElementHandler<D, E>(DecisionBuilder<D> decision, ElementStep<D, E> step)
         });
         var copies = given.stream().map(this::copyOf).toList();
         if (!copies.isEmpty()) {
-            decision.statuses().addElements(step.name(), copies.size());
+            statuses().addUpTo(copies.size() - 1, StepStatus.PENDING);
             store(ElementValues.of(copies));
         }
         return !copies.isEmpty();
@@ -52,20 +52,14 @@ record ElementHandler<D, E>(DecisionBuilder<D> decision, ElementStep<D, E> step)
 
     /// The elements that may begin this leg now. Compensations go backwards, so that those in flight are blocked first.
     List<String> next(Leg leg) {
-        var next = new ArrayList<String>();
-        long free = step.maxConcurrency() - awaitedCount();
-        int count = decision.statuses().elementCount(step.name());
-        for (int position = 0; position < count && next.size() < free; position++) {
-            int index = leg == Leg.ACTION ? position : count - 1 - position;
-            var status = decision.statuses().get(step.name(), index);
-            if (leg == Leg.ACTION ? status == StepStatus.PENDING : needsCompensation(status)) {
-                var name = new ElementName(step.name(), index).toString();
-                if (decision.awaited(name).isEmpty()) {
-                    next.add(name);
-                }
-            }
-        }
-        return next;
+        var candidates = leg == Leg.ACTION
+                ? statuses().ascending(StepStatus.PENDING::equals)
+                : statuses().descending(ElementHandler::needsCompensation);
+        return candidates
+                .mapToObj(index -> new ElementName(step.name(), index).toString())
+                .filter(name -> decision.awaited(name).isEmpty())
+                .limit(Math.max(0, step.maxConcurrency() - awaitedCount()))
+                .toList();
     }
 
     /// Updates the step's own status after an element has ended and the next ones have begun.
@@ -95,14 +89,13 @@ record ElementHandler<D, E>(DecisionBuilder<D> decision, ElementStep<D, E> step)
 
     /// Puts the elements into the data, at the end of this leg of their stage.
     ///
-    /// @param turnsBack then a function that throws is only noted, because nothing may keep a saga from
-    /// compensating
+    /// @param turnsBack then a function that throws is only noted, so that the saga can compensate
     void collect(Leg leg, boolean turnsBack) {
         // Replies to elements come without the data. It is loaded here, where a failure does not count as a function's.
         var data = decision.data();
         var collector = step.collector();
         if (collector == null
-                || decision.statuses().elementCount(step.name()) == 0
+                || statuses().count() == 0
                 || (leg == Leg.COMPENSATION && step.exchange(leg).updates().isEmpty())) {
             return;
         }
@@ -129,6 +122,10 @@ record ElementHandler<D, E>(DecisionBuilder<D> decision, ElementStep<D, E> step)
 
     private static boolean needsCompensation(StepStatus status) {
         return status.leavesTraces() && status != StepStatus.COMPENSATING;
+    }
+
+    private ElementStatuses statuses() {
+        return decision.statuses().elementsOf(step.name());
     }
 
     private ElementValues values() {

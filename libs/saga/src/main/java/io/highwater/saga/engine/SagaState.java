@@ -25,9 +25,8 @@ import org.jspecify.annotations.Nullable;
 ///   RUNNING, COMPENSATING ⇄ SUSPENDED        by operators: replies count, nothing is sent
 /// ```
 ///
-/// @param steps     each step's progress, in the definition's order. A [ForEach] that has begun is
-/// followed by ranges of
-///                  its elements, such as `book-hotel[0..41]`
+/// @param steps     each step's progress, in the definition's order. A [ForEach] that has begun is followed by ranges
+///                  of its elements, such as `book-hotel[0..41]`
 /// @param awaiting  the commands whose replies are awaited, all of one leg; empty when the saga has ended
 /// @param suspended whether an operator has stopped it from sending
 /// @param failure   why the saga compensates, or [Failure#NONE]

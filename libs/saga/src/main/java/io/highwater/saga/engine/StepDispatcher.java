@@ -18,9 +18,8 @@ final class StepDispatcher<D> {
         this.decision = decision;
     }
 
-    /// Begins the action of a step or an element, or omits the step. If a function throws, the step is
-    /// awaited until its
-    /// next attempt.
+    /// Begins the action of a step or an element, or omits the step. If a function throws, the step is awaited until
+    /// its next attempt.
     void reach(String name, int attempt) {
         var step = definition.step(name).orElseThrow();
         var elements = ElementHandler.of(decision, name);

@@ -84,9 +84,8 @@ public final class Wait<D> implements Step<D> {
         return new Wait<>(name, limit, messages.withUpdate(message, update), moves, continuesOnTimeout, skippable);
     }
 
-    /// The same, but each such message changes the saga's data, and the wait goes on until its new time.
-    /// A time from the
-    /// data is read again, also by other waits. A duration begins anew.
+    /// The same, but each such message changes the saga's data, and the wait goes on until its new time. A time from
+    /// the data is read again, also by other waits. A duration begins anew.
     ///
     /// A message that comes early changes the data at once if the saga is in another wait, and otherwise when the
     /// current steps have ended. One that comes after the last wait that it moves is ignored.

@@ -11,8 +11,11 @@ public record ElementName(String step, int index) {
 
     /// An ordinary step may have such a name too, so the caller must rule that out.
     public static Optional<ElementName> parse(String name) {
+        if (!name.endsWith("]")) { // Most names are those of ordinary steps, and need no matcher.
+            return Optional.empty();
+        }
         var parts = FORMAT.matcher(name);
-        return name.endsWith("]") && parts.matches()
+        return parts.matches()
                 ? Optional.of(new ElementName(parts.group(1), Integer.parseInt(parts.group(2))))
                 : Optional.empty();
     }

@@ -12,8 +12,11 @@ public record ElementRange(String step, int first, int last) {
 
     /// An ordinary step may have such a name too, so the caller must rule that out where it matters.
     public static Optional<ElementRange> parse(String name) {
+        if (!name.endsWith("]")) { // Most names are those of ordinary steps, and need no matcher.
+            return Optional.empty();
+        }
         var parts = FORMAT.matcher(name);
-        return name.endsWith("]") && parts.matches()
+        return parts.matches()
                 ? Optional.of(new ElementRange(
                         parts.group(1), Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3))))
                 : Optional.empty();

@@ -182,9 +182,8 @@ public final class SagaInputQueue {
         LOG.atError().setCause(cause).log("the parked input {} could not be delivered; put off", number);
     }
 
-    /// Delivers the parked inputs up to this number, and returns the saga as it is then. If this
-    /// instance cannot deliver
-    /// one, the saga still [has parked inputs][StoredSaga#hasParked], and nothing else moves it.
+    /// Delivers the parked inputs up to this number, and returns the saga as it is then. If this instance cannot
+    /// deliver one, the saga still [has parked inputs][StoredSaga#hasParked], and nothing else moves it.
     public StoredSaga catchUp(StoredSaga locked, long upTo) {
         var saga = locked.withParked(false);
         for (var entry : parked.lock(saga.id(), upTo)) {
