@@ -66,9 +66,9 @@ public final class ForEach<D, E> {
         return new ForEach<>(list, elementType, limit, collector);
     }
 
-    /// The same, but the elements go back into the saga's data, as their replies have changed them. That happens when
-    /// the step and those beside it have ended. It also happens when the saga turns back there, when some elements have
-    /// no reply, and again after a compensation that has an `onReply`.
+    /// The same, but the elements go back into the saga's data, as their replies have changed them. That happens
+    /// when the step and those beside it have ended, or when the saga turns back there, so some elements may have
+    /// no reply. It happens again after a compensation that has an `onReply`.
     ///
     /// @param update gets all elements in their order, and returns the new data, as for [Exchange#onReply]
     public ForEach<D, E> collect(BiFunction<D, List<E>, D> update) {

@@ -25,6 +25,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// Thread-safety: any thread.
 public final class SagaViews {
     private static final String NOT_ENDED = "status NOT IN ('COMPLETED', 'REJECTED')";
+
+    /// The subquery keeps a generic plan from reading all sagas in the order of their ids.
+    private static final String HAS_OR_HAD_KEY =
+            "saga_id = ANY (ARRAY(SELECT saga_id FROM saga_instance WHERE business_key = :key OR %s))"
+                    .formatted(SagaColumns.HAD_KEY);
+
     private static final String AWAITED =
             "SELECT step UNION ALL SELECT jsonb_array_elements(state -> 'alongside') ->> 'step'";
 
@@ -125,9 +131,7 @@ public final class SagaViews {
                     .map("'%s'"::formatted)
                     .collect(Collectors.joining(", ", "status IN (", ")")));
         }
-        filter.businessKey()
-                .ifPresent(key ->
-                        conditions.add("(business_key = :key OR %s)".formatted(SagaColumns.HAD_KEY), "key", key));
+        filter.businessKey().ifPresent(key -> conditions.add(HAS_OR_HAD_KEY, "key", key));
         filter.traceId().ifPresent(id -> conditions.add("substr(traceparent, 4, 32) = :trace", "trace", id));
         filter.step().ifPresent(step -> {
             conditions.add(

@@ -106,8 +106,10 @@ public final class SagaTester<D> {
     }
 
     /// Runs the saga without a fault, with each [Fault] of each step, and with each pair of them. So each
-    /// compensation fails in each way, after each failure that leads to it. Of the elements of a step, only the first
-    /// five fail, because the pairs grow with the square of their number. [#run] takes a fault for any element.
+    /// compensation fails in each way, after each failure that leads to it.
+    ///
+    /// Only the first five elements of a step fail, because the pairs grow with the square of their number.
+    /// [#run] takes a fault for any element.
     public List<Outcome> runUnderEveryFailure() {
         var faultless = play(List.of());
         var outcomes = new ArrayList<>(List.of(faultless.outcome()));
