@@ -17,7 +17,7 @@ record SagaAction(String path, String label, String effect) {
             new SagaAction("suspend", "Suspend", "Sends no command until the saga is resumed. Answers still count."),
             new SagaAction("resume", "Resume", "Lets a suspended saga go on."));
 
-    /// Only one element is skipped at a time, because somebody has done just that one by hand.
+    /// A skip applies to one element, because it stands for a single command that was done by hand.
     boolean isSkip() {
         return path.equals("skip-step");
     }
