@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.event.EventListener;
 
 @ExtendWith(OutputCaptureExtension.class)
 class KeyReuseIT extends BareApplication {
@@ -84,6 +85,26 @@ class KeyReuseIT extends BareApplication {
 
             assertThat(calls).extracting(CompletableFuture::join).containsExactly(true, false);
         });
+    }
+
+    @Test
+    void aListenerOfTheEndMayStartTheNextSaga() {
+        application(paying("trip")).withBean(Successor.class).run(app -> {
+            var first = app.getBean(Sagas.class).start("trip", "a", ADA);
+
+            reply(app, first, new Paid());
+
+            assertThat(app.getBean(SagaViews.class).find(withKey("a")))
+                    .extracting(Summary::status)
+                    .containsExactlyInAnyOrder(RUNNING, COMPLETED);
+        });
+    }
+
+    record Successor(Sagas sagas) {
+        @EventListener
+        void on(SagaEnded ended) {
+            sagas.startIfNotRunning(ended.type(), ended.businessKey(), ADA);
+        }
     }
 
     private static int blockedSessions() {

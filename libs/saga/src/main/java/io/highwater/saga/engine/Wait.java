@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 /// The message comes by the routes of replies, or by `Sagas.signal`. Its type alone tells which wait it is for. One
 /// that comes early is kept until the wait begins. The first one counts.
 ///
-/// Another message can [move][#movedBy] the end of the wait.
-///
 /// When the message has not come in time, the saga compensates as `TIMED_OUT`; after the pivot it calls an operator.
 /// The saga's own [deadline][Timing#deadline] does not run during a wait, and begins anew after it.
+///
+/// Another message can [move][#movedBy] the end of the wait.
 ///
 /// Thread-safety: immutable.
 public final class Wait<D> implements Step<D> {

@@ -9,6 +9,7 @@ import io.highwater.saga.engine.internal.ElementName;
 import io.highwater.saga.engine.internal.ElementValues;
 import io.highwater.saga.engine.internal.ElementValues.Element;
 import io.highwater.saga.internal.element.ElementRepository.Row;
+import io.highwater.saga.internal.element.ElementRepository.Sample;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
 import io.highwater.saga.internal.registry.StrandedSagaException;
 import io.highwater.saga.store.SagaViews;
@@ -60,17 +61,9 @@ public final class ElementStore {
             return Optional.empty();
         }
         repository.requireTable();
-        for (var sample : repository.samples()) {
-            try {
-                views.get(sample.sagaId())
-                        .ifPresent(saga -> Optional.ofNullable(
-                                        elementTypesOf(saga).get(sample.step()))
-                                .ifPresent(type -> new Loader(saga, sample.step(), type).load(0, 0)));
-            } catch (StrandedSagaException e) {
-                return Optional.of(e.of(sample.count()));
-            }
-        }
-        return Optional.empty();
+        return repository.samples().stream()
+                .flatMap(sample -> views.get(sample.sagaId()).flatMap(saga -> flawOf(sample, saga)).stream())
+                .findFirst();
     }
 
     /// Deletes the elements of a saga that has ended.
@@ -98,6 +91,18 @@ public final class ElementStore {
                 .toList();
         if (!rows.isEmpty()) {
             repository.save(saga.id(), step, rows);
+        }
+    }
+
+    private Optional<String> flawOf(Sample sample, StoredSaga saga) {
+        var type = elementTypesOf(saga).get(sample.step());
+        try {
+            if (type != null) {
+                new Loader(saga, sample.step(), type).load(0, 0);
+            }
+            return Optional.empty();
+        } catch (StrandedSagaException e) {
+            return Optional.of(e.of(sample.count()));
         }
     }
 
