@@ -31,6 +31,7 @@
     <module>connect-worker</module>
     <module>outbox-relay/benchmarks</module>
     <module>libs/listener-benchmarks</module>
+    <module>libs/saga-benchmarks</module>
     <module>service-template</module>
     <module>project-template</module>
     <module>examples/best-sellers</module>

@@ -73,6 +73,19 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>saga-benchmarks</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>api-tests</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

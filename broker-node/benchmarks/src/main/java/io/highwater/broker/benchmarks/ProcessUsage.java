@@ -20,6 +20,20 @@ public record ProcessUsage(double cpuSeconds, double residentMebibytes) {
                 residentMebibytes(Files.readString(process.resolve("status"))));
     }
 
+    /// The CPU time of a process and all its descendants.
+    public static double cpuSecondsOfTree(long pid) {
+        try {
+            return ProcessHandle.of(pid).stream()
+                            .flatMap(ProcessHandle::children)
+                            .mapToDouble(child -> cpuSecondsOfTree(child.pid()))
+                            .sum()
+                    + of(pid).cpuSeconds();
+        } catch (IOException _) {
+            // The process has just ended, and now counts for its parent.
+            return 0;
+        }
+    }
+
     private static double cpuSeconds(String stat) {
         // The second field is the program's name and may hold spaces.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");

@@ -4,7 +4,10 @@ import io.highwater.broker.benchmarks.ScratchFolder;
 import io.highwater.postgres.LocalPostgres;
 import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -16,9 +19,19 @@ public final class Database implements AutoCloseable {
     private final Process server;
 
     public Database() throws IOException {
+        this(Optional.empty());
+    }
+
+    /// @param installation the folder above PostgreSQL's `bin`, in place of the binaries on the class path
+    public Database(Optional<Path> installation) throws IOException {
+        Path directory = ScratchFolder.create("postgres");
+        if (installation.isPresent()) {
+            Files.createSymbolicLink(
+                    directory.resolve("binaries"), installation.get().toRealPath());
+        }
         // A checkpoint would fall into one round and not into the next.
         var settings = Map.of("wal_level", "logical", "max_wal_size", "8GB", "checkpoint_timeout", "1h");
-        server = new ProcessBuilder(new LocalPostgres(ScratchFolder.create("postgres"), port).prepare(settings))
+        server = new ProcessBuilder(new LocalPostgres(directory, port).prepare(settings))
                 .redirectError(JavaProcess.log("postgres"))
                 .start();
         Startup.await(
@@ -38,7 +51,7 @@ public final class Database implements AutoCloseable {
         return jdbc;
     }
 
-    long pid() {
+    public long pid() {
         return server.pid();
     }
 

@@ -101,25 +101,12 @@ record Deployment(Database database, Cluster broker, JavaProcess application, Op
     /// By part, since its start.
     Map<String, Double> cpuSeconds() {
         var parts = new LinkedHashMap<String, Double>();
-        parts.put("application", cpuSeconds(application.process().pid()));
-        parts.put("PostgreSQL", cpuSeconds(database.pid()));
-        relay.ifPresent(each -> parts.put("relay", cpuSeconds(each.process().pid())));
-        parts.put("broker", cpuSeconds(broker.pid(1)));
+        parts.put("application", ProcessUsage.cpuSecondsOfTree(application.pid()));
+        parts.put("PostgreSQL", ProcessUsage.cpuSecondsOfTree(database.pid()));
+        relay.ifPresent(each -> parts.put("relay", ProcessUsage.cpuSecondsOfTree(each.pid())));
+        parts.put("broker", ProcessUsage.cpuSecondsOfTree(broker.pid(1)));
         parts.put("all", parts.values().stream().reduce(0.0, Double::sum));
         return parts;
-    }
-
-    private static double cpuSeconds(long pid) {
-        try {
-            return ProcessHandle.of(pid).stream()
-                            .flatMap(ProcessHandle::children)
-                            .mapToDouble(child -> cpuSeconds(child.pid()))
-                            .sum()
-                    + ProcessUsage.of(pid).cpuSeconds();
-        } catch (IOException _) {
-            // A session of PostgreSQL has just ended, and now counts for its parent.
-            return 0;
-        }
     }
 
     @Override

@@ -34,6 +34,10 @@ public final class JavaProcess implements AutoCloseable {
         return process;
     }
 
+    public long pid() {
+        return process.pid();
+    }
+
     /// Does not wait until it works again.
     public void killAndStart() throws IOException {
         close();

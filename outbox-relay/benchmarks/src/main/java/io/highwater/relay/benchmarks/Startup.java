@@ -8,14 +8,14 @@ import org.springframework.core.retry.RetryTemplate;
 import org.springframework.core.retry.Retryable;
 
 /// Waits for a server that is starting.
-final class Startup {
+public final class Startup {
     private static final RetryTemplate RETRY = new RetryTemplate(
             RetryPolicy.builder().maxRetries(600).delay(Duration.ofMillis(200)).build());
 
     private Startup() {}
 
     /// Repeats the first request until it succeeds.
-    static void await(String server, Retryable<?> firstRequest) throws IOException {
+    public static void await(String server, Retryable<?> firstRequest) throws IOException {
         try {
             RETRY.execute(firstRequest);
         } catch (RetryException e) {

@@ -1,0 +1,133 @@
+package io.highwater.saga.benchmarks.engine;
+
+import io.highwater.contracts.MessageType;
+import io.highwater.outbox.consume.EveryDelivery;
+import io.highwater.outbox.participant.SagaSteps;
+import io.highwater.saga.Sagas;
+import io.highwater.saga.benchmarks.shop.PlacedOrder;
+import io.highwater.saga.benchmarks.shop.SagaStarter;
+import io.highwater.saga.benchmarks.shop.Shop;
+import io.highwater.saga.engine.Exchange;
+import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.Step;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Profile;
+import org.springframework.kafka.annotation.KafkaHandler;
+import org.springframework.kafka.annotation.KafkaListener;
+
+/// An orchestrator and three participants, with default settings. Each command and reply passes the outbox, the relay
+/// and the broker.
+@Configuration(proxyBeanMethods = false)
+@Profile("highwater")
+@Import({HighwaterEngine.Inventory.class, HighwaterEngine.Payments.class, HighwaterEngine.Orders.class})
+class HighwaterEngine {
+    private static final String REPLIES = "replies";
+
+    @MessageType("Reserve.v1")
+    record Reserve(UUID sagaId, PlacedOrder order) {}
+
+    @MessageType("Reserved.v1")
+    record Reserved(UUID sagaId) {}
+
+    @MessageType("Authorize.v1")
+    record Authorize(UUID sagaId, PlacedOrder order) {}
+
+    @MessageType("Authorized.v1")
+    record Authorized(UUID sagaId) {}
+
+    @MessageType("Capture.v1")
+    record Capture(UUID sagaId, PlacedOrder order) {}
+
+    @MessageType("Captured.v1")
+    record Captured(UUID sagaId) {}
+
+    @MessageType("Confirm.v1")
+    record Confirm(UUID sagaId, PlacedOrder order) {}
+
+    @MessageType("Confirmed.v1")
+    record Confirmed(UUID sagaId) {}
+
+    @MessageType("Ship.v1")
+    record Ship(UUID sagaId, PlacedOrder order) {}
+
+    @MessageType("Shipped.v1")
+    record Shipped(UUID sagaId) {}
+
+    @Bean
+    static SagaDefinition<PlacedOrder> orderSaga() {
+        return SagaDefinition.of("order", 1, PlacedOrder.class)
+                .step(Step.pivot("reserve", ask("inventory", Reserve::new, Reserved.class)))
+                .step(Step.retriable("authorize", ask("payments", Authorize::new, Authorized.class)))
+                .step(Step.retriable("capture", ask("payments", Capture::new, Captured.class)))
+                .step(Step.retriable("confirm", ask("orders", Confirm::new, Confirmed.class)))
+                .step(Step.retriable("ship", ask("orders", Ship::new, Shipped.class)))
+                .repliesOn(REPLIES)
+                .build();
+    }
+
+    private static Exchange<PlacedOrder> ask(
+            String topic, BiFunction<UUID, PlacedOrder, Object> command, Class<?> reply) {
+        return Exchange.ask(topic, ask -> command.apply(ask.sagaId(), ask.data()), reply);
+    }
+
+    @Bean
+    SagaStarter starter(Sagas sagas) {
+        return order -> sagas.start("order", order.orderId().toString(), order);
+    }
+
+    @EveryDelivery
+    @KafkaListener(groupId = "inventory", topics = "inventory")
+    record Inventory(SagaSteps steps, Shop shop) {
+        @KafkaHandler
+        void on(Reserve command) {
+            steps.executeOnce(REPLIES, command.sagaId(), "reserve", Reserved.class, () -> {
+                shop.reserve(command.order());
+                return new Reserved(command.sagaId());
+            });
+        }
+    }
+
+    @EveryDelivery
+    @KafkaListener(groupId = "payments", topics = "payments")
+    record Payments(SagaSteps steps, Shop shop) {
+        @KafkaHandler
+        void on(Authorize command) {
+            steps.executeOnce(REPLIES, command.sagaId(), "authorize", Authorized.class, () -> {
+                shop.authorize(command.order());
+                return new Authorized(command.sagaId());
+            });
+        }
+
+        @KafkaHandler
+        void on(Capture command) {
+            steps.executeOnce(REPLIES, command.sagaId(), "capture", Captured.class, () -> {
+                shop.capture(command.order());
+                return new Captured(command.sagaId());
+            });
+        }
+    }
+
+    @EveryDelivery
+    @KafkaListener(groupId = "orders", topics = "orders")
+    record Orders(SagaSteps steps, Shop shop) {
+        @KafkaHandler
+        void on(Confirm command) {
+            steps.executeOnce(REPLIES, command.sagaId(), "confirm", Confirmed.class, () -> {
+                shop.confirm(command.order());
+                return new Confirmed(command.sagaId());
+            });
+        }
+
+        @KafkaHandler
+        void on(Ship command) {
+            steps.executeOnce(REPLIES, command.sagaId(), "ship", Shipped.class, () -> {
+                shop.ship(command.order());
+                return new Shipped(command.sagaId());
+            });
+        }
+    }
+}

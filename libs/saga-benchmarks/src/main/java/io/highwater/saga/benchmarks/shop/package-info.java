@@ -1,0 +1,5 @@
+/// The application's own work, which is the same for all contestants.
+@NullMarked
+package io.highwater.saga.benchmarks.shop;
+
+import org.jspecify.annotations.NullMarked;
