@@ -83,10 +83,10 @@ class SharedDatabaseIT {
     }
 
     @Test
-    void aStartTakesSixRoundTripsAndAReplySeven() {
-        // Inbox, saga, timeline, outbox, commit check and commit; a reply reads the saga first.
+    void aStartTakesFiveRoundTripsAndAReplySix() {
+        // Inbox, saga, timeline, outbox and commit; a reply reads the saga first.
         // In between, the test asks for the saga's id.
-        new Trips(6 + 1 + 7, 3).assertTakenBy(first.bean(MeterRegistry.class), () -> {
+        new Trips(5 + 1 + 6, 3).assertTakenBy(first.bean(MeterRegistry.class), () -> {
             var placed = UUID.randomUUID();
             first.receiveTogether("saga_replies", new StockReserved(first.place(placed), placed));
         });
@@ -100,7 +100,7 @@ class SharedDatabaseIT {
                 .toArray();
 
         assertThat(Statements.of(() -> first.receiveTogether("saga_replies", replies)))
-                .hasSize(3 + 5); // inbox, sagas, timeline, outbox, commit check
+                .hasSize(3 + 4); // inbox, sagas, timeline, outbox
     }
 
     @Test

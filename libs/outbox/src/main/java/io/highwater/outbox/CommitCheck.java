@@ -1,8 +1,14 @@
 package io.highwater.outbox;
 
+import java.sql.SQLException;
+import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -15,22 +21,46 @@ public final class CommitCheck {
     private static final String IN_FAILED_SQL_TRANSACTION = "25P02";
 
     private final JdbcClient jdbc;
+    private final BooleanSupplier isKnownAlive;
 
+    /// A check that asks PostgreSQL's driver, and so takes no round trip unless the transaction has failed.
+    public CommitCheck(DataSource database) {
+        this.jdbc = JdbcClient.create(database);
+        this.isKnownAlive = () -> isAlive(database);
+    }
+
+    /// A check that takes one round trip.
     public CommitCheck(JdbcClient jdbc) {
         this.jdbc = jdbc;
+        this.isKnownAlive = () -> false;
     }
 
     /// Makes the commit of the current transaction throw [InvalidDataAccessApiUsageException] if it is aborted.
-    /// Costs one round trip. Call it after the application's code, so that it also follows that code's callbacks.
+    /// Call it after the application's code, so that it also follows that code's callbacks.
     ///
     /// @throws IllegalStateException without a transaction
     public void register() {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void beforeCommit(boolean readOnly) {
-                requireAlive();
+                if (!isKnownAlive.getAsBoolean()) {
+                    requireAlive();
+                }
             }
         });
+    }
+
+    /// PostgreSQL ends each of its answers with the state of the transaction.
+    private static boolean isAlive(DataSource database) {
+        var connection = DataSourceUtils.getConnection(database);
+        try {
+            var driver = connection.unwrap(BaseConnection.class);
+            return !driver.isClosed() && driver.getTransactionState() != TransactionState.FAILED;
+        } catch (SQLException e) { // The pool has closed the connection, or hides the driver. The query will tell.
+            return false;
+        } finally {
+            DataSourceUtils.releaseConnection(connection, database);
+        }
     }
 
     private void requireAlive() {

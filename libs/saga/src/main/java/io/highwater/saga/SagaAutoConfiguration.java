@@ -58,7 +58,6 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
@@ -154,7 +153,7 @@ public final class SagaAutoConfiguration {
                 store,
                 outbox,
                 application,
-                new CommitCheck(JdbcClient.create(dataSource)),
+                new CommitCheck(dataSource),
                 counter.getIfUnique(() -> DecisionPublisher.Counter.NONE),
                 new TimelineLogger(settings.logBusinessKey()));
     }

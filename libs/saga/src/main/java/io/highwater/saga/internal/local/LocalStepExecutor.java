@@ -23,7 +23,6 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -62,7 +61,7 @@ public final class LocalStepExecutor {
         this.transactions = transactions;
         this.failures = failures;
         this.database = database;
-        this.commitCheck = new CommitCheck(JdbcClient.create(database));
+        this.commitCheck = new CommitCheck(database);
     }
 
     /// Runs this code if it is due in the saga. Throws when not even a failure can be stored.

@@ -37,7 +37,7 @@ public final class ListenerTransactions {
         this.transactions.setName(TransactionHeartbeat.LIBRARY_TRANSACTION);
         this.database = database;
         this.jdbc = JdbcClient.create(database);
-        this.commitCheck = new CommitCheck(jdbc);
+        this.commitCheck = new CommitCheck(database);
         this.guard = guard;
         this.timeout = timeout;
     }
