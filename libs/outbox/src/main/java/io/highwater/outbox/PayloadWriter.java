@@ -6,9 +6,11 @@ import io.highwater.outbox.internal.json.Difference;
 import io.highwater.outbox.internal.json.EnumNames;
 import io.highwater.outbox.internal.json.RoundTrip;
 import io.highwater.outbox.internal.row.Limits;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,14 +22,18 @@ import tools.jackson.databind.json.JsonMapper;
 public final class PayloadWriter {
     private static final Logger LOG = LoggerFactory.getLogger(PayloadWriter.class);
 
+    /// A check that can only warn takes the first so many payloads of each class, and then one in so many.
+    private static final int SAMPLE_SIZE = 100;
+
     private final JsonMapper json;
     private final @Nullable PayloadReader reader;
     private final RoundTrip roundTrip;
     private final boolean refuses;
     private final Set<Class<?>> warnedOf = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> knownToDiffer = ConcurrentHashMap.newKeySet();
+    private final Map<Class<?>, AtomicLong> written = new ConcurrentHashMap<>();
 
-    /// Writes every payload, and warns once for each class that does not pass the [PayloadReader].
+    /// Writes every payload, and warns once for each class whose sampled payloads do not pass the [PayloadReader].
     public PayloadWriter(JsonMapper json) {
         this(json, new PayloadReader(json), false);
     }
@@ -49,14 +55,23 @@ public final class PayloadWriter {
     String write(Object payload, String type) {
         var text = json.writeValueAsString(payload);
         Limits.requirePayload(text, type); // first, because a warning below could quote it
-        if (reader != null && !warnedOf.contains(payload.getClass())) {
+        var isSampled = isSampled(payload.getClass());
+        if (reader != null && (refuses || isSampled) && !warnedOf.contains(payload.getClass())) {
             try {
-                compare(payload, reader.readBack(text.getBytes(UTF_8), type, payload.getClass()), type);
+                var copy = reader.readBack(text.getBytes(UTF_8), type, payload.getClass());
+                if (isSampled) {
+                    compare(payload, copy, type);
+                }
             } catch (RuntimeException | StackOverflowError e) { // also from the application's deserializers
                 report(payload.getClass(), type, e);
             }
         }
         return text;
+    }
+
+    private boolean isSampled(Class<?> type) {
+        long before = written.computeIfAbsent(type, any -> new AtomicLong()).getAndIncrement();
+        return before < SAMPLE_SIZE || before % SAMPLE_SIZE == 0;
     }
 
     /// Only warns: the listeners may have other classes.
