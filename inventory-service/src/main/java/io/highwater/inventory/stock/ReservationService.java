@@ -12,7 +12,10 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.consume.EarlyMessageException;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.participant.SagaSteps;
+import io.highwater.outbox.persistence.LockedEntities;
+import jakarta.persistence.EntityManager;
 import java.time.Clock;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,7 @@ public class ReservationService {
 
     private final StockRepository stocks;
     private final ReservationRepository reservations;
+    private final LockedEntities locked;
     private final SagaSteps steps;
     private final Outbox outbox;
     private final Expiry expiry;
@@ -47,12 +51,14 @@ public class ReservationService {
     ReservationService(
             StockRepository stocks,
             ReservationRepository reservations,
+            EntityManager entityManager,
             SagaSteps steps,
             Outbox outbox,
             Expiry reservationExpiry,
             Clock clock) {
         this.stocks = stocks;
         this.reservations = reservations;
+        this.locked = new LockedEntities(entityManager);
         this.steps = steps;
         this.outbox = outbox;
         this.expiry = reservationExpiry;
@@ -85,7 +91,7 @@ public class ReservationService {
             var first = request.quantities().entrySet().iterator().next();
             return new StockRejected(sagaId, orderId, first.getKey(), first.getValue(), 0);
         }
-        var items = stocks.findForUpdate(request.quantities().keySet());
+        var items = stockForUpdate(request.quantities().keySet());
         var shortage = new StockAvailability(items).shortageFor(request);
         if (shortage.isPresent()) {
             return reject(sagaId, orderId, shortage.get());
@@ -117,7 +123,7 @@ public class ReservationService {
     }
 
     private InventoryReply releaseOnce(UUID sagaId, UUID orderId) {
-        var reservation = reservations.findForUpdate(orderId);
+        var reservation = reservationForUpdate(orderId);
         if (reservation.isEmpty()) {
             add(sagaId, orderId, State.RELEASED, Map.of());
         } else {
@@ -188,7 +194,7 @@ public class ReservationService {
 
     /// Empty only if the order is old enough for the clean-up.
     private Optional<Reservation> findUnlessDeleted(UUID orderId) {
-        var reservation = reservations.findForUpdate(orderId);
+        var reservation = reservationForUpdate(orderId);
         if (reservation.isEmpty() && !UuidV7.timeOf(orderId).isBefore(expiry.keptSince())) {
             throw new EarlyMessageException("order %s has no reservation yet".formatted(orderId));
         }
@@ -200,13 +206,27 @@ public class ReservationService {
         logAfterCommit("took back", reservation.quantities());
     }
 
+    private Optional<Reservation> reservationForUpdate(UUID orderId) {
+        return locked.find(
+                        Reservation.class, reservation -> reservation.orderId().equals(orderId))
+                .or(() -> reservations.findForUpdate(orderId));
+    }
+
+    /// In the order of their names.
+    private List<Stock> stockForUpdate(Set<String> skus) {
+        var items = locked.findAll(Stock.class, stock -> skus.contains(stock.sku()));
+        return items.size() == skus.size()
+                ? items.stream().sorted(Comparator.comparing(Stock::sku)).toList()
+                : stocks.findForUpdate(skus);
+    }
+
     private void add(UUID sagaId, UUID orderId, State state, Map<String, Integer> quantities) {
         reservations.save(new Reservation(sagaId, orderId, state, quantities, clock.instant()));
     }
 
     private void change(Reservation reservation, State next, ObjIntConsumer<Stock> change) {
         var quantities = reservation.quantities();
-        change(stocks.findForUpdate(quantities.keySet()), quantities, change);
+        change(stockForUpdate(quantities.keySet()), quantities, change);
         reservation.transitionTo(next, clock.instant());
     }
 

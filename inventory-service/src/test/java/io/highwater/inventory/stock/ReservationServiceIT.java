@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -112,7 +113,20 @@ class ReservationServiceIT {
                 transactions.executeWithoutResult(_ -> BatchWriter.together(() -> IntStream.range(0, 5)
                         .forEach(_ -> reservationService.reserve(UUID.randomUUID(), UUID.randomUUID(), demand(1))))));
 
-        assertThat(statements).hasSize(3 * 5 + 5);
+        assertThat(statements).hasSize(2 * 5 + 6);
+    }
+
+    @Test
+    void aBatchDoesNotQueryWhatItHasLocked() {
+        reservationService.reserve(saga, order, demand(3));
+
+        transactions.executeWithoutResult(_ -> BatchWriter.together(() -> {
+            reservationService.lock(Set.of(order), Set.of());
+
+            assertThat(Statements.of(() -> reservationService.ship(order))).isEmpty();
+        }));
+
+        assertStock(7, 0, 3);
     }
 
     @Test

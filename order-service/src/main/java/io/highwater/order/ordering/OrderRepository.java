@@ -2,6 +2,7 @@ package io.highwater.order.ordering;
 
 import io.highwater.outbox.persistence.WithoutFlush;
 import jakarta.persistence.LockModeType;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,6 +26,10 @@ public interface OrderRepository extends Repository<Order, UUID> {
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @Query("SELECT o FROM Order o WHERE o.id = :id")
     Optional<Order> findForUpdate(UUID id);
+
+    /// Those that exist, locked in the order of their ids.
+    @Lock(LockModeType.PESSIMISTIC_WRITE)
+    List<Order> findByIdInOrderById(Collection<UUID> ids);
 
     /// Newest first, only older ones than `before`.
     List<Order> findByIdLessThanOrderByIdDesc(UUID before, Limit limit);

@@ -32,6 +32,7 @@ public interface CreditRepository extends Repository<Credit, String> {
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     List<Credit> findByUserIdInOrderByUserId(Collection<String> userIds);
 
+    @WithoutFlush
     @Modifying
     @Query(nativeQuery = true, value = """
         INSERT INTO customer (user_id, limit_cents) VALUES (:userId, :limitCents) ON CONFLICT DO NOTHING\

@@ -13,10 +13,13 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.consume.EarlyMessageException;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.participant.SagaSteps;
+import io.highwater.outbox.persistence.LockedEntities;
 import io.highwater.payment.credit.Payment.State;
+import jakarta.persistence.EntityManager;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.ObjLongConsumer;
@@ -42,6 +45,7 @@ public class PaymentService {
 
     private final CreditRepository credits;
     private final PaymentRepository payments;
+    private final LockedEntities locked;
     private final SagaSteps steps;
     private final Outbox outbox;
     private final CreditSettings settings;
@@ -51,6 +55,7 @@ public class PaymentService {
     PaymentService(
             CreditRepository credits,
             PaymentRepository payments,
+            EntityManager entityManager,
             SagaSteps steps,
             Outbox outbox,
             CreditSettings settings,
@@ -58,6 +63,7 @@ public class PaymentService {
             Clock clock) {
         this.credits = credits;
         this.payments = payments;
+        this.locked = new LockedEntities(entityManager);
         this.steps = steps;
         this.outbox = outbox;
         this.settings = settings;
@@ -89,7 +95,7 @@ public class PaymentService {
             AfterCommit.run(() -> LOG.atInfo().log("payment was cancelled before it arrived"));
             return new PaymentDeclined(sagaId, orderId, "CANCELLED", "the payment was cancelled before it arrived");
         }
-        var credit = credits.findForUpdate(userId, settings.defaultCredit());
+        var credit = creditForUpdate(userId);
         if (!credit.covers(amountCents)) {
             return decline(sagaId, orderId, credit, amountCents);
         }
@@ -124,7 +130,7 @@ public class PaymentService {
     }
 
     private PaymentReply captureOnce(UUID sagaId, UUID orderId) {
-        var payment = payments.findForUpdate(orderId).orElse(null);
+        var payment = paymentForUpdate(orderId).orElse(null);
         if (payment == null) {
             return new PaymentDeclined(sagaId, orderId, "PAYMENT_DELETED", whyDeleted(orderId));
         }
@@ -149,7 +155,7 @@ public class PaymentService {
     }
 
     private PaymentReply voidOnce(UUID sagaId, UUID orderId) {
-        var payment = payments.findForUpdate(orderId);
+        var payment = paymentForUpdate(orderId);
         if (payment.isEmpty()) {
             add(sagaId, orderId, "", 0, State.VOIDED);
         } else {
@@ -179,7 +185,7 @@ public class PaymentService {
     }
 
     private PaymentReply refundOnce(UUID sagaId, UUID orderId) {
-        var payment = payments.findForUpdate(orderId).orElse(null);
+        var payment = paymentForUpdate(orderId).orElse(null);
         if (payment == null) {
             return new RefundDeclined(sagaId, orderId, "PAYMENT_DELETED", whyDeleted(orderId));
         }
@@ -210,12 +216,22 @@ public class PaymentService {
                 .formatted(expiry.keep().toDays());
     }
 
+    private Optional<Payment> paymentForUpdate(UUID orderId) {
+        return locked.find(Payment.class, payment -> payment.orderId().equals(orderId))
+                .or(() -> payments.findForUpdate(orderId));
+    }
+
+    private Credit creditForUpdate(String userId) {
+        return locked.find(Credit.class, credit -> credit.userId().equals(userId))
+                .orElseGet(() -> credits.findForUpdate(userId, settings.defaultCredit()));
+    }
+
     private void add(UUID sagaId, UUID orderId, String userId, long amountCents, State state) {
         payments.save(new Payment(sagaId, orderId, userId, amountCents, state, clock.instant()));
     }
 
     private void change(Payment payment, State next, ObjLongConsumer<Credit> change) {
-        var credit = credits.findForUpdate(payment.userId(), settings.defaultCredit());
+        var credit = creditForUpdate(payment.userId());
         change.accept(credit, payment.amountCents());
         payment.transitionTo(next, clock.instant());
         outbox.append(credit.changed());

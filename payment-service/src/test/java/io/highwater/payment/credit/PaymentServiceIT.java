@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -132,7 +133,37 @@ class PaymentServiceIT {
                 transactions.executeWithoutResult(_ -> BatchWriter.together(() -> IntStream.range(0, 5)
                         .forEach(_ -> paymentService.authorize(UUID.randomUUID(), UUID.randomUUID(), user, 1)))));
 
-        assertThat(statements).hasSize(3 * 5 + 4);
+        assertThat(statements).hasSize(2 * 5 + 5);
+    }
+
+    @Test
+    void aBatchDoesNotQueryWhatItHasLocked() {
+        paymentService.authorize(saga, order, user, 600);
+
+        transactions.executeWithoutResult(_ -> BatchWriter.together(() -> {
+            paymentService.lock(Set.of(order), Set.of());
+
+            assertThat(Statements.of(() -> paymentService.capture(saga, order)))
+                    .singleElement()
+                    .asString()
+                    .contains("saga_step");
+        }));
+
+        assertCredit(1000, 0, 600);
+    }
+
+    @Test
+    void whatWasOnlyReadIsStillLocked() {
+        paymentService.authorize(saga, order, user, 600);
+
+        transactions.executeWithoutResult(_ -> {
+            assertThat(payments.findById(saga)).isPresent();
+            assertThat(credits.findById(user)).isPresent();
+
+            assertThat(Statements.of(() -> paymentService.capture(saga, order)))
+                    .filteredOn(sql -> sql.contains(" for no key update"))
+                    .hasSize(2);
+        });
     }
 
     @Test
