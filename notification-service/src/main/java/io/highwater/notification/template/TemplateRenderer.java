@@ -65,7 +65,7 @@ public final class TemplateRenderer {
 
     private Map<String, String> fields(Object event, String language) {
         var fields = new HashMap<String, String>();
-        for (var component : event.getClass().getRecordComponents()) {
+        for (var component : RecordFields.of(event)) {
             var value = String.valueOf(RecordFields.valueOf(event, component));
             fields.put(fieldOf(component), component.getName().endsWith(CENTS) ? money(Long.parseLong(value)) : value);
         }

@@ -3,6 +3,7 @@ package io.highwater.outbox.transaction;
 import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -26,11 +27,13 @@ public final class TransactionGuard {
     private final DataSource database;
     private final TransactionWatch watch;
     private final TransactionTemplate joining;
+    private final @Nullable JpaTransactions jpa;
 
     public TransactionGuard(DataSource database, TransactionWatch watch) {
         var manager = new DataSourceTransactionManager(database);
         this.database = Objects.requireNonNull(manager.getDataSource()); // without a transaction-aware proxy
         this.watch = watch;
+        this.jpa = HAS_JPA ? new JpaTransactions(this.database) : null;
         this.joining = new TransactionTemplate(
                 manager, new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_MANDATORY));
     }
@@ -65,8 +68,7 @@ public final class TransactionGuard {
     }
 
     private TransactionWatch.State stateOf(ConnectionHolder connection) {
-        var isOfJpa = HAS_JPA && !connection.isSynchronizedWithTransaction();
-        return isOfJpa && JpaTransactions.haveEnded(database)
+        return jpa != null && !connection.isSynchronizedWithTransaction() && jpa.haveEnded()
                 ? TransactionWatch.State.ENDED
                 : watch.stateOf(connection);
     }

@@ -20,7 +20,7 @@ final class CommandIds {
     private CommandIds() {}
 
     static UUID of(UUID sagaId, Leg leg, String step) {
-        return UUID.nameUUIDFromBytes("%s/%s/%s".formatted(sagaId, leg, step).getBytes(UTF_8));
+        return UUID.nameUUIDFromBytes((sagaId + "/" + leg + "/" + step).getBytes(UTF_8));
     }
 
     static UUID of(UUID sagaId, Leg leg, ElementName element) {

@@ -51,8 +51,7 @@ public interface Routes {
         /// @throws UndecodableMessageException when the data is not of this class
         Object decode(byte @Nullable [] value, String name, PayloadReader payloads) {
             // An event without fields has no data either, and must not pass for a deletion.
-            var hasNoFields = type.isRecord() && type.getRecordComponents().length == 0;
-            if (value == null && takesNull && !hasNoFields) {
+            if (value == null && takesNull && !isRecordWithoutFields()) {
                 return KafkaNull.INSTANCE;
             }
             var data = Records.orEmpty(value);
@@ -60,6 +59,10 @@ public interface Routes {
                 return data;
             }
             return type == String.class ? new String(data, UTF_8) : payloads.read(data, name, genericType);
+        }
+
+        private boolean isRecordWithoutFields() {
+            return type.isRecord() && type.getRecordComponents().length == 0;
         }
     }
 
