@@ -2,6 +2,8 @@ package io.highwater.notification.delivery.dispatch;
 
 import io.highwater.notification.channel.Channel;
 import io.highwater.notification.delivery.DeliveryRepository;
+import io.highwater.notification.delivery.DeliveryStatus;
+import io.highwater.notification.delivery.DueDeliveries;
 import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.outage.Failure;
 import java.time.Clock;
@@ -21,10 +23,12 @@ class BlockedDeliveryJob {
     private static final Duration USUAL_WAIT = Duration.ofSeconds(1);
 
     private final DeliveryRepository deliveries;
+    private final DueDeliveries due;
     private final Clock clock;
 
-    BlockedDeliveryJob(DeliveryRepository deliveries, Clock clock) {
+    BlockedDeliveryJob(DeliveryRepository deliveries, DueDeliveries due, Clock clock) {
         this.deliveries = deliveries;
+        this.due = due;
         this.clock = clock;
     }
 
@@ -34,6 +38,9 @@ class BlockedDeliveryJob {
         var channels = Stream.of(Channel.values()).map(Channel::name).toArray(String[]::new);
         var now = clock.instant();
         try {
+            if (!due.exist(DeliveryStatus.PENDING, now.minus(USUAL_WAIT))) {
+                return;
+            }
             int putOff;
             do {
                 putOff = deliveries.postponeBlocked(channels, now.minus(USUAL_WAIT), now, BATCH_SIZE);

@@ -6,6 +6,7 @@ import io.highwater.notification.delivery.Delivery;
 import io.highwater.notification.delivery.DeliveryDueEvent;
 import io.highwater.notification.delivery.DeliverySettings;
 import io.highwater.notification.delivery.DeliveryStatus;
+import io.highwater.notification.delivery.DueDeliveries;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.outage.Failure;
 import io.highwater.outbox.outage.OutageLog;
@@ -47,6 +48,7 @@ class DeliveryDispatcher implements SmartLifecycle {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(250);
 
     private final DeliveryStatus dueStatus;
+    private final DueDeliveries due;
     private final DispatchCycle cycle;
     private final DeliverySender sender;
     private final ProviderGateway providers;
@@ -66,6 +68,7 @@ class DeliveryDispatcher implements SmartLifecycle {
     /// @param dueStatus what this process attempts: first attempts or retries
     DeliveryDispatcher(
             DeliveryStatus dueStatus,
+            DueDeliveries due,
             DispatchCycle cycle,
             DeliverySender sender,
             ProviderGateway providers,
@@ -75,6 +78,7 @@ class DeliveryDispatcher implements SmartLifecycle {
             Clock clock,
             OutageLog outages) {
         this.dueStatus = dueStatus;
+        this.due = due;
         this.cycle = cycle;
         this.sender = sender;
         this.providers = providers;
@@ -122,7 +126,7 @@ class DeliveryDispatcher implements SmartLifecycle {
     }
 
     @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
-    void on(DeliveryDueEvent due) {
+    void on(DeliveryDueEvent event) {
         if (leasing.isHeldByCurrentThread()) {
             return; // An earlier event of this transaction has leased for all.
         }
@@ -166,7 +170,10 @@ class DeliveryDispatcher implements SmartLifecycle {
     /// Removes from `open` what needs no further cycle. Returns false when the cycle has failed.
     private boolean runCycle(List<PendingOutcome> open) throws InterruptedException {
         try {
-            storeAndLease(open);
+            if (!open.isEmpty() || due.exist(dueStatus, clock.instant())) {
+                storeAndLease(open);
+            }
+            outages.up();
             open.clear();
             return true;
         } catch (RuntimeException e) { // last line of defence: the database may be down, and comes back

@@ -5,6 +5,7 @@ import io.highwater.notification.delivery.Backoff;
 import io.highwater.notification.delivery.DeliveryRepository;
 import io.highwater.notification.delivery.DeliverySettings;
 import io.highwater.notification.delivery.DeliveryStatus;
+import io.highwater.notification.delivery.DueDeliveries;
 import io.highwater.notification.delivery.RetryPolicy;
 import io.highwater.notification.mode.DeadLetterWorkerMode;
 import io.highwater.notification.mode.WorkerMode;
@@ -36,6 +37,7 @@ class DispatchConfiguration {
     @Bean
     @WorkerMode
     DeliveryDispatcher firstAttempts(
+            DueDeliveries due,
             DispatchCycle cycle,
             DeliverySender sender,
             ProviderGateway providers,
@@ -46,6 +48,7 @@ class DispatchConfiguration {
             OutageLog databaseOutages) {
         return new DeliveryDispatcher(
                 DeliveryStatus.PENDING,
+                due,
                 cycle,
                 sender,
                 providers,
@@ -59,6 +62,7 @@ class DispatchConfiguration {
     @Bean
     @DeadLetterWorkerMode
     DeliveryDispatcher retries(
+            DueDeliveries due,
             DispatchCycle cycle,
             DeliverySender sender,
             ProviderGateway providers,
@@ -69,6 +73,7 @@ class DispatchConfiguration {
             OutageLog databaseOutages) {
         return new DeliveryDispatcher(
                 DeliveryStatus.RETRYING,
+                due,
                 cycle,
                 sender,
                 providers,

@@ -1,0 +1,9 @@
+package io.highwater.notification.delivery;
+
+import java.time.Instant;
+
+/// Tells the jobs that poll whether they have anything to do, with one query and without a transaction.
+public interface DueDeliveries {
+    /// Whether a delivery in this status is due at that time. It may be leased, or wait behind another.
+    boolean exist(DeliveryStatus status, Instant time);
+}
