@@ -232,6 +232,11 @@ public record RunDirectory(Path root) {
                                 service -> service, service -> Integer.valueOf(properties.getProperty(service)))));
     }
 
+    /// What [#layout] and [#ports] are made from. It is much cheaper to get, and so tells a poller when to ask them.
+    public List<Optional<Properties>> layoutAndPortsAsStored() {
+        return List.of(read(layoutFile()), read(portsFile()));
+    }
+
     /// Remembers the cluster that a platform was moved to, for every start from now on.
     public void writeHome(String bootstrapServers) {
         try {

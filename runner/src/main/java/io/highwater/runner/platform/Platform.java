@@ -261,7 +261,13 @@ public final class Platform {
     private void followChanges(Supervisor supervisor) throws InterruptedException {
         record Wanted(ProcessLayout layout, Ports ports) {}
         var current = new Wanted(layout, ports);
+        List<?> seen = List.of();
         while (!stopRequested.await(POLL_MS, TimeUnit.MILLISECONDS)) {
+            var stored = directory.layoutAndPortsAsStored();
+            if (stored.equals(seen)) {
+                continue;
+            }
+            seen = stored;
             // The ports of new instances are written first, and so are read last.
             var wanted = new Wanted(directory.layout(), directory.ports());
             if (!wanted.equals(current)) {
