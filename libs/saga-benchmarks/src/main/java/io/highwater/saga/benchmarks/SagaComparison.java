@@ -48,8 +48,6 @@ public final class SagaComparison {
 
     private void run(int rounds) throws InterruptedException {
         orders.placeAtFullSpeed(WARM_UP_SAGAS);
-        // Otherwise plans would depend on whether autovacuum has seen the tables yet.
-        deployment.database().jdbc().sql("ANALYZE").update();
         for (int round = 1; round <= rounds; round++) {
             var fast = measure(round, "full speed", FAST_SAGAS, () -> orders.placeAtFullSpeed(FAST_SAGAS));
             figures.add(round, contestant.name(), "full speed: sagas/s", FAST_SAGAS / fast.seconds());
@@ -60,6 +58,8 @@ public final class SagaComparison {
     }
 
     private Orders.Summary measure(int round, String label, int sagas, Load load) throws InterruptedException {
+        // Otherwise autovacuum would charge one load for the rows of another, and change its plans halfway.
+        deployment.database().jdbc().sql("VACUUM ANALYZE").update();
         var start = Instant.now();
         var before = deployment.cpuSeconds();
         load.run();
