@@ -9,6 +9,7 @@ import io.highwater.contracts.orders.OrderRejected;
 import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.notification.delivery.DeliveryStatus;
 import io.highwater.notification.delivery.DeliveryViewRepository.Filter;
+import io.highwater.notification.delivery.DueDeliveries;
 import io.highwater.testing.sql.Statements;
 import io.highwater.testing.sql.Trips;
 import io.micrometer.core.instrument.Counter;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 
 /// Every test has users, numbers and orders of its own; all share the two processes.
@@ -270,6 +272,18 @@ class NotificationsIT {
 
         // Earlier deliveries, what is due, commit; the leases, what is due, commit; and six writes.
         new Trips(12, 2).assertTakenBy(meters, notify);
+    }
+
+    @Test
+    void aReadOnlyServerDoesNotPassForIdle() {
+        var due = processes.bean(DueDeliveries.class);
+        assertThat(due.exist(DeliveryStatus.RETRYING, Instant.EPOCH)).isFalse();
+
+        processes.bean(TransactionOperations.class).executeWithoutResult(_ -> {
+            processes.jdbc().sql("SET TRANSACTION READ ONLY").update();
+
+            assertThat(due.exist(DeliveryStatus.RETRYING, Instant.EPOCH)).isTrue();
+        });
     }
 
     @Test

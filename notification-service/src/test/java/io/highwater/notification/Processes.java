@@ -218,6 +218,10 @@ final class Processes implements AutoCloseable {
         return worker.getBean(PreferenceCache.class);
     }
 
+    <T> T bean(Class<T> type) {
+        return worker.getBean(type);
+    }
+
     JdbcClient jdbc() {
         return worker.getBean(JdbcClient.class);
     }

@@ -26,7 +26,8 @@ class JdbcDueDeliveries implements DueDeliveries {
         return jdbc.sql("""
             SELECT EXISTS (SELECT FROM unnest(?) AS line (channel) WHERE ? >= (
                 SELECT due_at FROM delivery WHERE channel = line.channel AND if_open(status, status) = ?
-                ORDER BY due_at LIMIT 1))\
+                ORDER BY due_at LIMIT 1))
+                OR current_setting('transaction_read_only') = 'on'\
             """)
                 .params(CHANNELS, time.atOffset(ZoneOffset.UTC), status.name())
                 .query(Boolean.class)
