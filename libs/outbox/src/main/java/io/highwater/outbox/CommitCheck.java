@@ -8,6 +8,7 @@ import org.postgresql.core.TransactionState;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -23,7 +24,8 @@ public final class CommitCheck {
     private final JdbcClient jdbc;
     private final BooleanSupplier isKnownAlive;
 
-    /// A check that asks PostgreSQL's driver, and so takes no round trip unless the transaction has failed.
+    /// A check that asks PostgreSQL's driver, and so takes no round trip unless the transaction has failed
+    /// or has a timeout.
     public CommitCheck(DataSource database) {
         this.jdbc = JdbcClient.create(database);
         this.isKnownAlive = () -> isAlive(database);
@@ -52,6 +54,10 @@ public final class CommitCheck {
 
     /// PostgreSQL ends each of its answers with the state of the transaction.
     private static boolean isAlive(DataSource database) {
+        if (TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder
+                && holder.hasTimeout()) {
+            return false; // Spring enforces a transaction's timeout at its statements, so this one gets the query.
+        }
         var connection = DataSourceUtils.getConnection(database);
         try {
             var driver = connection.unwrap(BaseConnection.class);

@@ -1,0 +1,42 @@
+package io.highwater.outbox;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.highwater.testing.TestDatabase;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionTimedOutException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// The check that asks the driver.
+class CommitCheckIT {
+    private final DataSource database = new DriverManagerDataSource(TestDatabase.jdbcUrl("sagas"), "sagas", "sagas");
+    private final TransactionTemplate transactions = new TransactionTemplate(new JdbcTransactionManager(database));
+    private final CommitCheck check = new CommitCheck(database);
+
+    @Test
+    void anAbortedTransactionDoesNotPassForCommitted() {
+        assertThatThrownBy(() -> transactions.executeWithoutResult(any -> {
+                    var unused = catchThrowable(() -> new JdbcTemplate(database).execute("SELECT 1 / 0"));
+                    check.register();
+                }))
+                .hasMessageContaining("exception was caught");
+    }
+
+    @Test
+    void aTransactionPastItsTimeoutIsNotCommitted() {
+        assertThatThrownBy(() -> transactions.executeWithoutResult(any -> {
+                    var holder = (ConnectionHolder) TransactionSynchronizationManager.getResource(database);
+                    Objects.requireNonNull(holder).setTimeoutInMillis(-1);
+                    check.register();
+                }))
+                .isInstanceOf(TransactionTimedOutException.class);
+    }
+}
