@@ -267,9 +267,9 @@ public final class Platform {
             if (stored.equals(seen)) {
                 continue;
             }
-            seen = stored;
             // The ports of new instances are written first, and so are read last.
             var wanted = new Wanted(directory.layout(), directory.ports());
+            seen = stored.equals(directory.layoutAndPortsAsStored()) ? stored : List.of();
             if (!wanted.equals(current)) {
                 supervisor.changeTo(new Processes(installation, wanted.ports()).supervised(wanted.layout()));
                 current = wanted;
