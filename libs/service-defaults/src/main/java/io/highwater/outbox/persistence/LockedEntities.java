@@ -12,6 +12,9 @@ import org.hibernate.Session;
 /// all their messages, so
 /// its handlers ask here before they query. Each call looks through the whole persistence context.
 ///
+/// Do not use it after a rollback to a savepoint: PostgreSQL then releases later locks, and Hibernate does not learn of
+/// that.
+///
 /// Thread-safety: any thread, inside a transaction.
 public final class LockedEntities {
     private final EntityManager entityManager;
