@@ -19,6 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.springframework.core.io.ClassPathResource;
 
 /// The processes of one contestant.
@@ -30,7 +34,7 @@ record Deployment(
     /// All contestants get the same PostgreSQL, and Eventuate needs the plug-in wal2json in it.
     private static final Path POSTGRES = Path.of(System.getProperty("postgres.home", "/usr/lib/postgresql/18"));
 
-    static Deployment start(Contestant contestant) throws IOException, InterruptedException {
+    static Deployment start(Contestant contestant) throws IOException, InterruptedException, ExecutionException {
         var database = new Database(Optional.of(POSTGRES));
         if (contestant == Contestant.EVENTUATE) {
             var schema = new ClassPathResource("eventuate.sql").getContentAsString(StandardCharsets.UTF_8);
@@ -46,6 +50,9 @@ record Deployment(
             case HIGHWATER -> Optional.of(startBroker(System.getProperty("broker", "highwater")));
         };
         String servers = broker.map(Cluster::bootstrapServers).orElse("");
+        if (contestant == Contestant.EVENTUATE) {
+            createEventuateTopics(servers);
+        }
         int port = ReservedPorts.take();
         var application = new JavaProcess(
                 contestant.profile(),
@@ -75,6 +82,16 @@ record Deployment(
         return new Setup(List.of(), 1, Optional.empty()).start(name);
     }
 
+    /// With as many partitions as Highwater gives its topics. Eventuate handles each partition on a thread of its own.
+    private static void createEventuateTopics(String servers) throws InterruptedException, ExecutionException {
+        try (var admin = Admin.create(Map.of("bootstrap.servers", servers))) {
+            var topics = Stream.of("inventory", "payments", "orders", "order-reply")
+                    .map(name -> new NewTopic(name, 6, (short) 1))
+                    .toList();
+            admin.createTopics(topics).all().get();
+        }
+    }
+
     private static JavaProcess startCdc(Database database, String servers) throws IOException {
         return new JavaProcess(
                 "eventuate-cdc",
@@ -95,6 +112,7 @@ record Deployment(
                         "-jar",
                         "../../outbox-relay/target/outbox-relay.jar",
                         "--server.port=0",
+                        "--highwater.relay.delivery=" + System.getProperty("relay.delivery", "exactly-once"),
                         "--highwater.relay.bootstrap-servers=" + servers,
                         "--highwater.relay.data-directory=" + ScratchFolder.create("relay"),
                         "--highwater.relay.sources.shop.url=" + database.url()));
