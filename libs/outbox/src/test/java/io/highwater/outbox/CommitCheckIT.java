@@ -23,8 +23,8 @@ class CommitCheckIT {
 
     @Test
     void anAbortedTransactionDoesNotPassForCommitted() {
-        assertThatThrownBy(() -> transactions.executeWithoutResult(any -> {
-                    var unused = catchThrowable(() -> new JdbcTemplate(database).execute("SELECT 1 / 0"));
+        assertThatThrownBy(() -> transactions.executeWithoutResult(_ -> {
+                    var _ = catchThrowable(() -> new JdbcTemplate(database).execute("SELECT 1 / 0"));
                     check.register();
                 }))
                 .hasMessageContaining("exception was caught");
@@ -32,7 +32,7 @@ class CommitCheckIT {
 
     @Test
     void aTransactionPastItsTimeoutIsNotCommitted() {
-        assertThatThrownBy(() -> transactions.executeWithoutResult(any -> {
+        assertThatThrownBy(() -> transactions.executeWithoutResult(_ -> {
                     var holder = (ConnectionHolder) TransactionSynchronizationManager.getResource(database);
                     Objects.requireNonNull(holder).setTimeoutInMillis(-1);
                     check.register();
