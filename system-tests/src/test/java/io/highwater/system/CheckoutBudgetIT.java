@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(PlatformLifecycle.class)
 @Tag("full")
 class CheckoutBudgetIT {
-    private static final int ROUND_TRIPS = 160;
+    private static final int ROUND_TRIPS = 146;
     private static final int TRANSACTIONS = 22;
 
     /// One for each of an order's twelve batches, and those of the sources' heartbeats.
