@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,11 @@ record Deployment(
     private static final Path POSTGRES = Path.of(System.getProperty("postgres.home", "/usr/lib/postgresql/18"));
 
     static Deployment start(Contestant contestant) throws IOException, InterruptedException, ExecutionException {
+        if (!Files.isExecutable(POSTGRES.resolve("bin/postgres"))) {
+            throw new IOException(
+                    "%s has no bin/postgres: install PostgreSQL 17 or newer with wal2json, and set -Dpostgres.home"
+                            .formatted(POSTGRES));
+        }
         var database = new Database(Optional.of(POSTGRES));
         if (contestant == Contestant.EVENTUATE) {
             var schema = new ClassPathResource("eventuate.sql").getContentAsString(StandardCharsets.UTF_8);
