@@ -6,8 +6,7 @@ import java.time.Instant;
 public interface DueDeliveries {
     /// Whether a delivery in this status is due at that time. It may be leased, or wait behind another.
     ///
-    /// Also true on a read-only server, such as a former primary that lacks the newer deliveries. The
-    /// caller's write
-    /// then fails, which makes the pool replace the connection.
+    /// Also true on a read-only server, such as a former primary that lacks the newer deliveries. The caller's
+    /// write then fails, which makes the pool replace the connection.
     boolean exist(DeliveryStatus status, Instant time);
 }

@@ -8,9 +8,8 @@ import org.hibernate.LockMode;
 import org.hibernate.Session;
 
 /// Finds the entities that the current transaction has locked for writing or has added, without a query. A listener
-/// that [prepares its batches][io.highwater.outbox.consume.PreparesBatches] has locked the rows of
-/// all their messages, so
-/// its handlers ask here before they query. Each call looks through the whole persistence context.
+/// with `PreparesBatches` has locked the rows of its whole batch, so its handlers ask here before they query. Each
+/// call looks through the whole persistence context.
 ///
 /// Do not use it after a rollback to a savepoint: PostgreSQL then releases later locks, and Hibernate does not learn of
 /// that.
