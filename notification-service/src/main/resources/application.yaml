@@ -43,6 +43,9 @@ spring:
       data-source-properties:
         # Otherwise the error of a batch quotes its rows, addresses included, in the log and in the dead letter.
         logServerErrorDetail: false
+        # PostgreSQL prepares the constraints and partial indexes of a table for each statement, which for deliveries takes
+        # longer than writing a row. With this, the driver sends a batch of inserts as a few statements of many rows.
+        reWriteBatchedInserts: true
   data:
     redis:
       host: ${highwater.redis.host:localhost}
