@@ -1,7 +1,6 @@
 package io.highwater.notification.delivery;
 
 import io.highwater.notification.channel.Channel;
-import io.highwater.outbox.persistence.WithoutFlush;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -14,21 +13,6 @@ import org.springframework.transaction.annotation.Transactional;
 /// Stores and finds deliveries. What is read for update stays locked until the end of the transaction.
 public interface DeliveryRepository extends Repository<Delivery, UUID> {
     Delivery save(Delivery delivery);
-
-    /// Until the transaction ends, the user cannot be erased: the erasure would miss its deliveries.
-    @WithoutFlush
-    @Query(nativeQuery = true, value = """
-        SELECT coalesce(version, 0) AS preferences_version, (erased_at >= :happenedAt) IS TRUE AS erased_since,
-            EXISTS (SELECT 1 FROM delivery WHERE event_id = :eventId) AS told
-        FROM lock_preference(:userId)\
-        """)
-    Recipient lockRecipient(String userId, String eventId, Instant happenedAt);
-
-    /// The user of an event.
-    ///
-    /// @param erasedSince whether the user was erased after it had happened
-    /// @param told        whether it has deliveries
-    record Recipient(long preferencesVersion, boolean erasedSince, boolean told) {}
 
     /// The channels that have a delivery about an event.
     @Query("SELECT d.notification.channel, d.status FROM Delivery d WHERE d.notification.eventId = :eventId")

@@ -4,19 +4,19 @@ import io.highwater.notification.delivery.Notification;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /// Runs work on a delivery in the trace and the log context of the event that caused it, however much later.
 @Component
 class DeliveryTracing {
-    private final ObjectProvider<Tracer> tracers;
-    private final ObjectProvider<Propagator> propagators;
+    private final @Nullable Tracer tracer;
+    private final @Nullable Propagator propagator;
 
-    DeliveryTracing(ObjectProvider<Tracer> tracers, ObjectProvider<Propagator> propagators) {
-        this.tracers = tracers;
-        this.propagators = propagators;
+    DeliveryTracing(@Nullable Tracer tracer, @Nullable Propagator propagator) {
+        this.tracer = tracer;
+        this.propagator = propagator;
     }
 
     void run(Notification notification, Runnable work) {
@@ -27,8 +27,6 @@ class DeliveryTracing {
     }
 
     private void runInSpan(Notification notification, Runnable work) {
-        var tracer = tracers.getIfAvailable();
-        var propagator = propagators.getIfAvailable();
         if (tracer == null || propagator == null || notification.traceparent().isEmpty()) {
             work.run();
             return;

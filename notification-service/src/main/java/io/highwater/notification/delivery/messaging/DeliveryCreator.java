@@ -5,6 +5,7 @@ import io.highwater.notification.delivery.Delivery;
 import io.highwater.notification.delivery.DeliveryDueEvent;
 import io.highwater.notification.delivery.DeliveryRepository;
 import io.highwater.notification.delivery.NotificationFactory;
+import io.highwater.notification.delivery.RecipientRepository;
 import io.highwater.notification.mode.WorkerMode;
 import io.highwater.notification.preferences.PreferenceService;
 import io.highwater.notification.preferences.Preferences;
@@ -24,6 +25,7 @@ import org.springframework.stereotype.Component;
 class DeliveryCreator {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryCreator.class);
 
+    private final RecipientRepository recipients;
     private final PreferenceService preferences;
     private final NotificationFactory notifications;
     private final DeliveryRepository deliveries;
@@ -31,11 +33,13 @@ class DeliveryCreator {
     private final Clock clock;
 
     DeliveryCreator(
+            RecipientRepository recipients,
             PreferenceService preferences,
             NotificationFactory notifications,
             DeliveryRepository deliveries,
             ApplicationEventPublisher publisher,
             Clock clock) {
+        this.recipients = recipients;
         this.preferences = preferences;
         this.notifications = notifications;
         this.deliveries = deliveries;
@@ -46,7 +50,7 @@ class DeliveryCreator {
     /// Does nothing for an event that was told before, or that is older than the erasure of its user.
     void create(CustomerEvent event, Envelope envelope) {
         var user = event.userId();
-        var recipient = deliveries.lockRecipient(user, envelope.id(), event.time());
+        var recipient = recipients.lock(user, envelope.id(), event.time());
         if (recipient.erasedSince()) {
             AfterCommit.run(() -> LOG.info("{} is not told of {}: erased since", user, envelope.type()));
         } else if (!recipient.told()) {
