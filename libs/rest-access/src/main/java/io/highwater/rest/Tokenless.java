@@ -1,6 +1,10 @@
 package io.highwater.rest;
 
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import org.springframework.context.ApplicationContext;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.servlet.support.RequestContextUtils;
@@ -15,6 +19,9 @@ final class Tokenless {
 
     /// A thread without a request cannot tell its service, and a JVM may hold several.
     private static final AtomicReference<Started> STARTED = new AtomicReference<>(Started.NOTHING);
+
+    /// Looking for a missing property goes through all sources, which is too slow for each request.
+    private static final Map<ApplicationContext, Boolean> BY_SERVICE = Collections.synchronizedMap(new WeakHashMap<>());
 
     private Tokenless() {}
 
@@ -32,6 +39,7 @@ final class Tokenless {
         }
         var request = attributes.getRequest();
         var service = RequestContextUtils.findWebApplicationContext(request, request.getServletContext());
-        return service != null && !AccessDefaults.needsTokens(service.getEnvironment());
+        return service != null
+                && BY_SERVICE.computeIfAbsent(service, it -> !AccessDefaults.needsTokens(it.getEnvironment()));
     }
 }
