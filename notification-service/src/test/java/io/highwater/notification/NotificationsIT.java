@@ -362,6 +362,19 @@ class NotificationsIT {
         assertThat(sentInOrder(user)).isEqualTo(orders);
     }
 
+    /// The driver inserts them with statements of several rows, and PostgreSQL must number those in their order.
+    @Test
+    void theMessagesOfOneBatchAlsoLeaveInOrder() {
+        prefers("{\"PUSH\": {\"enabled\": true, \"address\": \"device-%s\"}}".formatted(user));
+        var orders = IntStream.range(0, 7).mapToObj(_ -> UUID.randomUUID()).toList();
+        processes.inTransaction(
+                () -> orders.forEach(each -> processes.hear(new OrderConfirmed(each, user, 100, Instant.now()))));
+
+        await().atMost(PATIENCE).until(() -> sentInOrder(user).size() == orders.size());
+
+        assertThat(sentInOrder(user)).isEqualTo(orders);
+    }
+
     @Test
     @Tag("full")
     void aUsersRetriesAlsoLeaveInOrder() {
