@@ -6,10 +6,12 @@ import javax.sql.DataSource;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
+import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.TransactionTimedOutException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -37,7 +39,9 @@ public final class CommitCheck {
         this.isKnownAlive = () -> false;
     }
 
-    /// Makes the commit of the current transaction throw [InvalidDataAccessApiUsageException] if it is aborted.
+    /// Makes the commit of the current transaction throw [InvalidDataAccessApiUsageException] if it is aborted, and
+    /// [QueryTimeoutException] if it is past its timeout.
+    ///
     /// Call it after the application's code, so that it also follows that code's callbacks.
     ///
     /// @throws IllegalStateException without a transaction
@@ -69,15 +73,18 @@ public final class CommitCheck {
         }
     }
 
+    /// Throws no `TransactionException`: Spring would skip the rollback, so that JDBC would commit when the connection
+    /// is released, and Hibernate would keep the connection.
     private void requireAlive() {
         try {
             jdbc.sql("SELECT 1").query().singleValue();
+        } catch (TransactionTimedOutException e) {
+            throw new QueryTimeoutException("The transaction has timed out before its commit", e);
         } catch (UncategorizedSQLException e) {
             var refusal = e.getSQLException();
             if (refusal == null || !IN_FAILED_SQL_TRANSACTION.equals(refusal.getSQLState())) {
                 throw e;
             }
-            // No TransactionException: Spring would skip the rollback, and Hibernate would keep the connection.
             throw new InvalidDataAccessApiUsageException(
                     "A statement failed and its exception was caught, but PostgreSQL has aborted the transaction."
                             + " Use ON CONFLICT, or a NESTED transaction around the statement.",

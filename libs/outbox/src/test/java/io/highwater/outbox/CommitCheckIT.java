@@ -1,10 +1,12 @@
 package io.highwater.outbox;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.highwater.testing.TestDatabase;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -31,12 +33,19 @@ class CommitCheckIT {
     }
 
     @Test
-    void aTransactionPastItsTimeoutIsNotCommitted() {
-        assertThatThrownBy(() -> transactions.executeWithoutResult(_ -> {
-                    var holder = (ConnectionHolder) TransactionSynchronizationManager.getResource(database);
-                    Objects.requireNonNull(holder).setTimeoutInMillis(-1);
-                    check.register();
-                }))
-                .isInstanceOf(TransactionTimedOutException.class);
+    void aTransactionPastItsTimeoutIsRolledBack() {
+        var jdbc = new JdbcTemplate(database);
+        var xid = new AtomicReference<String>();
+
+        var thrown = catchThrowable(() -> transactions.executeWithoutResult(_ -> {
+            xid.set(jdbc.queryForObject("SELECT pg_current_xact_id()::text", String.class));
+            var holder = (ConnectionHolder) TransactionSynchronizationManager.getResource(database);
+            Objects.requireNonNull(holder).setTimeoutInMillis(-1);
+            check.register();
+        }));
+
+        assertThat(jdbc.queryForObject("SELECT pg_xact_status(?::xid8)", String.class, xid.get()))
+                .isEqualTo("aborted");
+        assertThat(thrown).hasCauseInstanceOf(TransactionTimedOutException.class);
     }
 }

@@ -16,6 +16,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.TransactionTimedOutException;
 
 /// Tracks outages of what a handler needs beside the listener's database and broker: a second database, Redis, another
 /// cluster. The [OutageProbe] cannot ask those servers, so the exception decides.
@@ -95,6 +96,7 @@ public final class DependencyOutages {
         return cause instanceof SQLException
                 || cause instanceof ConcurrencyFailureException
                 || cause instanceof CannotCreateTransactionException
+                || cause instanceof TransactionTimedOutException
                 || cause instanceof UnknownTopicOrPartitionException
                 || cause instanceof AuthorizationException
                 // Kafka's producer tells a missing partition only in words.

@@ -18,6 +18,7 @@ import org.springframework.dao.QueryTimeoutException;
 import org.springframework.dao.TransientDataAccessResourceException;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.NestedTransactionNotSupportedException;
+import org.springframework.transaction.TransactionTimedOutException;
 
 class DependencyOutagesTest {
     private final DependencyOutages servers = new DependencyOutages(true);
@@ -38,6 +39,7 @@ class DependencyOutagesTest {
                 new IllegalStateException("no good"),
                 new QueryTimeoutException("slow", new SQLException("statement timeout", "57014")),
                 new DataAccessResourceFailureException("slow", new SQLException("socket timeout", "08006")),
+                new QueryTimeoutException("slow", new TransactionTimedOutException("past its deadline")),
                 new OptimisticLockingFailureException("stale"),
                 new CannotCreateTransactionException("no savepoint", new SQLException("aborted", "25P02")),
                 new CannotCreateTransactionException("already marked as rollback-only"),
