@@ -44,7 +44,7 @@ spring:
         # Otherwise the error of a batch quotes its rows, addresses included, in the log and in the dead letter.
         logServerErrorDetail: false
         # PostgreSQL prepares the constraints and partial indexes of a table for each statement, which for deliveries takes
-        # longer than writing a row. With this, the driver sends a batch of inserts as a few statements of many rows.
+        # almost as long as writing a row. With this, the driver sends a batch of inserts as a few statements of many rows.
         reWriteBatchedInserts: true
   data:
     redis:
