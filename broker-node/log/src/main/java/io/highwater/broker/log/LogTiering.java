@@ -5,6 +5,10 @@ import io.highwater.broker.log.index.AbortedTransaction;
 import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.LogSegments;
+import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.DiskFullException;
+import io.netty.buffer.Unpooled;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -15,6 +19,11 @@ import java.util.stream.IntStream;
 public final class LogTiering {
     /// A range ends after so many aborts, because they are held in memory for its upload and for its readers.
     private static final int MAX_ABORTED = 10_000;
+
+    /// The file that holds the blocks of the next auxiliary state.
+    private static final String SPARE = ".highwater_spare";
+
+    private static final int PRODUCERS_PER_BLOCK = 16;
 
     private final LocalLog log;
     private final LogSegments segments;
@@ -136,14 +145,45 @@ public final class LogTiering {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /// In place of [#save] on a full disk: an empty file, which takes no block.
-    public void reserve(RemoteLogAuxState auxState) {
-        log.disk().write(RemoteLogAuxState.file(log.directory(), auxState.offset()), new byte[0]);
+    /// Sets blocks aside for [#save], so that segments can leave a disk that another program has filled. Not while
+    /// [#save] runs.
+    ///
+    /// @throws DiskFullException when there is no room for them now
+    public void preallocateAuxState() {
+        var wanted = (1 + writer.producers().count() / PRODUCERS_PER_BLOCK) * Disk.BLOCK_BYTES;
+        var size = (int) Math.max(0, log.disk().size(spare()));
+        if (size < wanted) {
+            try (var file = log.disk().open(spare())) {
+                file.write(Unpooled.wrappedBuffer(new byte[wanted - size]), size);
+            }
+        }
     }
 
     /// Must precede [#beginAt], or be undone by [#discard]. Blocking; any thread.
+    ///
+    /// @throws DiskFullException when there is no room, and too little was preallocated
     public void save(RemoteLogAuxState auxState) {
-        log.disk().replace(RemoteLogAuxState.file(log.directory(), auxState.offset()), auxState.toBytes());
+        var disk = log.disk();
+        var file = RemoteLogAuxState.file(log.directory(), auxState.offset());
+        var content = auxState.toBytes();
+        try {
+            disk.replace(file, content);
+        } catch (DiskFullException e) {
+            if (disk.size(spare()) < content.length) {
+                throw e;
+            }
+            try (var spare = disk.open(spare())) {
+                spare.write(Unpooled.wrappedBuffer(content), 0);
+                spare.truncate(content.length);
+                spare.force();
+            }
+            disk.move(spare(), file);
+            disk.forceDirectory(log.directory());
+        }
+    }
+
+    private Path spare() {
+        return log.directory().resolve(SPARE);
     }
 
     public void discard(RemoteLogAuxState saved) {

@@ -218,9 +218,23 @@ final class LogWriter {
         try {
             snapshots.take(producers, log.nextOffset());
         } catch (DiskFullException _) {
-            // A partial snapshot fails its checksum, and recovery uses an older one and reads more of the
-            // log.
+            // Recovery uses an older snapshot and reads more of the log, which snapshotBefore keeps for it.
         }
+    }
+
+    /// The records before `offset` are about to be dropped, so a snapshot has to remember their producers.
+    ///
+    /// @return up to where they may be dropped: less than `offset` when the disk has no room for a snapshot
+    long snapshotBefore(long offset) {
+        if (snapshots.newestOffset() < offset) {
+            takeSnapshot();
+        }
+        if (snapshots.newestOffset() < offset && producers.count() == 0) {
+            // An older snapshot might name a transaction whose end is among the dropped records.
+            snapshots.deleteAfter(-1);
+            return offset;
+        }
+        return Math.min(offset, snapshots.newestOffset());
     }
 
     /// The end of the log was cut off: forgets what producers had sent there.

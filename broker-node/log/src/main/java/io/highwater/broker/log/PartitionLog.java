@@ -197,7 +197,7 @@ public final class PartitionLog implements AutoCloseable {
     // ---- the start ----
 
     /// Drops the oldest segments by age, by size, and those wholly before the log start offset. A tiered log loses
-    /// only the latter.
+    /// only the latter. On a full disk, segments stay until a snapshot of their producers is written.
     ///
     /// @param highWatermark nothing that reaches beyond is dropped
     /// @return what is to be deleted later; the log start offset has moved already
@@ -211,8 +211,16 @@ public final class PartitionLog implements AutoCloseable {
                     highWatermark);
             var count = retention.expired(log.segments(), nextOffset(), nowMs);
             var isAll = count == log.segments().count();
-            return log.dropOldest(isAll && !hasRolled(nowMs) ? count - 1 : count);
+            return dropOldest(isAll && !hasRolled(nowMs) ? count - 1 : count);
         });
+    }
+
+    private DeletionTask dropOldest(int count) {
+        if (count == 0) {
+            return log.dropOldest(0);
+        }
+        var keptFrom = writer.snapshotBefore(log.segments().get(count).baseOffset());
+        return log.dropOldest(log.segments().floor(keptFrom));
     }
 
     /// False when the disk has no room for a new segment. Then the active one stays, and the others make room.
@@ -305,6 +313,10 @@ public final class PartitionLog implements AutoCloseable {
             active.indexPaths().forEach(log.disk()::force);
             flush.get().run();
             flushed(flush.get());
+        }
+        if (recoveryPoint() < nextOffset()) {
+            // A start after a clean stop would trust the index that lacks them, and serve the aborted records.
+            throw new DiskFullException("index the aborted transactions of", directory(), "no space left");
         }
     }
 

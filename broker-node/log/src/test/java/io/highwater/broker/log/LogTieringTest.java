@@ -61,11 +61,11 @@ class LogTieringTest {
     }
 
     @Test
-    void withoutRoomForThePrehistoryOldEpochsAreUnknownRatherThanWrong() {
+    void withTheEmptyPrehistoryOfAnEarlierReleaseOldEpochsAreUnknownRatherThanWrong() {
         var fixture = fixture();
         var log = filled(fixture);
         var auxState = log.tiering().auxState(4);
-        log.tiering().reserve(auxState);
+        fixture.disk.write(fixture.file(4, RemoteLogAuxState.SUFFIX), new byte[0]);
         log.tiering().beginAt(auxState, 0, 0).run();
         fixture.disk.killProcess();
 
@@ -74,6 +74,22 @@ class LogTieringTest {
         assertThat(recovered.tiering().hasAuxState()).isTrue();
         assertThat(recovered.epochs().epochOf(3)).isNegative();
         assertThat(recovered.epochs().epochOf(4)).isEqualTo(4);
+    }
+
+    @Test
+    void preallocatedBlocksLetSegmentsLeaveAFullDisk() {
+        var fixture = fixture();
+        var log = filled(fixture);
+        log.tiering().preallocateAuxState();
+        fixture.disk.setFreeBytes(0);
+
+        beginAt(log, log.tiering().auxState(4));
+        fixture.disk.crash(new Random(1));
+        fixture.disk.setFreeBytes(Long.MAX_VALUE);
+
+        var recovered = fixture.open();
+        assertThat(recovered.localStartOffset()).isEqualTo(4);
+        knowsItsHistory(fixture, recovered);
     }
 
     @Test

@@ -3,9 +3,11 @@ package io.highwater.broker.log;
 import static io.highwater.broker.protocol.record.ControlRecordType.ABORT;
 import static io.highwater.broker.protocol.record.ControlRecordType.COMMIT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.broker.log.index.AbortedTransaction;
 import io.highwater.broker.log.segment.SegmentNames;
+import io.highwater.broker.log.store.DiskFullException;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import java.util.SplittableRandom;
@@ -230,6 +232,18 @@ class TransactionsTest {
         assertThat(log.recoveryPoint()).isEqualTo(2);
         assertThat(fixture.disk.readAll(fixture.file(0, SegmentNames.TXN_INDEX)))
                 .hasSize(34);
+    }
+
+    @Test
+    void aLogWhoseAbortsFoundNoRoomDoesNotCloseCleanly() {
+        append(Batches.transactional(1, 0, "a"));
+        log.close();
+        log = fixture.open();
+        LogFixture.flush(log);
+        fixture.disk.setFreeBytes(90);
+        append(Batches.marker(1, ABORT));
+
+        assertThatThrownBy(log::close).isInstanceOf(DiskFullException.class);
     }
 
     @Test

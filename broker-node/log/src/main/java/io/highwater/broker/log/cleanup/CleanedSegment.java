@@ -7,7 +7,6 @@ import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskFullException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /// A segment that will replace others, while it is written. Batches are collected and written in large pieces.
@@ -60,8 +59,7 @@ final class CleanedSegment implements AutoCloseable {
             write();
         }
         if (!segment.transactionIndex().writePending()) {
-            throw new DiskFullException(
-                    "write", segment.transactionIndex().file(), 0, new IOException("no space left"));
+            throw new DiskFullException("write", segment.transactionIndex().file(), "no space left");
         }
         segment.seal();
         segment.batches().force();

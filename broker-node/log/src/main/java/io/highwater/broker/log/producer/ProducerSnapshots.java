@@ -2,6 +2,7 @@ package io.highwater.broker.log.producer;
 
 import io.highwater.broker.log.segment.SegmentNames;
 import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.DiskFullException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
@@ -76,12 +77,24 @@ public final class ProducerSnapshots {
 
     /// Writes a snapshot for a log that ends at `offset`, and deletes the oldest if there are too many. Not forced:
     /// the checksum reveals a torn one.
+    ///
+    /// @throws DiskFullException when there is no room; no part of the snapshot stays
     public void take(ProducerStateManager producers, long offset) {
-        disk.write(file(offset), ProducerSnapshot.encode(producers));
+        try {
+            disk.write(file(offset), ProducerSnapshot.encode(producers));
+        } catch (DiskFullException e) {
+            disk.delete(file(offset));
+            throw e;
+        }
         offsets.add(offset);
         while (offsets.size() > KEPT) {
             delete(offsets.getFirst());
         }
+    }
+
+    /// The offset of the newest one; 0 when there is none.
+    public long newestOffset() {
+        return offsets.isEmpty() ? 0 : offsets.getLast();
     }
 
     /// Whether there is one for this offset.

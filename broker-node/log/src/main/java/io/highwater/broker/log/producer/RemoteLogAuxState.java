@@ -94,7 +94,7 @@ public final class RemoteLogAuxState {
         return found;
     }
 
-    /// False when there is no file, or a full disk has left it empty.
+    /// False when there is no file, or an earlier release has left it empty on a full disk.
     public static boolean wasSaved(Disk disk, Path directory, long offset) {
         var file = file(directory, offset);
         return disk.exists(file) && disk.readAll(file).length > 0;

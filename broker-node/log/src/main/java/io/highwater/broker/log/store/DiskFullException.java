@@ -13,6 +13,11 @@ public final class DiskFullException extends DirectoryFaultException {
         super(action, path, position, cause);
     }
 
+    /// No room for `action` on `path`, although the operating system has reported no error.
+    public DiskFullException(String action, Path path, String reason) {
+        this(action, path, WHOLE_FILE, new IOException(reason));
+    }
+
     /// For a force of `path`, which cannot be repeated: the data may be gone from the page cache.
     public DirectoryFaultException asFaultOfForce(Path path) {
         return new DirectoryFaultException("force", path, WHOLE_FILE, new IOException(getMessage(), this));

@@ -62,8 +62,17 @@ public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequest,
                                 new DeleteRecordsTopicResult().name(name).partitions(answers))
                 .thenCompose(topics -> background.submit(call.shard(), () -> {
                     checkpoints.write();
+                    topics.forEach(topic -> topic.partitions().forEach(answer -> confirm(call, topic.name(), answer)));
                     return new DeleteRecordsResponse().topics(topics);
                 }));
+    }
+
+    /// A start that the disk had no room for would not outlast a crash, so the client has to ask again.
+    private void confirm(Call call, String topic, DeleteRecordsPartitionResult answer) {
+        var id = new TopicPartition(topic, answer.partitionIndex());
+        if (answer.lowWatermark() > checkpoints.logStartOffset(id)) {
+            answer.errorCode(call.code(ErrorCode.KAFKA_STORAGE_ERROR)).lowWatermark(UNKNOWN);
+        }
     }
 
     private CompletionStage<DeleteRecordsPartitionResult> delete(

@@ -1,15 +1,17 @@
 package io.highwater.broker.server.runtime.maintenance;
 
 import io.highwater.broker.protocol.TopicPartition;
-import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.Partitions;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.runtime.storage.LogManager;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Writes down how far all logs are safe, one at a time, so that an older state never takes the place of a newer one.
 ///
@@ -19,12 +21,9 @@ public final class CheckpointWriter {
     private final Partitions partitions;
     private final LogManager storage;
     private final ReentrantLock writing = new ReentrantLock();
-    private List<LogManager.Position> written = List.of();
+    private Set<LogManager.Position> written = Set.of();
     private boolean closed;
-    private volatile Map<Key, Long> recoveryPoints = Map.of();
-
-    /// A partition and no later one of the same name.
-    private record Key(TopicPartition partition, Uuid topicId) {}
+    private volatile Map<TopicPartition, LogManager.Position> byPartition = Map.of();
 
     public CheckpointWriter(Shard shard, Partitions partitions, LogManager storage) {
         this.shard = shard;
@@ -32,7 +31,7 @@ public final class CheckpointWriter {
         this.storage = storage;
     }
 
-    /// Writes the checkpoints if there is something new. Returns when they are on the disk.
+    /// Writes the checkpoints if there is something new. Returns when they are on the disk, as far as it takes them.
     public void write() {
         writing.lock();
         try {
@@ -43,26 +42,29 @@ public final class CheckpointWriter {
                     .survey(shard, Partition::position)
                     .toCompletableFuture()
                     .join();
-            if (!positions.equals(written)) {
-                storage.checkpoint(positions);
-                written = positions;
-                var points = new HashMap<Key, Long>();
-                positions.forEach(position ->
-                        points.put(key(position.partition(), position.topicId()), position.recoveryPoint()));
-                recoveryPoints = Map.copyOf(points);
+            if (!Set.copyOf(positions).equals(written)) {
+                written = storage.checkpoint(positions);
+                byPartition = written.stream()
+                        .collect(Collectors.toUnmodifiableMap(LogManager.Position::partition, Function.identity()));
             }
         } finally {
             writing.unlock();
         }
     }
 
-    private static Key key(TopicPartition partition, Uuid topicId) {
-        return new Key(partition, topicId);
-    }
-
     /// Up to where a start after a crash would take the partition for flushed, as far as this run has written it down.
     long recoveryPoint(Partition partition) {
-        return recoveryPoints.getOrDefault(key(partition.id(), partition.topicId()), 0L);
+        return Optional.ofNullable(byPartition.get(partition.id()))
+                .filter(position -> position.topicId().equals(partition.topicId()))
+                .map(LogManager.Position::recoveryPoint)
+                .orElse(0L);
+    }
+
+    /// Where the partition would start after a crash, as far as this run has written it down.
+    public long logStartOffset(TopicPartition partition) {
+        return Optional.ofNullable(byPartition.get(partition))
+                .map(LogManager.Position::logStartOffset)
+                .orElse(0L);
     }
 
     /// Nothing is written any more: the caller writes the last ones.

@@ -1,12 +1,10 @@
 package io.highwater.broker.server.runtime.partition;
 
-import io.highwater.broker.log.DeletionTask;
 import io.highwater.broker.log.LogTiering;
 import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.server.runtime.shard.Background;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +83,7 @@ public final class PartitionTiering {
             if (partition.shard().monotonicMs() >= nextRollMs && log.tiering().rollIfExpired(nowMs)) {
                 nextRollMs = partition.shard().monotonicMs() + rollIntervalMs;
             }
+            log.tiering().preallocateAuxState();
         } catch (DiskFullException _) {
             // Uploading the other segments makes room.
         }
@@ -129,33 +128,10 @@ public final class PartitionTiering {
                         tiering.discard(saved);
                     }
                 })
-                .exceptionallyCompose(error -> error.getCause() instanceof DiskFullException
-                                && isUnchanged(leaderEpoch)
-                                && auxState.offset() <= log.recoveryPoint()
-                        ? makeRoomFirst(auxState, startOffset)
-                        : CompletableFuture.failedFuture(error))
                 .whenComplete((_, _) -> {
                     isWriting = false;
                     partition.workEnded();
                 });
-    }
-
-    /// On a full disk the segments must go before the auxiliary state can be written. Until it is, a crash is
-    /// covered as with ordinary retention: by the snapshots and the epoch checkpoint.
-    private CompletionStage<Void> makeRoomFirst(RemoteLogAuxState auxState, long startOffset) {
-        LogTiering tiering = log.tiering();
-        try {
-            tiering.reserve(auxState);
-        } catch (DiskFullException _) {
-            // Room matters more. The file counts only after a crash, and if the store ends before the local start then.
-        }
-        DeletionTask deletion =
-                tiering.beginAt(auxState, startOffset, partition.shard().nowMs());
-        return background.submit(partition.shard(), () -> {
-            deletion.run();
-            tiering.save(auxState);
-            return null;
-        });
     }
 
     private boolean isUnchanged(int leaderEpoch) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -414,10 +415,26 @@ public final class LogManager implements AutoCloseable {
 
     /// Writes the checkpoints of all directories. Partitions that were deleted since are left out: the files know
     /// names only, and another topic may have the name now. What could not be opened keeps what was known of it.
-    public void checkpoint(List<Position> positions) {
+    ///
+    /// @return the positions that are on the disk now; a full or failed directory has none
+    public Set<Position> checkpoint(List<Position> positions) {
+        var written = new HashSet<Position>();
         synchronized (placements) {
-            directories.onlineWithMetadata().forEach(directory -> write(checkpoints(directory, positions), directory));
+            for (LogDirectory directory : directories.onlineWithMetadata()) {
+                List<Position> own = positions.stream()
+                        .filter(position -> liesIn(directory, position))
+                        .toList();
+                if (write(checkpoints(directory, own), directory)) {
+                    written.addAll(own);
+                }
+            }
         }
+        return written;
+    }
+
+    private boolean liesIn(LogDirectory directory, Position position) {
+        var here = new Placements.Placement(directory, position.topicId());
+        return placements.of(position.partition()).filter(here::equals).isPresent();
     }
 
     private Checkpoints checkpoints(LogDirectory directory, List<Position> positions) {
@@ -431,28 +448,27 @@ public final class LogManager implements AutoCloseable {
                         hosted.state().logStartOffset(),
                         hosted.highWatermark()));
         for (Position position : positions) {
-            var here = new Placements.Placement(directory, position.topicId());
-            if (placements.of(position.partition()).filter(here::equals).isPresent()) {
-                file.put(
-                        position.partition(),
-                        position.recoveryPoint(),
-                        position.logStartOffset(),
-                        position.highWatermark());
-            }
+            file.put(
+                    position.partition(),
+                    position.recoveryPoint(),
+                    position.logStartOffset(),
+                    position.highWatermark());
         }
         return file;
     }
 
-    private void write(Checkpoints file, LogDirectory directory) {
+    private boolean write(Checkpoints file, LogDirectory directory) {
         try {
             file.write(directory);
+            return true;
         } catch (DirectoryFaultException e) {
             if (!directories.fail(directory.path(), e)) {
                 LOG.atWarn()
                         .addKeyValue("directory", directory.path())
                         .addKeyValue("error", e.getMessage())
-                        .log("checkpoints could not be written; a start after a crash would have more to check");
+                        .log("checkpoints could not be written; compaction and DeleteRecords wait for them");
             }
+            return false;
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.highwater.broker.log.LogConfig;
 import io.highwater.broker.log.journal.JournalSettings;
 import io.highwater.broker.log.store.Disk;
+import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.log.store.ForwardingDisk;
 import io.highwater.broker.log.store.SystemDisk;
 import io.highwater.broker.protocol.TopicPartition;
@@ -71,6 +72,30 @@ class LogManagerTest {
 
             assertThat(storage.pathOf(ID)).contains(folder.resolve(kept));
             assertThat(folder.resolve(stray).resolve(ID.toString())).doesNotExist();
+        }
+    }
+
+    @Test
+    void aPositionThatFoundNoRoomDoesNotCountAsWritten() {
+        var disk = new ForwardingDisk(new SystemDisk()) {
+            @Override
+            public void write(Path file, byte[] content) {
+                if (file.endsWith("one/recovery-point-offset-checkpoint.tmp")) {
+                    throw new DiskFullException("write", file, "no space left");
+                }
+                super.write(file, content);
+            }
+        };
+        var other = new TopicPartition("other", 0);
+        try (LogManager storage = open(disk)) {
+            create(storage, 1);
+            storage.openLog(other, new Uuid(7, 2), LogConfig.defaults(), 0, true)
+                    .log()
+                    .close();
+            var refused = new LogManager.Position(ID, new Uuid(7, 1), 5, 0, 5);
+            var taken = new LogManager.Position(other, new Uuid(7, 2), 5, 0, 5);
+
+            assertThat(storage.checkpoint(List.of(refused, taken))).containsExactly(taken);
         }
     }
 
