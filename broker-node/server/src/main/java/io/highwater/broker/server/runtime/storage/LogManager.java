@@ -51,8 +51,8 @@ public final class LogManager implements AutoCloseable {
     private final SecureRandom random;
     /// What was found at the start and has not been opened yet.
     private final Map<TopicPartition, HostedPartition> found = new ConcurrentHashMap<>();
-    /// Further folders of a name, from other topics: one was made anew while a directory had failed. Only the metadata
-    /// tells which counts.
+    /// Further folders of a name, with another id: a topic was made anew, and a failed directory or a power loss has
+    /// kept the old folder. Only the metadata tells which counts.
     private final List<Namesake> namesakes = new CopyOnWriteArrayList<>();
 
     private final Placements placements;
@@ -119,23 +119,29 @@ public final class LogManager implements AutoCloseable {
         content.partitions().forEach(partition -> take(directory, partition));
     }
 
-    private void take(LogDirectory directory, HostedPartition partition) {
-        HostedPartition other = found.get(partition.partition());
-        if (other != null && isNamesake(directory, partition, other)) {
-            namesakes.add(new Namesake(directory, partition));
-        } else if (other == null || isNewer(directory, partition, other)) {
-            found.put(partition.partition(), partition);
-            placements.put(partition.partition(), directory, partition.topicId());
+    private void take(LogDirectory directory, HostedPartition hosted) {
+        TopicPartition partition = hosted.partition();
+        HostedPartition other = found.get(partition);
+        if (other != null && !other.topicId().equals(hosted.topicId()) && !partition.equals(METADATA)) {
+            namesakes.add(new Namesake(directory, hosted));
+        } else if (other != null && areBothInDoubt(directory, hosted)) {
+            String reason = "another log directory has one of the same name, and neither names its topic";
+            setAside(partition, reason);
+            setAside(directory, partition, reason);
+            hasLostFolders = true;
+        } else if (other == null || isNewer(directory, hosted, other)) {
+            found.put(partition, hosted);
+            placements.put(partition, directory, hosted.topicId());
         }
     }
 
-    /// A folder without an id is told from the other only by the mark of a move. Without one, an operator decides.
-    private boolean isNamesake(LogDirectory directory, HostedPartition hosted, HostedPartition other) {
+    /// A power loss can tear the files with the ids. Then only the mark of a move tells two folders apart.
+    private boolean areBothInDoubt(LogDirectory directory, HostedPartition hosted) {
         TopicPartition partition = hosted.partition();
         LogDirectory elsewhere = placements.of(partition).orElseThrow().directory();
-        return areOtherTopics(hosted.topicId(), other.topicId())
-                || (!hosted.topicId().equals(other.topicId())
-                        && directory.isSuccessor(partition) != elsewhere.isSuccessor(partition));
+        return hosted.topicId().equals(Uuid.ZERO)
+                && !partition.equals(METADATA)
+                && directory.isSuccessor(partition) == elsewhere.isSuccessor(partition);
     }
 
     private static boolean areOtherTopics(Uuid one, Uuid other) {
@@ -261,11 +267,11 @@ public final class LogManager implements AutoCloseable {
     }
 
     private void setOlderTopicsAside(TopicPartition partition, Uuid topicId) {
-        String reason = "it belongs to an older topic of the same name";
         HostedPartition hosted = found.get(partition);
         if (hosted != null && areOtherTopics(hosted.topicId(), topicId)) {
-            setAside(partition, reason);
+            setAside(partition, "it belongs to an older topic of the same name");
         }
+        String reason = "the partition lies in another log directory; this one may be of an older topic of its name";
         for (Namesake namesake : namesakesOf(partition)) {
             if (counts(namesake, topicId)) {
                 setAside(partition, reason);
@@ -277,11 +283,20 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    /// Two folders can both be of the topic, because a power loss can tear the file with the id.
+    /// A folder whose id a power loss has torn may be of the topic too. Of two such folders, the one with the mark of a
+    /// move counts, or else the one that names the topic.
     private boolean counts(Namesake namesake, Uuid topicId) {
         TopicPartition partition = namesake.hosted().partition();
-        return !areOtherTopics(namesake.hosted().topicId(), topicId)
-                && (placements.of(partition).isEmpty() || namesake.directory().isSuccessor(partition));
+        if (areOtherTopics(namesake.hosted().topicId(), topicId)) {
+            return false;
+        }
+        boolean isSuccessor = namesake.directory().isSuccessor(partition);
+        return placements
+                .of(partition)
+                .map(placed -> isSuccessor == placed.directory().isSuccessor(partition)
+                        ? namesake.hosted().topicId().equals(topicId)
+                        : isSuccessor)
+                .orElse(true);
     }
 
     private Stream<HostedPartition> namesakesIn(LogDirectory directory) {

@@ -15,6 +15,7 @@ import io.highwater.broker.server.TroubledDisk;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,42 @@ class LogManagerTest {
 
             assertThat(storage.pathOf(ID)).contains(folder.resolve(kept));
             assertThat(folder.resolve(stray).resolve(ID.toString())).doesNotExist();
+        }
+    }
+
+    /// The living topic has the id 2, and 0 stands for a torn id.
+    @ParameterizedTest
+    @CsvSource({"1, 0, two, one", "0, 1, one, two", "2, 0, one, two", "0, 2, two, one"})
+    void aFolderWithoutAnIdCountsUnlessAnotherNamesTheTopic(long inOne, long inTwo, String kept, String stray) {
+        createFolders(inOne, inTwo);
+
+        try (LogManager storage = open(new SystemDisk())) {
+            create(storage, 2);
+
+            assertThat(storage.pathOf(ID)).contains(folder.resolve(kept));
+            assertThat(folder.resolve(kept)).isDirectoryNotContaining("glob:**-stray");
+            assertThat(folder.resolve(stray)).isDirectoryContaining("glob:**-stray");
+        }
+    }
+
+    @Test
+    void twoFoldersWithoutAnIdAreBothSetAside() {
+        createFolders(0, 0);
+
+        try (LogManager storage = open(new SystemDisk())) {
+            assertThat(storage.partitions()).isEmpty();
+            assertThat(folder.resolve("one")).isDirectoryContaining("glob:**-stray");
+            assertThat(folder.resolve("two")).isDirectoryContaining("glob:**-stray");
+        }
+    }
+
+    private void createFolders(long idInOne, long idInTwo) {
+        try (LogManager storage = open(new SystemDisk())) {
+            Map.of("one", idInOne, "two", idInTwo)
+                    .forEach((name, id) -> storage.directories()
+                            .online(folder.resolve(name))
+                            .orElseThrow()
+                            .create(ID, id == 0 ? Uuid.ZERO : new Uuid(7, id)));
         }
     }
 
