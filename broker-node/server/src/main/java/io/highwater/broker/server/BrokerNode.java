@@ -272,8 +272,11 @@ public final class BrokerNode implements AutoCloseable {
                 environment.peers(),
                 settings.quorum(
                         () -> bootstrap.voters(
-                                controllers, storage.directories().metadataId()),
-                        controllers),
+                                controllers,
+                                storage.directories().metadataId(),
+                                node.metadata().lastKnownPeers()),
+                        controllers,
+                        node.metadata()),
                 environment.random());
         storage.begin();
         var room = new MetadataLimits(node.limits());

@@ -54,13 +54,14 @@ public record ClusterBootstrap(BrokerConfig config, Shards shards, Peers peers, 
     ///
     /// @param controllers where this node's controller is reached
     /// @param directoryId of this node's metadata log; those of other voters are not known
-    public VoterSet voters(List<Registration.Address> controllers, Uuid directoryId) {
+    /// @param brokers     known from this node's disk; they are asked if the bootstrap servers are gone
+    public VoterSet voters(List<Registration.Address> controllers, Uuid directoryId, List<Peer> brokers) {
         int nodeId = config.get(Settings.NODE_ID);
         if (config.isAlone()) {
             return VoterSet.of(List.of(new Voter(new ReplicaKey(nodeId, directoryId), endpoints(controllers))));
         }
         if (config.voters().isEmpty()) {
-            return search().voters().toCompletableFuture().join();
+            return search(brokers).voters().toCompletableFuture().join();
         }
         return VoterSet.of(config.voters().stream()
                 .map(voter -> new Voter(
@@ -70,13 +71,20 @@ public record ClusterBootstrap(BrokerConfig config, Shards shards, Peers peers, 
     }
 
     private QuorumSearch search() {
+        return search(List.of());
+    }
+
+    private QuorumSearch search(List<Peer> brokers) {
         Stream<Peer> servers =
                 config.bootstrapServers().stream().map(server -> new Peer(-1, server.host(), server.port()));
         Stream<Peer> voters = config.voters().stream()
                 .filter(voter -> voter.id() != config.get(Settings.NODE_ID))
                 .map(voter -> new Peer(voter.id(), voter.host(), voter.port()));
+        Stream<Peer> others = brokers.stream().filter(broker -> broker.id() != config.get(Settings.NODE_ID));
         return new QuorumSearch(
-                shards.first(), peers, Stream.concat(servers, voters).toList());
+                shards.first(),
+                peers,
+                Stream.concat(Stream.concat(servers, voters), others).toList());
     }
 
     private static List<Voter.Endpoint> endpoints(List<Registration.Address> addresses) {

@@ -30,6 +30,7 @@ import io.highwater.broker.server.runtime.replication.ReplicationThrottle;
 import io.highwater.broker.server.runtime.transaction.TransactionSetup;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -68,7 +69,8 @@ public record NodeSettings(BrokerConfig config) {
 
     /// @param configured  the voters, used only while the metadata log does not name them
     /// @param controllers where this node's controller is reached
-    public QuorumSetup quorum(Supplier<VoterSet> configured, List<Registration.Address> controllers) {
+    public QuorumSetup quorum(
+            Supplier<VoterSet> configured, List<Registration.Address> controllers, MetadataCache metadata) {
         var raft = new RaftSettings(
                 config.get(Settings.QUORUM_ELECTION_TIMEOUT_MS),
                 config.get(Settings.QUORUM_ELECTION_BACKOFF_MS),
@@ -83,7 +85,22 @@ public record NodeSettings(BrokerConfig config) {
                         config.voters().stream().map(voter -> new Peer(voter.id(), voter.host(), voter.port())))
                 .toList();
         return new QuorumSetup(
-                nodeId, configured, addresses, raft, config.get(Settings.METADATA_BYTES_BETWEEN_SNAPSHOTS));
+                nodeId,
+                configured,
+                addresses,
+                () -> contacts(addresses, metadata),
+                raft,
+                config.get(Settings.METADATA_BYTES_BETWEEN_SNAPSHOTS));
+    }
+
+    /// Brokers answer for the quorum only where the controller has no listener of its own.
+    private List<Peer> contacts(List<Peer> voters, MetadataCache metadata) {
+        var contacts = new ArrayList<>(voters);
+        config.bootstrapServers().forEach(server -> contacts.add(new Peer(-1, server.host(), server.port())));
+        if (config.get(Settings.CONTROLLER_LISTENER_NAMES).isEmpty()) {
+            contacts.addAll(metadata.lastKnownPeers());
+        }
+        return contacts;
     }
 
     public BrokerLifecycleManager.Settings membership() {

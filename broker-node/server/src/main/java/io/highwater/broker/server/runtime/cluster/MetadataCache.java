@@ -10,6 +10,7 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.server.runtime.peer.Peer;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -33,9 +34,19 @@ public final class MetadataCache {
 
     /// Where another broker can be reached; empty when it is not registered.
     public Optional<Peer> peer(int brokerId) {
-        return Optional.ofNullable(image.brokers().get(brokerId))
-                .flatMap(broker -> broker.endpoint(interBrokerListener))
-                .map(endpoint -> new Peer(brokerId, endpoint.host(), endpoint.port(), Peer.Role.BROKER));
+        return Optional.ofNullable(image.brokers().get(brokerId)).flatMap(this::peer);
+    }
+
+    private Optional<Peer> peer(BrokerImage broker) {
+        return broker.endpoint(interBrokerListener)
+                .map(endpoint -> new Peer(broker.id(), endpoint.host(), endpoint.port(), Peer.Role.BROKER));
+    }
+
+    /// The brokers of [#lastKnown].
+    public List<Peer> lastKnownPeers() {
+        return lastKnown.brokers().values().stream()
+                .flatMap(broker -> peer(broker).stream())
+                .toList();
     }
 
     /// What the cluster agrees on now.

@@ -104,7 +104,6 @@ public final class QuorumController implements QuorumListener {
         this.elsewhere = new ControllerChannel(shard, peers, this::isActive, this::leader);
         // Whether the end of the log is committed is for the quorum to say.
         commits.add(loaded);
-        metadata.loaded(loaded.image());
         log.onTruncated(commits::cutAt);
     }
 
@@ -120,6 +119,7 @@ public final class QuorumController implements QuorumListener {
         OpenedMetadata opened = OpenedMetadata.open(storage, shard.nowMs());
         try {
             Folded loaded = opened.folded();
+            metadata.loaded(loaded.image());
             var log = new MetadataLog(opened, shard, background);
             var self = new ReplicaKey(setup.nodeId(), storage.directories().metadataId());
             VoterSet configured = loaded.voters().isEmpty() ? setup.configured().get() : VoterSet.EMPTY;
@@ -137,6 +137,7 @@ public final class QuorumController implements QuorumListener {
                     self,
                     configured,
                     setup.addresses(),
+                    setup.contacts(),
                     log,
                     storage.directories().metadataDisk(),
                     setup.settings(),

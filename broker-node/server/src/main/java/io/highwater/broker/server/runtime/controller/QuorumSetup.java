@@ -12,10 +12,12 @@ import java.util.function.Supplier;
 /// @param configured       the voters, asked only while the log does not name them; may take its time
 /// @param addresses        where the configuration says that voters are; it comes before the log, because addresses
 ///                         change with the configuration
+/// @param contacts         other nodes that can name the leader, besides the voters in the log
 /// @param bytesPerSnapshot how much the metadata log grows before a snapshot takes its place
 public record QuorumSetup(
         int nodeId,
         Supplier<VoterSet> configured,
         List<Peer> addresses,
+        Supplier<List<Peer>> contacts,
         RaftSettings settings,
         long bytesPerSnapshot) {}

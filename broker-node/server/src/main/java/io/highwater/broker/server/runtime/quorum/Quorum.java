@@ -33,7 +33,9 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// This node's part in the quorum of the metadata log: carries out what [Raft] decides. [RaftDriver] gives it the
 /// events.
@@ -58,6 +60,8 @@ public final class Quorum {
     private final Map<Long, CompletableFuture<VotersChanged>> changes = new HashMap<>();
     private final RefusingVoters refusals;
     private final OwnVote ownVote;
+    private final Supplier<List<Peer>> contacts;
+    private final LeaderDiscovery discovery;
     private QuorumListener listener = new Silence();
     private long tokens;
     private volatile Optional<Peer> leader = Optional.empty();
@@ -83,10 +87,12 @@ public final class Quorum {
     ///
     /// @param configured the voters until the log names others
     /// @param addresses  of voters, where the configuration tells
+    /// @param contacts   further nodes that may know the leader
     public Quorum(
             ReplicaKey self,
             VoterSet configured,
             List<Peer> addresses,
+            Supplier<List<Peer>> contacts,
             MetadataLog log,
             Disk disk,
             RaftSettings settings,
@@ -112,6 +118,8 @@ public final class Quorum {
         this.raft = new Raft(self, configured, log, persisted, settings, random, shard.monotonicMs());
         this.refusals = new RefusingVoters(self.id());
         this.ownVote = new OwnVote(self, log, this.addresses, raft::voters, this::tellLeader, shard);
+        this.contacts = contacts;
+        this.discovery = new LeaderDiscovery(self, questions, peers, shard, settings.fetchTimeoutMs());
         this.loop =
                 new RaftDriver(raft, state, log, shard, background, this::carryOut, error -> listener.failed(error));
     }
@@ -211,8 +219,13 @@ public final class Quorum {
         shard.run(() -> learn(leader));
     }
 
-    private void learn(Peer leader) {
-        addresses.heard(leader, raft.voters());
+    private void learn(Peer named) {
+        addresses.heard(named, raft.voters());
+        if (leader.isEmpty()
+                && raft.election().leaderId().equals(OptionalInt.of(named.id()))
+                && named.id() != self.id()) {
+            leader = voter(named.id());
+        }
     }
 
     /// The leader, for clients that ask another node.
@@ -321,12 +334,24 @@ public final class Quorum {
     }
 
     private void send(int node, RaftRequest request) {
+        // A node without a log asks only the configured voters, which tell it if it is not one of them.
+        if (standing() != Standing.NO_QUORUM || log.end().offset() == 0) {
+            discovery.postpone();
+        }
+        discovery.ask(this::otherNodes, loop::offer);
         Optional<Peer> peer = voter(node);
         if (peer.isEmpty()) {
             shard.schedule(1, () -> loop.offer(new RaftEvent.Unanswered(node, request)));
             return;
         }
         ask(peer.get(), request, questions.of(node, request));
+    }
+
+    private List<Peer> otherNodes() {
+        return Stream.concat(voters().stream(), contacts.get().stream())
+                .filter(node -> node.id() != self.id())
+                .distinct()
+                .toList();
     }
 
     private <R extends Message> void ask(

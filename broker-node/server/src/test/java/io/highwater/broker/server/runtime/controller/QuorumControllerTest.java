@@ -67,7 +67,7 @@ class QuorumControllerTest {
                 new ReplicaKey(1, storage.directories().metadataId()),
                 List.of(new Voter.Endpoint("PLAINTEXT", "localhost", 1)));
         var voters = VoterSet.of(Stream.concat(Stream.of(self), others.stream()).toList());
-        var setup = new QuorumSetup(1, () -> voters, List.of(), RaftSettings.DEFAULT, Long.MAX_VALUE);
+        var setup = new QuorumSetup(1, () -> voters, List.of(), List::of, RaftSettings.DEFAULT, Long.MAX_VALUE);
         host = QuorumController.open(
                 shard, new InlineBackground(), storage, metadata, new VotingPeers(), setup, new Random(7));
         new ActiveControllerTasks(1, shard, host, new Controller(ControllerSettings.DEFAULTS, new Random(7)));

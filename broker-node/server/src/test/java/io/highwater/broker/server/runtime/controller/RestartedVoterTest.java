@@ -181,7 +181,7 @@ class RestartedVoterTest {
         Node(long bytesPerSnapshot) {
             var self = new ReplicaKey(1, storage.directories().metadataId());
             var voters = VoterSet.of(List.of(voter(self), voter(OTHER)));
-            var setup = new QuorumSetup(1, () -> voters, List.of(), RaftSettings.DEFAULT, bytesPerSnapshot);
+            var setup = new QuorumSetup(1, () -> voters, List.of(), List::of, RaftSettings.DEFAULT, bytesPerSnapshot);
             host = QuorumController.open(
                     shard,
                     new InlineBackground(),
