@@ -173,6 +173,37 @@ tests:
               look: docs/broker/operations.md, A broker is down
       - {alertname: BrokerFileDamaged, eval_time: 30m, exp_alerts: []}
 
+  - name: a disk that fills up, and is freed
+    interval: 15s
+    input_series:
+      - series: 'highwater_log_directory_capacity_bytes{service="broker-1"}'
+        values: 21474836480x60
+      - series: 'highwater_log_directory_reserve_bytes{service="broker-1"}'
+        values: 67108864x60
+      - series: 'highwater_log_directory_free_bytes{service="broker-1"}'
+        values: 4294967296x8 1073741824x15 60000000x7 4294967296x27
+      - series: 'highwater_log_directory_full{service="broker-1"}'
+        values: 0x24 1x7 0x27
+    alert_rule_test:
+      - {alertname: BrokerDiskLow, eval_time: 2m, exp_alerts: []}
+      - alertname: BrokerDiskLow
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, service: broker-1}
+            exp_annotations:
+              summary: The disk of broker-1 has 1GiB left
+              look: docs/broker/operations.md, A disk is full
+      - {alertname: BrokerDiskFull, eval_time: 5m, exp_alerts: []}
+      - alertname: BrokerDiskFull
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, service: broker-1}
+            exp_annotations:
+              summary: The disk of broker-1 is full and refuses producers
+              look: docs/broker/operations.md, A disk is full
+      - {alertname: BrokerDiskLow, eval_time: 12m, exp_alerts: []}
+      - {alertname: BrokerDiskFull, eval_time: 12m, exp_alerts: []}
+
   - name: a limit that refuses clients once
     interval: 15s
     input_series:

@@ -327,6 +327,21 @@ groups:
           summary: "{{ $value }} partitions are offline because their disk failed"
           look: "docker compose logs {{ $labels.service }}"
 
+      - alert: BrokerDiskLow
+        expr: highwater_log_directory_free_bytes < 0.1 * highwater_log_directory_capacity_bytes or highwater_log_directory_free_bytes < 2 * highwater_log_directory_reserve_bytes
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.service }} has {{ $value | humanize1024 }}B left"
+          look: "docs/broker/operations.md, A disk is full"
+
+      - alert: BrokerDiskFull
+        expr: max_over_time(highwater_log_directory_full[1m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.service }} is full and refuses producers"
+          look: "docs/broker/operations.md, A disk is full"
+
       - alert: BrokerPartsStalled
         expr: highwater_stalled_parts > 0 unless highwater_stalled_parts == highwater_remote_stalled
         for: 1m

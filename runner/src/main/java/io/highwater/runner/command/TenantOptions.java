@@ -53,6 +53,11 @@ final class TenantOptions {
         limit("max.partitions", value);
     }
 
+    @Option(names = "--max-stored-bytes", paramLabel = "N|none", description = "Bytes of its replicas on each broker.")
+    void maxStoredBytes(String value) {
+        limit("max.stored.bytes", value);
+    }
+
     @Option(names = "--max-connections", paramLabel = "N|none", description = "Connections to each broker.")
     void maxConnections(String value) {
         limit("max.connections", value);

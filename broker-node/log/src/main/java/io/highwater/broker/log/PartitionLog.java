@@ -223,6 +223,14 @@ public final class PartitionLog implements AutoCloseable {
         return log.dropOldest(log.segments().floor(keptFrom));
     }
 
+    /// Closes the active segment if [#deleteRecords] has hidden all its records, so that
+    /// [#deleteOldSegments] can drop it.
+    public void rollIfDeleted(long nowMs) {
+        if (logStartOffset() == nextOffset() && log.segments().active().size() > 0) {
+            failStop.guard(() -> hasRolled(nowMs));
+        }
+    }
+
     /// False when the disk has no room for a new segment. Then the active one stays, and the others make room.
     private boolean hasRolled(long nowMs) {
         try {

@@ -17,6 +17,7 @@ import io.highwater.broker.server.api.security.AuthorizingHandler;
 import io.highwater.broker.server.api.tenant.TenantHandler;
 import io.highwater.broker.server.api.topic.LocalFiles;
 import io.highwater.broker.server.config.BrokerConfig;
+import io.highwater.broker.server.gauges.DiskGauges;
 import io.highwater.broker.server.gauges.QuorumGauges;
 import io.highwater.broker.server.gauges.ShareGauges;
 import io.highwater.broker.server.gauges.TenantGauges;
@@ -49,8 +50,10 @@ import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import io.highwater.broker.server.runtime.local.PartitionCloser;
 import io.highwater.broker.server.runtime.local.ReplicaAlterLogDirsManager;
 import io.highwater.broker.server.runtime.local.ReplicaManager;
+import io.highwater.broker.server.runtime.maintenance.DiskSpaceMonitor;
 import io.highwater.broker.server.runtime.maintenance.LogMaintenance;
 import io.highwater.broker.server.runtime.partition.Partitions;
+import io.highwater.broker.server.runtime.partition.TenantStorage;
 import io.highwater.broker.server.runtime.peer.Peers;
 import io.highwater.broker.server.runtime.quorum.Quorum;
 import io.highwater.broker.server.runtime.quorum.QuorumStatus;
@@ -113,6 +116,7 @@ public final class BrokerNode implements AutoCloseable {
     private final DynamicBrokerConfig live;
     private final LogMetrics logMetrics;
     private final QuotaMetrics quotaMetrics;
+    private final TenantStorage tenantStorage;
     private Optional<BrokerLifecycleManager> membership = Optional.empty();
     private Optional<Quorum> quorum = Optional.empty();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
@@ -178,6 +182,8 @@ public final class BrokerNode implements AutoCloseable {
                 new TopicMetrics(registry, topic -> metadata.partitionCount(topic) > 0),
                 config.get(Settings.FETCH_MAX_BYTES),
                 limits);
+        this.tenantStorage = new TenantStorage(() -> metadata.image().tenants());
+        node.partitions().limitWith(tenantStorage);
         this.logMetrics = new LogMetrics(registry);
         this.logMaintenance = new LogMaintenance(
                 nodeId,
@@ -209,6 +215,7 @@ public final class BrokerNode implements AutoCloseable {
                         config.get(Settings.JOURNAL_BYTES),
                         environment.random().nextLong(),
                         environment.background()::inParallel),
+                config.get(Settings.DISK_RESERVE_BYTES),
                 config.logDirs(),
                 config.metadataLogDir(),
                 config.get(Settings.NODE_ID),
@@ -304,6 +311,7 @@ public final class BrokerNode implements AutoCloseable {
                 host,
                 controller,
                 node.metadata(),
+                node.shards().first(),
                 config.get(Settings.AUTO_CREATE_TOPICS),
                 settings.internalTopics(),
                 settings::ordinaryTopic);
@@ -312,7 +320,7 @@ public final class BrokerNode implements AutoCloseable {
                 local(transactions, replication(registration.request().incarnationId(), member, decisions));
         serve(host, controllerTasks, controller, creation, producerIds, transactions, local.moves());
         new QuorumGauges(host, node.metadata()).register(registry);
-        registry.families(new TenantGauges(node, quotaMetrics)::read);
+        registry.families(new TenantGauges(node, quotaMetrics, tenantStorage)::read);
         new TransactionGauges(node, config.get(Settings.TRANSACTION_MAX_TIMEOUT_MS)).register(registry);
         Optional<RemoteLogManager> tiers = environment.store().map(this::tieredStorage);
         join(host, local, tiers, registration, member, open);
@@ -369,12 +377,7 @@ public final class BrokerNode implements AutoCloseable {
 
     private RemoteLogManager tieredStorage(ObjectStore store) {
         var setup = new RemoteLogManager.Setup(
-                node.shards().first(),
-                environment.background(),
-                environment.disk(),
-                storage.directories(),
-                node.metadata(),
-                live);
+                node.shards().first(), environment.background(), storage.directories(), node.metadata(), live);
         var tiers = new RemoteLogManager(setup, store, registry);
         started.push(tiers);
         node.partitions().tierWith(tiers::open);
@@ -506,7 +509,16 @@ public final class BrokerNode implements AutoCloseable {
                 node.partitions(),
                 config.get(Settings.REPLICA_LAG_TIME_MAX_MS));
         started.push(lagCheck);
+        var spaceMonitor = new DiskSpaceMonitor(
+                node.shards().first(),
+                storage.directories(),
+                tenantStorage,
+                node.partitions(),
+                node.metadata().warnings());
+        started.push(spaceMonitor);
+        registry.families(new DiskGauges(storage.directories(), spaceMonitor)::read);
         logMaintenance.start();
+        spaceMonitor.start();
         lagCheck.start();
     }
 

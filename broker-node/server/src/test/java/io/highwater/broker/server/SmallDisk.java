@@ -1,5 +1,6 @@
 package io.highwater.broker.server;
 
+import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.log.store.ForwardingDisk;
 import io.highwater.broker.log.store.ForwardingLogFile;
@@ -31,6 +32,26 @@ final class SmallDisk extends ForwardingDisk {
     /// How many bytes there is room for.
     int room() {
         return Math.toIntExact(Math.max(0, bytes - used(folder.toFile())));
+    }
+
+    /// The same disk, which tells its size, so that a broker keeps a reserve on it.
+    Disk measurable() {
+        return new ForwardingDisk(this) {
+            @Override
+            public long usableBytes(Path directory) {
+                return room();
+            }
+
+            @Override
+            public long totalBytes(Path directory) {
+                return bytes;
+            }
+        };
+    }
+
+    @Override
+    public long totalBytes(Path directory) {
+        return 0;
     }
 
     private static long used(File place) {

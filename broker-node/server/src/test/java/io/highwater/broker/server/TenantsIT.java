@@ -31,7 +31,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -51,6 +53,7 @@ import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupSubscribedToTopicException;
 import org.apache.kafka.common.errors.InvalidCommitOffsetSizeException;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
@@ -124,6 +127,38 @@ class TenantsIT {
         assertThat(cluster.metric("highwater_fetch_zero_copy_bytes_total"))
                 .isPositive()
                 .isEqualTo(cluster.metric("highwater_fetch_bytes_total"));
+    }
+
+    @Test
+    void aTenantSeesWhatItStoresAndStopsAtItsLimit() throws Exception {
+        String large = "x".repeat(10_000);
+        cluster.set(RED, "max.stored.bytes", 10_000);
+        cluster.send(RED, ORDERS, large);
+
+        assertThatThrownBy(() -> cluster.send(RED, ORDERS, "more"))
+                .hasCauseInstanceOf(PolicyViolationException.class)
+                .hasMessageContaining("max.stored.bytes");
+        cluster.send(BLUE, ORDERS, large + large);
+        cluster.restart();
+        assertThatThrownBy(() -> cluster.send(RED, ORDERS, "more")).hasCauseInstanceOf(PolicyViolationException.class);
+
+        LogDirDescription own = logDirectory(RED);
+        assertThat(own.replicaInfos()).containsOnlyKeys(PARTITION);
+        assertThat(own.usableBytes()).isEmpty();
+        assertThat(cluster.metric("highwater_tenant_limit_used{tenant=\"red\",limit=\"stored_bytes\"}"))
+                .isEqualTo((double) own.replicaInfos().get(PARTITION).size());
+        assertThat(logDirectory("clerk").replicaInfos()).isEmpty();
+
+        join(cluster.admin(RED)
+                .deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(-1)))
+                .all());
+        await().atMost(TenantCluster.TIMEOUT).ignoreExceptions().untilAsserted(() -> cluster.send(RED, ORDERS, "more"));
+    }
+
+    private LogDirDescription logDirectory(String user) {
+        return join(cluster.admin(user).describeLogDirs(List.of(1)).allDescriptions())
+                .get(1)
+                .get("log-dir-1");
     }
 
     @Test

@@ -65,7 +65,6 @@ final class ClosedLogs {
         try {
             disk.replace(directory.resolve(FILE_NAME), ByteBufUtil.getBytes(buffer));
         } catch (DiskFullException _) {
-            disk.delete(directory.resolve(FILE_NAME + ".tmp"));
             // A stop that was interrupted may have left an old file.
             delete(disk, directory);
         }

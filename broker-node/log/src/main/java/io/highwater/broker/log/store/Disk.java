@@ -65,6 +65,11 @@ public interface Disk {
         return Long.MAX_VALUE;
     }
 
+    /// The size of the file system of `directory`; 0 when it is unknown, and then [#usableBytes] means nothing.
+    default long totalBytes(Path directory) {
+        return 0;
+    }
+
     /// Names the run of the operating system that holds what was written and not forced. While it stays the same,
     /// nothing of that is gone; empty when it is unknown.
     String bootId();
@@ -78,7 +83,12 @@ public interface Disk {
     /// the new content is durable: write beside it, force, rename, force the directory.
     default void replace(Path file, byte[] content) {
         var temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        write(temporary, content);
+        try {
+            write(temporary, content);
+        } catch (DiskFullException e) {
+            delete(temporary);
+            throw e;
+        }
         force(temporary);
         move(temporary, file);
         var directory = file.getParent();

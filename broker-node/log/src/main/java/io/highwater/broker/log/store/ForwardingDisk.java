@@ -90,6 +90,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public long totalBytes(Path directory) {
+        return disk.totalBytes(directory);
+    }
+
+    @Override
     public String bootId() {
         return disk.bootId();
     }

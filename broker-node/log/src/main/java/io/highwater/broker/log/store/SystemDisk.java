@@ -209,6 +209,11 @@ public final class SystemDisk implements Disk {
         return directory.toFile().getUsableSpace();
     }
 
+    @Override
+    public long totalBytes(Path directory) {
+        return directory.toFile().getTotalSpace();
+    }
+
     /// Only Linux tells.
     @Override
     public String bootId() {

@@ -36,6 +36,7 @@ public final class SimulatedDisk implements Disk {
     private long failAt = Long.MAX_VALUE;
     private boolean failForces;
     private long freeBytes = Long.MAX_VALUE;
+    private boolean tellsSpace;
     private int openFiles;
     private int boots;
     private Runnable onCrash = () -> {};
@@ -449,6 +450,21 @@ public final class SimulatedDisk implements Disk {
         inode.durable = new byte[0];
         inode.pending.clear();
         inode.write(0, content);
+    }
+
+    /// From now on it reports its free bytes, so that a broker keeps a reserve on it.
+    public void tellSpace() {
+        tellsSpace = true;
+    }
+
+    @Override
+    public long usableBytes(Path directory) {
+        return tellsSpace ? freeBytes : Long.MAX_VALUE;
+    }
+
+    @Override
+    public long totalBytes(Path directory) {
+        return tellsSpace ? Long.MAX_VALUE : 0;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.highwater.broker.server.metrics.Family;
 import io.highwater.broker.server.metrics.QuotaMetrics;
 import io.highwater.broker.server.metrics.Sample;
 import io.highwater.broker.server.runtime.Node;
+import io.highwater.broker.server.runtime.partition.TenantStorage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -17,9 +18,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /// What each tenant uses, and may use.
-public record TenantGauges(Node node, QuotaMetrics traffic) {
+public record TenantGauges(Node node, QuotaMetrics traffic, TenantStorage storage) {
     private static final double MS_PER_SECOND = 1e3;
     private static final String PARTITIONS = "partitions";
+    private static final String STORED_BYTES = "stored_bytes";
 
     /// The limits of which a tenant has a share.
     private static final List<Limit> SHARED = List.of(
@@ -71,10 +73,13 @@ public record TenantGauges(Node node, QuotaMetrics traffic) {
                         "highwater_tenant_limit_refusals_total",
                         "counter",
                         "How often a limit has refused a tenant.",
-                        tenants.stream()
-                                .flatMap(tenant ->
-                                        shares(tenant, limit -> node.limits().refusals(limit, tenant)))
-                                .toList()));
+                        tenants.stream().flatMap(this::refusals).toList()));
+    }
+
+    private Stream<Sample> refusals(Tenant tenant) {
+        return Stream.concat(
+                Stream.of(sample(tenant, STORED_BYTES, storage.refusals(tenant))),
+                shares(tenant, limit -> node.limits().refusals(limit, tenant)));
     }
 
     private Family counter(
@@ -93,6 +98,7 @@ public record TenantGauges(Node node, QuotaMetrics traffic) {
     private Stream<Sample> capacities(Tenant tenant) {
         Stream<Sample> own = Stream.of(
                         tenant.limit(TenantLimit.PARTITIONS).map(max -> sample(tenant, PARTITIONS, max)),
+                        tenant.limit(TenantLimit.STORED_BYTES).map(max -> sample(tenant, STORED_BYTES, max)),
                         tenant.limit(TenantLimit.PRODUCER_BYTE_RATE)
                                 .map(max -> sample(tenant, "producer_byte_rate", max)),
                         tenant.limit(TenantLimit.CONSUMER_BYTE_RATE)
@@ -105,7 +111,9 @@ public record TenantGauges(Node node, QuotaMetrics traffic) {
 
     private Stream<Sample> uses(MetadataImage image, Tenant tenant) {
         long partitions = image.withTopicsOf(tenant.namespace()).partitionCount();
-        return Stream.concat(Stream.of(sample(tenant, PARTITIONS, partitions)), shares(tenant, limit -> switch (limit) {
+        Stream<Sample> own =
+                Stream.of(sample(tenant, PARTITIONS, partitions), sample(tenant, STORED_BYTES, storage.bytes(tenant)));
+        return Stream.concat(own, shares(tenant, limit -> switch (limit) {
             case USERS -> MetadataTable.USERS.bytes(image, tenant);
             case CONFIGS -> MetadataTable.CONFIGS.bytes(image, tenant);
             default -> node.limits().used(limit, tenant);

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.highwater.files.FileFault;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,9 +36,17 @@ public final class DirectoryStore implements ObjectStore {
     private static final Object IN_THIS_PROCESS = new Object();
 
     private final Path root;
+    private final LongUnaryOperator reserve;
 
     /// @param root is created by the first write
     public DirectoryStore(Path root) {
+        this(root, _ -> 0);
+    }
+
+    /// @param reserve how many bytes [#put] leaves free on a file system of a size, which may be that of
+    /// a log directory
+    public DirectoryStore(Path root, LongUnaryOperator reserve) {
+        this.reserve = reserve;
         this.root = root.toAbsolutePath().normalize();
     }
 
@@ -74,6 +84,11 @@ public final class DirectoryStore implements ObjectStore {
     @Override
     public void put(String key, Content content) {
         try {
+            File disk = create(root).toFile();
+            long kept = reserve.applyAsLong(disk.getTotalSpace());
+            if (kept > 0 && disk.getUsableSpace() - content.size() < kept) {
+                throw new StoreException("the disk of %s is full".formatted(root));
+            }
             write(root.resolve(key), root.resolve(key + "." + UUID.randomUUID() + ".tmp"), content);
         } catch (IOException e) {
             throw fault(e);

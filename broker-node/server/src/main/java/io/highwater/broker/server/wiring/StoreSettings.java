@@ -2,6 +2,7 @@ package io.highwater.broker.server.wiring;
 
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.server.config.InvalidConfigurationException;
+import io.highwater.broker.server.runtime.storage.DiskSpace;
 import io.highwater.broker.server.store.DirectoryStore;
 import io.highwater.broker.server.store.ObjectStore;
 import io.highwater.broker.server.store.S3Bucket;
@@ -42,7 +43,13 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
                 "remote.log.storage.system.enable needs highwater.remote.s3.bucket, or a highwater.remote.directory"
                         + " that all nodes share");
         return Optional.of(new DirectoryStore(
-                directory.isEmpty() ? config.logDirs().getFirst().resolve("remote") : Path.of(directory)));
+                directory.isEmpty() ? config.logDirs().getFirst().resolve("remote") : Path.of(directory),
+                this::keptFree));
+    }
+
+    /// Uploads may take as much of the reserve as the records of followers.
+    private long keptFree(long totalBytes) {
+        return DiskSpace.reserveBytes(config.get(Settings.DISK_RESERVE_BYTES), totalBytes) / 2;
     }
 
     private ObjectStore s3() {

@@ -74,6 +74,11 @@ public final class TenantKeys {
         return prefix.matches(Pattern.quote(tenant) + "\\.[0-9a-f]{8}\\.");
     }
 
+    /// The prefix of a stored name if it has the form of a tenant's, whether or not that tenant exists.
+    public static Optional<String> prefixOf(String name) {
+        return Optional.of(prefixIn(name)).filter(prefix -> isPrefixOf(prefix.split("\\.", 2)[0], prefix));
+    }
+
     /// The part of a stored name that could be a tenant's prefix: up to its second dot, or empty.
     static String prefixIn(String name) {
         return name.substring(0, name.indexOf('.', name.indexOf('.') + 1) + 1);

@@ -7,6 +7,8 @@ import java.util.Optional;
 public enum TenantLimit {
     PARTITIONS("max.partitions", 0, Integer.MAX_VALUE),
     CONNECTIONS("max.connections", 0, Integer.MAX_VALUE),
+    /// The segments of all its replicas, without what is only in the object store.
+    STORED_BYTES("max.stored.bytes", 0, Long.MAX_VALUE),
     PRODUCER_BYTE_RATE("producer.byte.rate", 1, Long.MAX_VALUE),
     CONSUMER_BYTE_RATE("consumer.byte.rate", 1, Long.MAX_VALUE),
     /// The tenant's share of each bounded table.

@@ -1,5 +1,8 @@
 package io.highwater.broker.server.api.cluster;
 
+import static io.highwater.broker.core.controller.security.AclOperation.DESCRIBE;
+import static io.highwater.broker.core.controller.security.ResourceType.TOPIC;
+
 import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.TopicPartition;
@@ -27,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Which partitions lie in which log directory, and how large they are. A directory that failed is named with the
-/// error.
+/// error. A tenant sees the sizes of its own topics, and nothing about the directories.
 public final class DescribeLogDirsHandler implements Handler<DescribeLogDirsRequest, DescribeLogDirsResponse> {
     private static final Api<DescribeLogDirsRequest, DescribeLogDirsResponse> API =
             Api.of(ApiKey.DESCRIBE_LOG_DIRS, 1, 5, DescribeLogDirsRequest::read);
@@ -50,7 +53,9 @@ public final class DescribeLogDirsHandler implements Handler<DescribeLogDirsRequ
 
     @Override
     public CompletionStage<DescribeLogDirsResponse> handle(Call call, DescribeLogDirsRequest request) {
-        Predicate<TopicPartition> isWanted = wanted(request.topics());
+        boolean isTenant = call.rights().tenant().isPresent();
+        Predicate<TopicPartition> isWanted =
+                wanted(request.topics()).and(id -> !isTenant || call.rights().has(DESCRIBE, TOPIC, id.topic()));
         return node.partitions().askAll(call.shard(), this::replicas).thenApply(all -> {
             List<Replica> wanted = Stream.concat(all.stream().flatMap(List::stream), notOpen(all))
                     .filter(replica -> isWanted.test(replica.id()))
@@ -64,8 +69,22 @@ public final class DescribeLogDirsHandler implements Handler<DescribeLogDirsRequ
                     .dataPaths()
                     .forEach(path -> response.results()
                             .add(failed.contains(path) ? describeFailed(path) : describe(path, wanted)));
+            if (isTenant) {
+                hideDirectories(response.results());
+            }
             return response;
         });
+    }
+
+    /// Clients keep the directories by name, so each still needs one.
+    private static void hideDirectories(List<DescribeLogDirsResult> results) {
+        for (int index = 0; index < results.size(); index++) {
+            results.get(index)
+                    .logDir("log-dir-" + (index + 1))
+                    .totalBytes(-1)
+                    .usableBytes(-1)
+                    .isCordoned(false);
+        }
     }
 
     private List<Replica> replicas(Partition partition) {

@@ -10,6 +10,7 @@ import static io.highwater.broker.core.controller.security.AclOperation.WRITE;
 import static io.highwater.broker.core.controller.security.ResourceType.GROUP;
 import static io.highwater.broker.core.controller.security.ResourceType.TRANSACTIONAL_ID;
 
+import io.highwater.broker.core.controller.image.Tenant;
 import io.highwater.broker.core.controller.security.AclOperation;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.AddOffsetsToTxnRequest;
@@ -191,6 +192,9 @@ record RequestAuthorization(Call call) {
 
     private @Nullable Message ofAdministrators(Message request) {
         return switch (request) {
+            // The handler shows a tenant's user only the topics that it may describe.
+            case DescribeLogDirsRequest _
+            when call.rights().tenant().filter(Tenant::isActive).isPresent() -> null;
             case DescribeLogDirsRequest _ ->
                 cluster(DESCRIBE, denial -> new DescribeLogDirsResponse().errorCode(denial.code()));
             case DescribeAclsRequest _ ->

@@ -28,6 +28,7 @@ public final class TenantApis {
                     OFFSET_FOR_LEADER_EPOCH,
                     DELETE_RECORDS,
                     DESCRIBE_PRODUCERS,
+                    DESCRIBE_LOG_DIRS,
                     DESCRIBE_TOPIC_PARTITIONS,
                     CREATE_TOPICS,
                     DELETE_TOPICS,
@@ -70,8 +71,7 @@ public final class TenantApis {
                     DESCRIBE_TRANSACTIONS,
                     LIST_TRANSACTIONS -> Rule.SERVED;
             // The operator's
-            case DESCRIBE_LOG_DIRS,
-                    ALTER_REPLICA_LOG_DIRS,
+            case ALTER_REPLICA_LOG_DIRS,
                     ELECT_LEADERS,
                     ALTER_PARTITION_REASSIGNMENTS,
                     LIST_PARTITION_REASSIGNMENTS,

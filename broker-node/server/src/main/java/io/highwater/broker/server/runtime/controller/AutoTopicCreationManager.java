@@ -11,10 +11,12 @@ import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.highwater.broker.protocol.message.CreateTopicsResponse;
 import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.peer.PeerRequest;
+import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -26,6 +28,7 @@ public final class AutoTopicCreationManager {
 
     private final QuorumController host;
     private final Controller controller;
+    private final RefusedTopicsLog refusals;
     private final boolean allowed;
     private final MetadataCache metadata;
     private final List<CreatableTopic> internalTopics;
@@ -37,12 +40,14 @@ public final class AutoTopicCreationManager {
             QuorumController host,
             Controller controller,
             MetadataCache metadata,
+            Shard clock,
             boolean allowed,
             List<CreatableTopic> internalTopics,
             Function<String, CreatableTopic> ordinaryTopic) {
         this.ordinaryTopic = ordinaryTopic;
         this.host = host;
         this.controller = controller;
+        this.refusals = new RefusedTopicsLog(clock);
         this.allowed = allowed;
         this.metadata = metadata;
         this.internalTopics = List.copyOf(internalTopics);
@@ -95,7 +100,7 @@ public final class AutoTopicCreationManager {
     private CompletionStage<Map<String, ErrorCode>> create(List<CreatableTopic> topics) {
         return host.isActive()
                 ? host.decide(image -> create(image, topics), AutoTopicCreationManager::noRoom)
-                        .thenApply(AutoTopicCreationManager::failures)
+                        .thenApply(this::failures)
                 : elsewhere(() -> create(topics), topics);
     }
 
@@ -110,32 +115,33 @@ public final class AutoTopicCreationManager {
                 TIMEOUT_MS);
         return host.elsewhere()
                 .ask(request, _ -> true)
-                .thenCompose(answer -> answer.isEmpty()
-                        ? here.get()
-                        : host.caughtUp().handle((_, _) -> failures(errors(answer.get()))));
+                .thenCompose(answer ->
+                        answer.isEmpty() ? here.get() : host.caughtUp().handle((_, _) -> failures(answer.get())));
     }
 
-    private static Map<String, ErrorCode> errors(CreateTopicsResponse response) {
-        var errors = new HashMap<String, ErrorCode>();
-        response.topics().forEach(topic -> errors.put(topic.name(), ErrorCode.of(topic.errorCode())));
-        return errors;
-    }
-
-    private ControllerResult<Map<String, ErrorCode>> create(MetadataImage image, List<CreatableTopic> topics) {
-        var request = new CreateTopicsRequest().topics(topics);
-        var created = controller.createTopics(image, request, CreateTopicsRequest.HIGHEST_VERSION);
-        return new ControllerResult<>(created.records(), errors(created.response()));
+    private ControllerResult<CreateTopicsResponse> create(MetadataImage image, List<CreatableTopic> topics) {
+        return controller.createTopics(
+                image, new CreateTopicsRequest().topics(topics), CreateTopicsRequest.HIGHEST_VERSION);
     }
 
     /// Clients ask again after this error, and so find the topic once there is room for it.
-    private static void noRoom(Map<String, ErrorCode> errors, String why) {
-        errors.replaceAll((_, error) -> error == ErrorCode.NONE ? ErrorCode.KAFKA_STORAGE_ERROR : error);
+    private static void noRoom(CreateTopicsResponse response, String why) {
+        response.topics().stream()
+                .filter(topic -> topic.errorCode() == ErrorCode.NONE.code())
+                .forEach(topic ->
+                        topic.errorCode(ErrorCode.KAFKA_STORAGE_ERROR.code()).errorMessage(why));
     }
 
     /// Another request may have been faster; the topic exists, and that is all that is needed.
-    private static Map<String, ErrorCode> failures(Map<String, ErrorCode> errors) {
-        var failures = new HashMap<>(errors);
-        failures.values().removeIf(error -> error == ErrorCode.NONE || error == ErrorCode.TOPIC_ALREADY_EXISTS);
+    private Map<String, ErrorCode> failures(CreateTopicsResponse response) {
+        var failures = new HashMap<String, ErrorCode>();
+        for (var topic : response.topics()) {
+            ErrorCode error = ErrorCode.of(topic.errorCode());
+            if (error != ErrorCode.NONE && error != ErrorCode.TOPIC_ALREADY_EXISTS) {
+                failures.put(topic.name(), error);
+                refusals.log(topic.name(), error, Objects.requireNonNullElse(topic.errorMessage(), error.message()));
+            }
+        }
         return failures;
     }
 }

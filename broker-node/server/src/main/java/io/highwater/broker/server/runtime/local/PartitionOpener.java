@@ -175,6 +175,7 @@ final class PartitionOpener {
         partition.listeners().onCheckpointDue(listener::cut);
         partition.throttling().configure(request.settings());
         partition.tiering().mayBeBehind(!request.isNew());
+        partition.space().liesIn(opened.space());
         partitions.add(partition);
         listener.opened(partition);
     }

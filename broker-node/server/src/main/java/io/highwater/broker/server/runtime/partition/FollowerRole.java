@@ -127,6 +127,7 @@ public final class FollowerRole implements Role {
         partition.tiering().mayBeBehind(false);
         ErrorCode error = ErrorCode.NONE;
         boolean rolled = false;
+        int appended = 0;
         int size = RecordBatches.of(records).validBytes();
         int position = records.readerIndex();
         int end = position + size;
@@ -140,6 +141,7 @@ public final class FollowerRole implements Role {
             rolled |= result.rolled();
             error = result.error();
             position += length;
+            appended += result.isAccepted() ? length : 0;
             if (error != ErrorCode.NONE) {
                 LOG.atWarn()
                         .addKeyValue("partition", partition.id())
@@ -152,7 +154,7 @@ public final class FollowerRole implements Role {
         }
         log.deleteRecords(Math.min(answer.logStartOffset(), follower.highWatermark()));
         if (size > 0) {
-            partition.appended(size, rolled);
+            partition.appended(appended, rolled);
         }
         return error;
     }

@@ -153,6 +153,10 @@ public final class LeaderRole implements Role {
     }
 
     private CompletionStage<AppendOutcome> consume(ByteBuf batch, ProduceParams params) {
+        AppendOutcome noRoom = end == null ? partition.space().refuse(batch) : null;
+        if (noRoom != null) {
+            return refused(noRoom, params);
+        }
         CompletionStage<AppendOutcome> outcome =
                 append(batch, params.acks(), params.timeoutMs(), AppendOrigin.ADMITTED);
         params.onConsumed().run();

@@ -44,6 +44,7 @@ public final class Partition {
     private final PartitionCompaction compaction;
     private final PartitionMaintenance maintenance;
     private final PartitionTiering tiering;
+    private final PartitionSpace space;
     private final PartitionReader reader;
     private final DelayedFetches fetches = new DelayedFetches(this);
     private final PartitionThrottling throttling = new PartitionThrottling(this);
@@ -72,9 +73,10 @@ public final class Partition {
         this.metrics = metrics;
         this.validation = new ValidationQueue(shard, background, log::config);
         this.commit = new GroupCommit(this, flushes);
-        this.compaction = new PartitionCompaction(this, background);
+        this.compaction = new PartitionCompaction(this);
         this.maintenance = new PartitionMaintenance(this, background);
         this.tiering = new PartitionTiering(this, background);
+        this.space = new PartitionSpace(log);
         this.reader = new PartitionReader(this, epochs);
         this.role = new Leaderless(-1, Math.clamp(highWatermark, log.localStartOffset(), log.nextOffset()));
     }
@@ -155,6 +157,11 @@ public final class Partition {
     /// Its history in the object store.
     public PartitionTiering tiering() {
         return tiering;
+    }
+
+    /// The room that its disk and its tenant have for it.
+    public PartitionSpace space() {
+        return space;
     }
 
     /// The fetches that wait for its records.
@@ -303,6 +310,7 @@ public final class Partition {
     void appended(int bytes, boolean rolled) {
         if (bytes > 0) {
             metrics.appended(bytes);
+            space.add(bytes);
         }
         maintenance.countProducers();
         commit.appended(bytes, rolled);

@@ -1,12 +1,10 @@
 package io.highwater.broker.server.runtime.partition;
 
-import io.highwater.broker.log.DeletionTask;
 import io.highwater.broker.log.LogCompaction;
 import io.highwater.broker.log.LogRepair;
 import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.cleanup.CompactionCancelledException;
 import io.highwater.broker.log.cleanup.LogToClean;
-import io.highwater.broker.server.runtime.shard.Background;
 import java.util.Optional;
 
 /// What compaction does with a partition on the shard of the partition: looks, prepares, and puts finished segments in
@@ -15,12 +13,10 @@ import java.util.Optional;
 /// Thread-safety: the partition's shard; [#isWanted] may be asked by any thread.
 public final class PartitionCompaction {
     private final Partition partition;
-    private final Background background;
     private boolean underWay;
 
-    PartitionCompaction(Partition partition, Background background) {
+    PartitionCompaction(Partition partition) {
         this.partition = partition;
-        this.background = background;
     }
 
     /// How much waits; empty when this partition is not to be compacted, or is being so.
@@ -66,8 +62,7 @@ public final class PartitionCompaction {
         if (!isWanted()) {
             throw new CompactionCancelledException("the partition is leaving");
         }
-        DeletionTask deletion = partition.log().cleaner().swapIn(finished);
-        partition.shard().schedule(deletion.delayMs(), () -> background.run(deletion));
+        partition.maintenance().deleteLater(partition.log().cleaner().swapIn(finished));
     }
 
     /// The compaction is over: nothing works on the files of the log any more.

@@ -10,8 +10,10 @@ import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.server.runtime.shard.Background;
 import io.highwater.broker.server.runtime.shard.Shard;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
@@ -27,6 +29,10 @@ public final class PartitionMaintenance {
     private final PartitionLog log;
     private final Shard shard;
     private final Background background;
+
+    /// Files that wait for `file.delete.delay.ms`.
+    private final Set<Removal> delayed = new LinkedHashSet<>();
+
     private IntConsumer onProducers = _ -> {};
     private int producers;
 
@@ -97,7 +103,24 @@ public final class PartitionMaintenance {
             return;
         }
         forgetProducers(shard.nowMs(), producerExpirationMs);
+        dropOldSegments(false);
+    }
+
+    /// Applies retention now, and deletes files without the usual delay. An active segment whose records were all
+    /// deleted on request goes too.
+    public void freeSpace() {
+        if (partition.isInUse()) {
+            dropOldSegments(true);
+        }
+        delayed.forEach(background::run);
+        delayed.clear();
+    }
+
+    private void dropOldSegments(boolean isUrgent) {
         try {
+            if (isUrgent) {
+                log.rollIfDeleted(shard.nowMs());
+            }
             DeletionTask deletion = log.deleteOldSegments(shard.nowMs(), partition.highWatermark());
             if (!deletion.isEmpty()) {
                 LOG.atInfo()
@@ -119,8 +142,15 @@ public final class PartitionMaintenance {
 
     /// Files that are no longer part of the log go after a while: a client may still be reading them.
     public void deleteLater(DeletionTask deletion) {
+        partition.space().recount();
         if (!deletion.isEmpty()) {
-            shard.schedule(deletion.delayMs(), () -> background.run(new Removal(partition.id(), deletion)));
+            var removal = new Removal(partition.id(), deletion);
+            delayed.add(removal);
+            shard.schedule(deletion.delayMs(), () -> {
+                if (delayed.remove(removal)) {
+                    background.run(removal);
+                }
+            });
         }
     }
 

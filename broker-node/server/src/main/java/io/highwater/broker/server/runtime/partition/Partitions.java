@@ -1,5 +1,6 @@
 package io.highwater.broker.server.runtime.partition;
 
+import io.highwater.broker.core.controller.image.TenantsImage;
 import io.highwater.broker.core.limit.Usage;
 import io.highwater.broker.protocol.TopicPartition;
 import io.highwater.broker.server.runtime.shard.ScatterGather;
@@ -22,6 +23,7 @@ public final class Partitions {
     private final List<Map<TopicPartition, Partition>> byShard;
     private final ProducerBudget producers;
     private volatile Function<Partition, RemoteTier> tiers = MissingTier::new;
+    private volatile TenantStorage tenants = new TenantStorage(() -> TenantsImage.EMPTY);
 
     /// @param maxProducers how many idempotent producers are remembered in all partitions together
     /// @param ofProducers  hears how many they are, and when some are forgotten early
@@ -37,6 +39,11 @@ public final class Partitions {
     /// Gives the partitions that are added from now on an object store.
     public void tierWith(Function<Partition, RemoteTier> opener) {
         tiers = opener;
+    }
+
+    /// Counts the partitions that are added from now on for their tenants.
+    public void limitWith(TenantStorage storage) {
+        tenants = storage;
     }
 
     /// The partition, null when it is not here. Only on the shard that owns it.
@@ -79,6 +86,7 @@ public final class Partitions {
         byShard.get(partition.shard().id()).put(partition.id(), partition);
         partition.maintenance().onProducers(producers::changed);
         partition.tiering().openWith(tiers);
+        partition.space().joinCount(tenants);
     }
 
     /// Only on the shard that owns the partition.
@@ -88,6 +96,7 @@ public final class Partitions {
         if (removed != null) {
             producers.changed(-removed.maintenance().producers());
             removed.maintenance().onProducers(_ -> {});
+            removed.space().leaveCount();
         }
         return removed;
     }

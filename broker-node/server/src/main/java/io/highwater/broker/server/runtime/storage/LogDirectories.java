@@ -11,6 +11,7 @@ import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,15 +40,22 @@ public final class LogDirectories implements AutoCloseable {
     private final List<Path> dataPaths;
     private final Path metadataPath;
     private final Map<Path, LogDirectory> opened;
+    private final Map<Path, DiskSpace> spaces;
     private final Map<Path, String> failed = new ConcurrentHashMap<>();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final String clusterId;
     private volatile Supplier<List<String>> cordoned = List::of;
 
-    private LogDirectories(List<Path> dataPaths, Path metadataPath, Map<Path, LogDirectory> opened, String clusterId) {
+    private LogDirectories(
+            List<Path> dataPaths,
+            Path metadataPath,
+            Map<Path, LogDirectory> opened,
+            Map<Path, DiskSpace> spaces,
+            String clusterId) {
         this.dataPaths = dataPaths;
         this.metadataPath = metadataPath;
         this.opened = opened;
+        this.spaces = spaces;
         this.clusterId = clusterId;
     }
 
@@ -60,6 +68,7 @@ public final class LogDirectories implements AutoCloseable {
     static LogDirectories open(
             Disk disk,
             JournalSettings journal,
+            long reserveBytes,
             List<Path> dataPaths,
             Path metadataPath,
             int nodeId,
@@ -67,12 +76,15 @@ public final class LogDirectories implements AutoCloseable {
             Supplier<String> newCluster,
             SecureRandom random) {
         var opened = new LinkedHashMap<Path, LogDirectory>();
+        var spaces = new HashMap<Path, DiskSpace>();
         var faults = new LinkedHashMap<Path, DirectoryFaultException>();
         try {
             var identities = new LinkedHashMap<Path, Optional<MetaProperties>>();
             for (Path path : all(dataPaths, metadataPath)) {
                 try {
-                    LogDirectory directory = LogDirectory.open(disk, path, journal);
+                    var space = new DiskSpace(disk, path, reserveBytes);
+                    spaces.put(path, space);
+                    LogDirectory directory = LogDirectory.open(new ReservingDisk(disk, space), path, journal);
                     opened.put(path, directory);
                     identities.put(path, directory.metaProperties());
                     if (journal.bytes() > 0 && !directory.hasJournal()) {
@@ -86,7 +98,7 @@ public final class LogDirectories implements AutoCloseable {
             }
             String cluster = clusterId(identities.values(), clusterId, newCluster);
             identities.forEach((path, identity) -> identify(opened(opened, path), identity, cluster, nodeId, random));
-            var directories = new LogDirectories(List.copyOf(dataPaths), metadataPath, opened, cluster);
+            var directories = new LogDirectories(List.copyOf(dataPaths), metadataPath, opened, spaces, cluster);
             directories.require(faults);
             return directories;
         } catch (RuntimeException e) {
@@ -241,6 +253,23 @@ public final class LogDirectories implements AutoCloseable {
         return Optional.ofNullable(opened.get(metadataPath)).orElseThrow();
     }
 
+    /// The space of each directory that can be used, that of the metadata log included.
+    public List<DiskSpace> spaces() {
+        return onlineWithMetadata().stream()
+                .map(directory -> space(directory.path()))
+                .toList();
+    }
+
+    /// The space of a directory that has partitions.
+    public DiskSpace space(Path path) {
+        return Objects.requireNonNull(spaces.get(path));
+    }
+
+    /// The disk of a directory that can be used.
+    public Disk disk(Path path) {
+        return opened(opened, path).disk();
+    }
+
     /// The directories of data, failed ones as well.
     public List<Path> dataPaths() {
         return dataPaths;
@@ -309,6 +338,7 @@ public final class LogDirectories implements AutoCloseable {
         for (LogDirectory directory : onlineWithMetadata()) {
             try {
                 directory.begin();
+                space(directory.path()).begin();
             } catch (DirectoryFaultException e) {
                 fail(directory.path(), e);
             }

@@ -78,20 +78,22 @@ public final class LogManager implements AutoCloseable {
 
     /// Locks and reads the directories; gives new ones an identity. A directory that cannot be used is left out.
     ///
-    /// @param clusterId  the id that the directories must have; empty when any will do
-    /// @param newCluster gives the id for new directories when that is empty; may take its time
+    /// @param reserveBytes as `highwater.disk.reserve.bytes`
+    /// @param clusterId    the id that the directories must have; empty when any will do
+    /// @param newCluster   gives the id for new directories when that is empty; may take its time
     /// @throws WrongIdentityException when a directory belongs to another cluster or node
     public static LogManager open(
             Disk disk,
             JournalSettings journal,
+            long reserveBytes,
             List<Path> logDirs,
             Path metadataDir,
             int nodeId,
             String clusterId,
             Supplier<String> newCluster,
             SecureRandom random) {
-        LogDirectories directories =
-                LogDirectories.open(disk, journal, logDirs, metadataDir, nodeId, clusterId, newCluster, random);
+        LogDirectories directories = LogDirectories.open(
+                disk, journal, reserveBytes, logDirs, metadataDir, nodeId, clusterId, newCluster, random);
         try {
             var storage = new LogManager(directories, random);
             directories.onlineWithMetadata().forEach(storage::lookInto);
@@ -206,7 +208,8 @@ public final class LogManager implements AutoCloseable {
     /// A log that was opened.
     ///
     /// @param highWatermark last known, 0 when it is not known
-    public record Opened(PartitionLog log, long highWatermark) {}
+    /// @param space         of its log directory
+    public record Opened(PartitionLog log, long highWatermark, DiskSpace space) {}
 
     /// Opens the log of a partition, where it was found or in the directory with the fewest partitions. A new folder
     /// is durable after the next [#forceNames], and what recovery found after the first flush.
@@ -224,7 +227,10 @@ public final class LogManager implements AutoCloseable {
                 nowMs,
                 RecoveryReport::tell);
         found.remove(partition);
-        return new Opened(log, folder.highWatermark());
+        return new Opened(
+                log,
+                folder.highWatermark(),
+                directories.space(folder.directory().path()));
     }
 
     private static PartitionLog makeDurable(PartitionLog log) {

@@ -42,11 +42,9 @@ public final class RemoteLogManager implements AutoCloseable {
     private volatile boolean closed;
 
     /// @param shard owns the timers
-    /// @param disk  for the cache
     public record Setup(
             Shard shard,
             Background background,
-            Disk disk,
             LogDirectories directories,
             MetadataCache metadata,
             DynamicBrokerConfig live) {}
@@ -95,14 +93,16 @@ public final class RemoteLogManager implements AutoCloseable {
     /// A file without a name: its space is free when its last reader is done, and after a crash.
     private LogFile scratchFile() {
         LogDirectories directories = node.directories();
-        Path path = directories.dataPaths().stream()
+        Path emptiest = directories.dataPaths().stream()
                 .filter(directory -> !directories.failed().containsKey(directory))
-                .max(Comparator.comparingLong(node.disk()::usableBytes))
-                .orElseThrow(() -> new StoreException("all log directories have failed"))
-                .resolve(".highwater_download_" + scratchFiles.incrementAndGet());
-        LogFile file = node.disk().open(path);
+                .max(Comparator.comparingLong(
+                        directory -> directories.disk(directory).usableBytes(directory)))
+                .orElseThrow(() -> new StoreException("all log directories have failed"));
+        Disk disk = directories.disk(emptiest);
+        Path path = emptiest.resolve(".highwater_download_" + scratchFiles.incrementAndGet());
+        LogFile file = disk.open(path);
         try {
-            node.disk().delete(path);
+            disk.delete(path);
             return file;
         } catch (DirectoryFaultException e) {
             file.close();

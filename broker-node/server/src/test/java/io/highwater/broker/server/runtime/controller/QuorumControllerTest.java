@@ -62,7 +62,15 @@ class QuorumControllerTest {
 
     private void open(Path directory, List<Voter> others) {
         storage = LogManager.open(
-                disk, JournalSettings.OFF, List.of(directory), directory, 1, "", () -> "cluster", new SecureRandom());
+                disk,
+                JournalSettings.OFF,
+                0,
+                List.of(directory),
+                directory,
+                1,
+                "",
+                () -> "cluster",
+                new SecureRandom());
         var self = new Voter(
                 new ReplicaKey(1, storage.directories().metadataId()),
                 List.of(new Voter.Endpoint("PLAINTEXT", "localhost", 1)));

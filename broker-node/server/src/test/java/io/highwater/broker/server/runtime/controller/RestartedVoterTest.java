@@ -170,6 +170,7 @@ class RestartedVoterTest {
         private final LogManager storage = LogManager.open(
                 new SystemDisk(),
                 JournalSettings.OFF,
+                0,
                 List.of(directory),
                 directory,
                 1,

@@ -52,6 +52,7 @@ class PartitionOpenerTest {
         try (LogManager storage = LogManager.open(
                 new SystemDisk(),
                 JournalSettings.OFF,
+                0,
                 List.of(directory),
                 directory,
                 1,

@@ -178,6 +178,7 @@ class LogManagerTest {
         return LogManager.open(
                 disk,
                 JournalSettings.OFF,
+                0,
                 directories,
                 folder.resolve("metadata"),
                 1,

@@ -1,0 +1,157 @@
+package io.highwater.broker.server.runtime.maintenance;
+
+import io.highwater.broker.core.controller.image.Tenant;
+import io.highwater.broker.server.runtime.cluster.Stalls;
+import io.highwater.broker.server.runtime.partition.Partitions;
+import io.highwater.broker.server.runtime.partition.TenantStorage;
+import io.highwater.broker.server.runtime.shard.Shard;
+import io.highwater.broker.server.runtime.storage.DiskSpace;
+import io.highwater.broker.server.runtime.storage.LogDirectories;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// Measures the log directories every second, and tells the log and `/health` when one runs out of space. While a disk
+/// or a tenant is short of it, old records go at once: retention and deletion otherwise take minutes.
+///
+/// Thread-safety: owned by the first shard, but for [#isFull].
+public final class DiskSpaceMonitor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
+    private static final long INTERVAL_MS = 1_000;
+
+    /// Clients pause between their attempts, so one failed write counts for a while.
+    private static final long FAILED_WRITE_MS = 10_000;
+
+    private static final double BYTES_PER_MIB = 1 << 20;
+
+    private final Shard shard;
+    private final LogDirectories directories;
+    private final TenantStorage tenants;
+    private final Partitions partitions;
+    private final Stalls warnings;
+    private final Map<DiskSpace, Watch> watches = new ConcurrentHashMap<>();
+    private List<String> fullTenants = List.of();
+    private volatile boolean closed;
+
+    private enum State {
+        ENOUGH(Level.INFO, "the disk has enough free space again"),
+        LOW(Level.WARN, "the disk is running out of space"),
+        FULL(Level.ERROR, "the disk is full and refuses producers; delete topics or records, or lower a retention");
+
+        private final Level level;
+        private final String text;
+
+        State(Level level, String text) {
+            this.level = level;
+            this.text = text;
+        }
+    }
+
+    /// What the last measurement of one directory has shown.
+    private static final class Watch {
+        volatile State state = State.ENOUGH;
+        long failedWrites;
+        long failingUntilMs = Long.MIN_VALUE;
+    }
+
+    public DiskSpaceMonitor(
+            Shard shard, LogDirectories directories, TenantStorage tenants, Partitions partitions, Stalls warnings) {
+        this.shard = shard;
+        this.directories = directories;
+        this.tenants = tenants;
+        this.partitions = partitions;
+        this.warnings = warnings;
+    }
+
+    /// Does nothing if no file system tells its size.
+    public void start() {
+        if (directories.spaces().stream().anyMatch(space -> space.measure().isPresent())) {
+            shard.execute(this::check);
+        }
+    }
+
+    /// Whether the directory refuses producers.
+    public boolean isFull(DiskSpace space) {
+        Watch watch = watches.get(space);
+        return watch != null && watch.state == State.FULL;
+    }
+
+    private void check() {
+        if (closed) {
+            return;
+        }
+        var shortDisks = new HashSet<DiskSpace>();
+        for (DiskSpace space : directories.spaces()) {
+            space.measure().ifPresent(usage -> {
+                report(space, usage);
+                if (usage.isShort() || isFull(space)) {
+                    shortDisks.add(space);
+                }
+            });
+        }
+        reportTenants();
+        if (shortDisks.isEmpty() && fullTenants.isEmpty()) {
+            shard.schedule(INTERVAL_MS, this::check);
+        } else {
+            freeSpace(shortDisks);
+        }
+    }
+
+    private void report(DiskSpace space, DiskSpace.Usage usage) {
+        Watch watch = watches.computeIfAbsent(space, _ -> new Watch());
+        if (space.failedWrites() > watch.failedWrites) {
+            watch.failedWrites = space.failedWrites();
+            watch.failingUntilMs = shard.monotonicMs() + FAILED_WRITE_MS;
+        }
+        boolean isFull = usage.isFull() || shard.monotonicMs() < watch.failingUntilMs;
+        State state = isFull ? State.FULL : usage.isLow() ? State.LOW : State.ENOUGH;
+        String name = "log directory " + space.directory();
+        String text = String.format(
+                Locale.ROOT,
+                "%s (%.1f of %.0f MiB are free, and the reserve is %.1f MiB)",
+                state.text,
+                usage.freeBytes() / BYTES_PER_MIB,
+                usage.totalBytes() / BYTES_PER_MIB,
+                usage.reserveBytes() / BYTES_PER_MIB);
+        if (state == State.ENOUGH) {
+            warnings.end(name);
+        } else {
+            warnings.begin(name, text);
+        }
+        if (state != watch.state) {
+            watch.state = state;
+            LOG.atLevel(state.level).log("{}: {}", name, text);
+        }
+    }
+
+    private void reportTenants() {
+        List<String> before = fullTenants;
+        fullTenants = tenants.full().stream().map(Tenant::name).toList();
+        fullTenants.stream()
+                .filter(name -> !before.contains(name))
+                .forEach(name ->
+                        LOG.warn("tenant '{}' has reached its max.stored.bytes; its producers are refused", name));
+    }
+
+    private void freeSpace(Set<DiskSpace> shortDisks) {
+        partitions
+                .survey(shard, partition -> {
+                    if (partition.space().isShort(shortDisks)) {
+                        partition.maintenance().freeSpace();
+                    }
+                    return partition.id();
+                })
+                .whenComplete((_, _) -> shard.schedule(INTERVAL_MS, this::check));
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

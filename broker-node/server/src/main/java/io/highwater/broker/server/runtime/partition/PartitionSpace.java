@@ -1,0 +1,111 @@
+package io.highwater.broker.server.runtime.partition;
+
+import io.highwater.broker.core.controller.image.Tenant;
+import io.highwater.broker.core.controller.image.TenantKeys;
+import io.highwater.broker.core.controller.image.TenantLimit;
+import io.highwater.broker.log.PartitionLog;
+import io.highwater.broker.log.producer.SequenceCheck;
+import io.highwater.broker.protocol.ErrorCode;
+import io.highwater.broker.protocol.record.RecordBatch;
+import io.highwater.broker.server.runtime.storage.DiskSpace;
+import io.netty.buffer.ByteBuf;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Whether one partition may grow: its disk must have more than the reserve, and its tenant less than its limit.
+///
+/// Thread-safety: none; owned by the partition's shard.
+public final class PartitionSpace {
+    private final PartitionLog log;
+
+    /// Empty for a topic that no tenant can own.
+    private final String prefix;
+
+    private @Nullable DiskSpace disk;
+    private @Nullable TenantStorage tenants;
+    private long countedBytes;
+
+    PartitionSpace(PartitionLog log) {
+        this.log = log;
+        this.prefix = TenantKeys.prefixOf(log.partition().topic()).orElse("");
+    }
+
+    /// Names the space of its log directory.
+    public void liesIn(DiskSpace space) {
+        disk = space;
+    }
+
+    /// Whether it lies in one of these directories, or belongs to a tenant that has reached its limit.
+    public boolean isShort(Set<DiskSpace> shortDisks) {
+        return (disk != null && shortDisks.contains(disk)) || fullTenant().isPresent();
+    }
+
+    /// Null when a producer's batch may go to the log. A repeated batch always may: its producer has to hear that it
+    /// is stored.
+    @Nullable
+    AppendOutcome refuse(ByteBuf batch) {
+        Optional<Tenant> tenant = fullTenant();
+        boolean isFull = tenant.isPresent() || (disk != null && disk.refusesProducers());
+        if (!isFull || isRepeated(new RecordBatch(batch, batch.readerIndex()))) {
+            return null;
+        }
+        return tenant.map(this::overLimit)
+                .orElseGet(() -> AppendOutcome.failed(
+                        ErrorCode.KAFKA_STORAGE_ERROR, "The disk is full: only the reserve of the broker is left"));
+    }
+
+    private boolean isRepeated(RecordBatch batch) {
+        return batch.hasProducerId()
+                && log.producers()
+                                .check(
+                                        batch.producerId(),
+                                        batch.producerEpoch(),
+                                        batch.baseSequence(),
+                                        batch.lastSequence())
+                        == SequenceCheck.DUPLICATE;
+    }
+
+    private AppendOutcome overLimit(Tenant tenant) {
+        Objects.requireNonNull(tenants).refused(tenant);
+        return AppendOutcome.failed(
+                ErrorCode.POLICY_VIOLATION,
+                "Tenant '%s' has reached its limit of %s stored bytes on this broker. Delete records or topics, or ask the operator to raise max.stored.bytes."
+                        .formatted(
+                                tenant.name(),
+                                tenant.limit(TenantLimit.STORED_BYTES).orElseThrow()));
+    }
+
+    // --- the tenant's count
+
+    private Optional<Tenant> fullTenant() {
+        return tenants == null ? Optional.empty() : tenants.full(prefix);
+    }
+
+    /// The log counts for its tenant from now on.
+    void joinCount(TenantStorage storage) {
+        tenants = prefix.isEmpty() ? null : storage;
+        recount();
+    }
+
+    void leaveCount() {
+        add(-countedBytes);
+        tenants = null;
+    }
+
+    /// Segments were dropped, cut or replaced.
+    void recount() {
+        if (tenants != null) {
+            add(log.size() - countedBytes);
+        }
+    }
+
+    /// The log has grown by this much.
+    void add(long bytes) {
+        if (tenants != null) {
+            countedBytes += bytes;
+            tenants.add(prefix, bytes);
+        }
+    }
+}

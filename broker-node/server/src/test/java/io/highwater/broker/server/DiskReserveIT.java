@@ -1,0 +1,127 @@
+package io.highwater.broker.server;
+
+import static io.highwater.broker.server.TenantCluster.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Producers have filled the disk of a node with default settings, up to its reserve of 1 MiB.
+@Tag("full")
+class DiskReserveIT {
+    private static final String TOPIC = "large";
+    private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
+
+    /// Far below the minutes that retention and the deletion of files usually take.
+    private static final Duration SOON = Duration.ofSeconds(30);
+
+    @TempDir
+    private Path folder;
+
+    private SmallDisk disk;
+    private RunningCluster cluster;
+    private Admin admin;
+    private KafkaProducer<String, String> producer;
+
+    @BeforeEach
+    void fillTheDisk() {
+        disk = new SmallDisk(folder, 8 << 20);
+        cluster = new RunningCluster(folder, 1, Map.of("highwater.http.port", "0"), disk.measurable());
+        admin = cluster.admin(1);
+        producer = new KafkaProducer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        cluster.bootstrapServers(),
+                        "retries",
+                        0,
+                        "enable.idempotence",
+                        false,
+                        "linger.ms",
+                        0),
+                new StringSerializer(),
+                new StringSerializer());
+        join(admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1))).all());
+        await().atMost(SOON).ignoreExceptions().untilAsserted(this::send);
+        assertThatThrownBy(() -> {
+                    for (int count = 0; count < 100; count++) {
+                        send();
+                    }
+                })
+                .hasCauseInstanceOf(KafkaStorageException.class);
+    }
+
+    @AfterEach
+    void stop() {
+        producer.close();
+        admin.close();
+        cluster.close();
+    }
+
+    @Test
+    void theNodeWarnsAndStillStartsCommitsAndDeletes() throws IOException, InterruptedException {
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(cluster.page(1, "health")).contains("UP", "the disk is full"));
+        assertThat(cluster.page(1, "metrics"))
+                .containsPattern("highwater_log_directory_full\\{.*} 1")
+                .containsPattern("highwater_log_directory_reserve_bytes\\{.*} 1048576");
+        join(admin.alterConsumerGroupOffsets("readers", Map.of(PARTITION, new OffsetAndMetadata(1)))
+                .all());
+
+        cluster.stop(1);
+        cluster.startAll();
+        join(admin.deleteTopics(List.of(TOPIC)).all());
+
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(cluster.page(1, "health")).doesNotContain("warning"));
+    }
+
+    @Test
+    void deletedRecordsFreeTheActiveSegment() {
+        join(admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(-1)))
+                .all());
+
+        awaitRoom();
+    }
+
+    @Test
+    void aLowerRetentionFreesSpace() {
+        var lower = new AlterConfigOp(new ConfigEntry("retention.ms", "1"), AlterConfigOp.OpType.SET);
+        join(admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, TOPIC), List.of(lower)))
+                .all());
+
+        awaitRoom();
+    }
+
+    private void awaitRoom() {
+        await().atMost(SOON).untilAsserted(() -> assertThat(disk.room()).isGreaterThan(7 << 20));
+        assertThatCode(this::send).doesNotThrowAnyException();
+    }
+
+    private void send() throws ExecutionException, InterruptedException {
+        producer.send(new ProducerRecord<>(TOPIC, "x".repeat(200_000))).get();
+    }
+}
