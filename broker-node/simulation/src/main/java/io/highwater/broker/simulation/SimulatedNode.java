@@ -28,6 +28,7 @@ final class SimulatedNode {
     static final int PORT = 9092;
     private static final long EPOCH_MS = 1_700_000_000_000L;
     private static final long DISK_NS = 100_000;
+    private static final String RESERVE = "highwater.disk.reserve.bytes";
 
     private final int id;
     private final Map<String, String> properties;
@@ -86,6 +87,11 @@ final class SimulatedNode {
     void use(ObjectStore shared, Map<String, String> settings) {
         store = Optional.of(shared);
         properties.putAll(settings);
+    }
+
+    /// Before its first start. The reserve lies within the room that a disk has left when it fills up.
+    void keepReserve() {
+        properties.put(RESERVE, "3000");
     }
 
     private SimulatedDisk newDisk() {
@@ -226,6 +232,9 @@ final class SimulatedNode {
         if (getsNewDisk) {
             disk = newDisk();
             getsNewDisk = false;
+        }
+        if (properties.containsKey(RESERVE)) {
+            disk.tellSpace();
         }
         var life = new Life(error -> simulation.fail(host() + " did not handle a failure", error));
         var shards = new ArrayList<SimulatedShard>();

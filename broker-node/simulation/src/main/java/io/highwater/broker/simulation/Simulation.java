@@ -122,6 +122,9 @@ public final class Simulation {
         for (int id = 1; id <= settings.nodes(); id++) {
             nodes.add(new SimulatedNode(id, settings.propertiesOf(id), this, random.split()));
         }
+        if (seed % 7 == 3) {
+            nodes.forEach(SimulatedNode::keepReserve);
+        }
         this.workload = workload();
         this.misfortunes = new Misfortunes(this, nodes, settings, random.split());
         this.upkeep = settings.hasUpkeep()

@@ -35,6 +35,10 @@ class ClusterSimulationTest {
             Map.entry(550L, "a failed deletion after a move was thrown at the thread"),
             Map.entry(883L, "the last leader was elected with an empty disk"),
             Map.entry(3_781L, "epochs that a full disk had not stored made the store's records pass for others"),
+            Map.entry(102_526L, "a tiered log on a full disk dropped segments and forgot their producers"),
+            Map.entry(113_272L, "as 102526"),
+            Map.entry(702_646L, "as 102526"),
+            Map.entry(305_107L, "a replaced voter never found the leader whose address its log lacked"),
             Map.entry(1_798_309_857_983L, "the simulated network delivered an answer whose log was cut meanwhile"),
             Map.entry(1_798_309_858_532L, "a directory that failed to close kept its lock, and those of the others"),
             Map.entry(

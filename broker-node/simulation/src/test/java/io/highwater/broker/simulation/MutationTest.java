@@ -259,6 +259,24 @@ class MutationTest {
                         141));
     }
 
+    /// These show in one of thousands of histories, so a seed that has changed needs a long search with [Explore].
+    static Stream<Mutation> mutationsOfAccidents() {
+        Stream<Mutation> fullDisks = LongStream.of(102_526, 702_646)
+                .mapToObj(seed -> new Mutation(
+                        "tiered segments leave a full disk although their producers were not written down",
+                        LOG + "LogTiering.java",
+                        "if (disk.size(spare()) < content.length) {",
+                        "if (content.length > 0) { return; } else if (disk.size(spare()) < 0) {",
+                        seed));
+        var replacedVoter = new Mutation(
+                "a node whose log lacks the leader's address never learns it",
+                RUNTIME + "quorum/Quorum.java",
+                "discovery.ask(this::otherNodes, loop::offer);",
+                "",
+                305_107);
+        return Stream.concat(fullDisks, Stream.of(replacedVoter));
+    }
+
     /// Not bugs but alarms, in code that no client can tell to have run.
     static Stream<Mutation> probes() {
         return Stream.of(
@@ -283,6 +301,7 @@ class MutationTest {
                         mutationsOfShareGroups(),
                         mutationsOfTiering(),
                         mutationsOfRestores(),
+                        mutationsOfAccidents(),
                         probes())
                 .flatMap(all -> all)
                 .mapToLong(Mutation::seed);
@@ -294,7 +313,8 @@ class MutationTest {
         "mutationsOfTransactions",
         "mutationsOfShareGroups",
         "mutationsOfTiering",
-        "mutationsOfRestores"
+        "mutationsOfRestores",
+        "mutationsOfAccidents"
     })
     void theSimulationFindsTheBug(Mutation mutation) {
         isFound(mutation);
