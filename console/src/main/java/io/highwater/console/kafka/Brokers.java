@@ -1,6 +1,8 @@
 package io.highwater.console.kafka;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
+import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -41,8 +44,10 @@ public final class Brokers {
                     .toList();
             var ids = new TreeSet<>(nodes.stream().map(Node::id).toList());
             partitions.forEach(partition -> ids.addAll(partition.brokers()));
-            var brokers =
-                    ids.stream().map(id -> broker(id, up.get(id), partitions)).toList();
+            List<Cluster.Disk> disks = disks(admin, up.keySet());
+            var brokers = ids.stream()
+                    .map(id -> broker(id, up.get(id), partitions, disks))
+                    .toList();
             return new Cluster(
                     answer.clusterId().get(),
                     brokers,
@@ -73,7 +78,29 @@ public final class Brokers {
                 .handle((_, error) -> error == null ? Optional.of(node) : Optional.empty());
     }
 
-    private static Cluster.Broker broker(int id, @Nullable Node node, List<Partition> partitions) {
+    /// Managed clusters refuse the request, and tenants are not told the sizes. Both leave the disks out.
+    private static List<Cluster.Disk> disks(Admin admin, Set<Integer> brokers) {
+        var options = new DescribeLogDirsOptions().timeoutMs(PING_TIMEOUT_MS);
+        var disks = new ArrayList<Cluster.Disk>();
+        admin.describeLogDirs(brokers, options)
+                .descriptions()
+                .forEach((broker, answer) -> answer.toCompletionStage()
+                        .toCompletableFuture()
+                        .exceptionally(_ -> Map.of())
+                        .join()
+                        .forEach((directory, found) -> disks.add(new Cluster.Disk(
+                                broker,
+                                directory,
+                                found.usableBytes().orElse(0),
+                                found.totalBytes().orElse(0)))));
+        return disks.stream()
+                .filter(disk -> disk.totalBytes() > 0)
+                .sorted(Comparator.comparing(Cluster.Disk::directory))
+                .toList();
+    }
+
+    private static Cluster.Broker broker(
+            int id, @Nullable Node node, List<Partition> partitions, List<Cluster.Disk> disks) {
         var own = partitions.stream()
                 .filter(partition -> partition.brokers().contains(id))
                 .toList();
@@ -85,7 +112,8 @@ public final class Brokers {
                 own.size(),
                 own.stream()
                         .filter(partition -> partition.outOfSync().contains(id))
-                        .count());
+                        .count(),
+                disks.stream().filter(disk -> disk.broker() == id).toList());
     }
 
     private static List<Cluster.Shortage> shortages(List<Partition> partitions, Set<Integer> up) {

@@ -7,7 +7,19 @@ import org.jspecify.annotations.Nullable;
 public record Cluster(String id, List<Broker> brokers, int topicCount, int partitionCount, List<Shortage> shortages) {
     /// @param address "" for a broker that is down
     /// @param behind  its replicas that are out of sync
-    public record Broker(int id, String address, @Nullable String rack, long leads, long replicas, long behind) {}
+    /// @param disks   empty if the broker does not tell them
+    public record Broker(
+            int id, String address, @Nullable String rack, long leads, long replicas, long behind, List<Disk> disks) {}
+
+    /// The file system of one log directory.
+    public record Disk(int broker, String directory, long freeBytes, long totalBytes) {
+        private static final long LOW_BYTES = 5L << 30;
+
+        /// Where the health of the bundled broker begins to warn.
+        public boolean isLow() {
+            return freeBytes < Math.min(LOW_BYTES, totalBytes / 4);
+        }
+    }
 
     /// The partitions that lack replicas for the same cause.
     ///
@@ -16,6 +28,13 @@ public record Cluster(String id, List<Broker> brokers, int topicCount, int parti
 
     public long brokersUp() {
         return brokers.stream().filter(broker -> !broker.address.isEmpty()).count();
+    }
+
+    public List<Disk> lowDisks() {
+        return brokers.stream()
+                .flatMap(broker -> broker.disks.stream())
+                .filter(Disk::isLow)
+                .toList();
     }
 
     public int underReplicated() {

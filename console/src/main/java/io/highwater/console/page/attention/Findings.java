@@ -44,7 +44,9 @@ record Findings(
                 + count(quarantine, RelayClient.Quarantine::count)
                 + count(letters, DeadLetters.Waiting::total)
                 + count(lagging, found -> found.groups().total())
-                + count(cluster, found -> found.shortages().size());
+                + count(
+                        cluster,
+                        found -> found.shortages().size() + found.lowDisks().size());
     }
 
     private static <T> long count(Reading<T> reading, ToLongFunction<T> size) {
