@@ -49,7 +49,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 ///
 /// Thread-safety: {@link #record} belongs to the engine's thread.
 public final class OffsetTopic {
-    /// With the prefix of internal topics, so that no row can name it and no copy of a cluster contains it.
+    /// With the prefix of internal topics, so that no row can name it and no copy to another cluster contains it.
     public static final String NAME = "__outbox_positions";
 
     private static final int FIRST_PARTITION = 0;

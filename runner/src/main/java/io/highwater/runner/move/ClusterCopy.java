@@ -5,14 +5,13 @@ import io.highwater.runner.PlatformException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/// Copies one cluster to another: topics, records, and the offsets of consumer groups.
+/// Copies one cluster to another, or into a tenant: topics, records, and the offsets of consumer groups.
 ///
 /// [#open] and [#copy] may run while the source is in use, and take most of the work out of the pause; before
 /// [#finish], all producers and consumer groups of the source must have stopped.
@@ -88,10 +87,9 @@ public final class ClusterCopy implements AutoCloseable {
     /// Why a copy could not begin; empty when it could. Changes nothing.
     static List<String> obstacles(Admin source, Admin target, TargetTopics topics)
             throws ExecutionException, InterruptedException {
-        if (Objects.equals(
-                source.describeCluster().clusterId().get(),
-                target.describeCluster().clusterId().get())) {
-            return List.of("source and target are the same cluster");
+        List<String> ofOneCluster = new SharedCluster(source, target).obstacles();
+        if (!ofOneCluster.isEmpty()) {
+            return ofOneCluster;
         }
         var obstacles = new ArrayList<>(topics.obstacles());
         obstacles.addAll(OffsetTranslator.obstacles(source, target));
@@ -116,6 +114,20 @@ public final class ClusterCopy implements AutoCloseable {
         var complaint = address.complaint();
         if (complaint.isPresent()) {
             throw new PlatformException(complaint.get());
+        }
+    }
+
+    /// For a move, after which the source's brokers are gone.
+    static void refuseSameCluster(ClusterAddress from, ClusterAddress to) throws InterruptedException {
+        refuseUnusable(from);
+        refuseUnusable(to);
+        try (var source = Admin.create(from.properties());
+                var target = Admin.create(to.properties())) {
+            if (new SharedCluster(source, target).exists()) {
+                throw new PlatformException("source and target are the same cluster");
+            }
+        } catch (ExecutionException | KafkaException e) {
+            throw new PlatformException(to.complaint(e), e);
         }
     }
 

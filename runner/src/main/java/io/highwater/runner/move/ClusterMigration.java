@@ -54,6 +54,9 @@ public record ClusterMigration(
         try (var brokers = running ? StandaloneBrokers.none(directory) : loneBrokers(ports)) {
             int exitCode =
                     CopyPreview.of(source(ports), target, replicationFactor()).print(out);
+            if (exitCode == 0) {
+                ClusterCopy.refuseSameCluster(source(ports), target);
+            }
             if (running) {
                 out.printf(
                         "would stop %s, and start the platform again on %s%n",
@@ -93,7 +96,7 @@ public record ClusterMigration(
 
     private void moveRunning(Ports ports) throws InterruptedException {
         refuseImpossibleStart(ports);
-        try (var copy = ClusterCopy.open(source(ports), target, replicationFactor(), out::println)) {
+        try (var copy = openCopy(ports)) {
             copy.copy();
             long begin = System.nanoTime();
             Platform.stopDetached(directory);
@@ -115,11 +118,16 @@ public record ClusterMigration(
 
     private void moveStopped(Ports ports) throws InterruptedException {
         try (var brokers = loneBrokers(ports);
-                var copy = ClusterCopy.open(source(ports), target, replicationFactor(), out::println)) {
+                var copy = openCopy(ports)) {
             copy.finish();
         }
         arrive(ports);
         out.printf("moved to %s; './highwater up' starts it there%n", target.bootstrapServers());
+    }
+
+    private ClusterCopy openCopy(Ports ports) throws InterruptedException {
+        ClusterCopy.refuseSameCluster(source(ports), target);
+        return ClusterCopy.open(source(ports), target, replicationFactor(), out::println);
     }
 
     private void finish(Ports ports, ClusterCopy copy) throws InterruptedException {

@@ -28,7 +28,7 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 record TargetTopics(Admin source, Admin target, short replicationFactor) {
     /// Creates what is missing and returns the partitions to copy.
     List<TopicPartition> create() throws ExecutionException, InterruptedException {
-        Map<String, TopicDescription> wanted = new Topics(source).all();
+        Map<String, TopicDescription> wanted = wanted();
         for (NewTopic topic : missing(wanted, new Topics(target).named(wanted.keySet()))) {
             target.createTopics(List.of(topic)).all().get();
         }
@@ -37,13 +37,21 @@ record TargetTopics(Admin source, Admin target, short replicationFactor) {
 
     /// Why the target would not take the topics; empty when it would. Creates nothing.
     List<String> obstacles() throws ExecutionException, InterruptedException {
-        Map<String, TopicDescription> wanted = new Topics(source).all();
+        Map<String, TopicDescription> wanted = wanted();
         Map<String, TopicDescription> present = new Topics(target).named(wanted.keySet());
         var obstacles = new ArrayList<>(obstacles(wanted, present));
         for (NewTopic topic : missing(wanted, present)) {
             refusal(topic).ifPresent(obstacles::add);
         }
         return obstacles;
+    }
+
+    private Map<String, TopicDescription> wanted() throws ExecutionException, InterruptedException {
+        var wanted = new TreeMap<>(new Topics(source).all());
+        if (new SharedCluster(source, target).exists()) {
+            wanted.putAll(new Topics(source).named(List.of(SharedCluster.RELAY_POSITIONS)));
+        }
+        return wanted;
     }
 
     /// Where the partitions end, which is how many records they hold: they were empty, and no other client writes.

@@ -15,7 +15,10 @@ import org.apache.kafka.common.TopicPartition;
 /// The topics of one cluster, without those that belong to the cluster itself.
 record Topics(Admin cluster) {
     Map<String, TopicDescription> all() throws ExecutionException, InterruptedException {
-        return cluster.describeTopics(names()).allTopicNames().get();
+        return cluster.describeTopics(
+                        names().stream().filter(name -> !name.startsWith("__")).toList())
+                .allTopicNames()
+                .get();
     }
 
     /// Those of the given names that exist.
@@ -26,10 +29,7 @@ record Topics(Admin cluster) {
     }
 
     private List<String> names() throws ExecutionException, InterruptedException {
-        return cluster.listTopics().names().get().stream()
-                .filter(name -> !name.startsWith("__"))
-                .sorted()
-                .toList();
+        return cluster.listTopics().names().get().stream().sorted().toList();
     }
 
     /// Where partitions begin or end.

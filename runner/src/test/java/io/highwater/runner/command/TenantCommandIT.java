@@ -15,8 +15,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +98,53 @@ class TenantCommandIT {
     }
 
     @Test
+    void aTeamIsCopiedIntoATenantOfTheSameCluster() throws Exception {
+        var alice = client(
+                "alice", passwordIn(tenant("create team-a --admin alice --new-passwords --max-stored-bytes 1000000")));
+        var operator = client("operator", "secret");
+        var orders = new TopicPartition("orders", 0);
+        var positions = new TopicPartition("__outbox_positions", 0);
+        try (var producer = new KafkaProducer<>(operator, new StringSerializer(), new StringSerializer());
+                var admin = Admin.create(operator)) {
+            producer.send(new ProducerRecord<>(orders.topic(), "order")).get();
+            producer.send(new ProducerRecord<>(positions.topic(), "source", "position"))
+                    .get();
+            admin.alterConsumerGroupOffsets("billing", Map.of(orders, new OffsetAndMetadata(1)))
+                    .all()
+                    .get();
+        }
+
+        assertThat(copy(operator, alice)).startsWith("0 ");
+
+        try (var admin = Admin.create(alice)) {
+            var ends = admin.listOffsets(Map.of(orders, OffsetSpec.latest(), positions, OffsetSpec.latest()));
+            assertThat(ends.all().get().values())
+                    .extracting(ListOffsetsResultInfo::offset)
+                    .containsExactly(1L, 1L);
+            assertThat(admin.listConsumerGroupOffsets("billing")
+                            .partitionsToOffsetAndMetadata()
+                            .get())
+                    .containsEntry(orders, new OffsetAndMetadata(1));
+        }
+        assertThat(copy(alice, alice)).contains("do not see different topics");
+        assertThat(copy(operator, alice)).contains("sees topics of tenants");
+    }
+
+    private String copy(Map<String, Object> from, Map<String, Object> to) throws IOException {
+        String address = broker.bootstrapServers();
+        return highwater(
+                "copy",
+                "--from",
+                address,
+                "--from-config",
+                write("from.properties", from).toString(),
+                "--to",
+                address,
+                "--to-config",
+                write("to.properties", to).toString());
+    }
+
+    @Test
     void aWrongCallSaysWhy() throws IOException {
         String created = tenant("create team-a --admin alice --new-passwords");
 
@@ -161,9 +214,13 @@ class TenantCommandIT {
     }
 
     private void logIn(String user, String password) throws IOException {
-        login = Files.write(
-                directory.resolve("client.properties"),
-                client(user, password).entrySet().stream().map(Object::toString).toList());
+        login = write("client.properties", client(user, password));
+    }
+
+    private Path write(String name, Map<String, Object> settings) throws IOException {
+        return Files.write(
+                directory.resolve(name),
+                settings.entrySet().stream().map(Object::toString).toList());
     }
 
     private Map<String, Object> client(String user, String password) {
