@@ -2,6 +2,7 @@ package io.highwater.broker.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.broker.protocol.record.ControlRecordType;
 import org.junit.jupiter.api.Test;
 
 /// Nothing is deleted or trusted on the strength of a write that found no room.
@@ -41,6 +42,23 @@ class FullDiskTest {
         log.deleteOldSegments(LATER_MS, 2).run();
 
         assertThat(log.logStartOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void aRecoveryThatIndexesTransactionsKeepsTheProducersOfDroppedSegments() {
+        var log = fixture.open();
+        fixture.append(log, Batches.idempotent(PRODUCER, 0, 0, "once"));
+        log.deleteOldSegments(LATER_MS, 1).run();
+        fixture.append(log, Batches.transactional(PRODUCER + 1, 0, "aborted"));
+        log.append(Batches.marker(PRODUCER + 1, ControlRecordType.ABORT), 0, AppendOrigin.INTERNAL, fixture.nowMs);
+        fixture.disk.killProcess();
+
+        var recovered = fixture.open();
+
+        assertThat(recovered.abortedTransactions(1, 3)).hasSize(1);
+        assertThat(fixture.append(recovered, Batches.idempotent(PRODUCER, 0, 0, "once"))
+                        .duplicate())
+                .isTrue();
     }
 
     @Test

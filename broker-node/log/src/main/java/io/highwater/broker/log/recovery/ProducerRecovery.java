@@ -31,8 +31,11 @@ final class ProducerRecovery {
         cutIndexes(segments, trusted);
         var complete = !markersFound && trusted >= Math.min(settings.recoveryPoint(), nextOffset);
         var heardOf = complete ? nextOffset : trusted;
-        var restored = new ProducerRestoration(snapshots, segments)
-                .upTo(nextOffset, logStartOffset, heardOf, ended -> index(segments, ended, heardOf));
+        var restoration = new ProducerRestoration(snapshots, segments);
+        var restored = restoration.upTo(nextOffset, logStartOffset, heardOf, ended -> index(segments, ended, heardOf));
+        if (hasPassedOverProducers(logStartOffset, heardOf)) {
+            restored = restoration.upTo(nextOffset, logStartOffset);
+        }
         if (restored.fromOffset() < nextOffset) {
             listener.on(new RecoveryEvent.ProducersRestored(
                     directory,
@@ -41,6 +44,12 @@ final class ProducerRecovery {
                     restored.producers().count()));
         }
         return restored.producers();
+    }
+
+    /// Whether a replay from `heardOf` has lacked a snapshot of the dropped segments, which a newer snapshot covers.
+    private boolean hasPassedOverProducers(long logStartOffset, long heardOf) {
+        var covering = snapshots.offsets().tailSet(logStartOffset);
+        return logStartOffset > 0 && !covering.isEmpty() && covering.first() > heardOf;
     }
 
     /// The indexes know all markers before this offset. The valid part of a torn index stays: it may be flushed, and
