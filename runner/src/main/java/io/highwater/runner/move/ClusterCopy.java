@@ -81,6 +81,7 @@ public final class ClusterCopy implements AutoCloseable {
         if (!obstacles.isEmpty()) {
             throw new PlatformException(String.join("\nhighwater: ", obstacles));
         }
+        new SharedCluster(source, target).warning().ifPresent(report);
         partitions = topics.create();
     }
 

@@ -3,10 +3,13 @@ package io.highwater.runner.move;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /// Source and target may be two users of one cluster, if they see different topics: one of them belongs to a tenant.
 record SharedCluster(Admin source, Admin target) {
@@ -20,6 +23,26 @@ record SharedCluster(Admin source, Admin target) {
         return Objects.equals(
                 source.describeCluster().clusterId().get(),
                 target.describeCluster().clusterId().get());
+    }
+
+    /// What the operator has to know if [#RELAY_POSITIONS] would be left behind.
+    Optional<String> warning() throws ExecutionException, InterruptedException {
+        if (!exists()) {
+            return Optional.empty();
+        }
+        try {
+            source.describeTopics(List.of(RELAY_POSITIONS)).allTopicNames().get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof TopicAuthorizationException) {
+                return Optional.of(
+                        "the source's user may not read %s. If the team has a relay, allow that and copy again: the relay would send all kept rows once more"
+                                .formatted(RELAY_POSITIONS));
+            }
+            if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+                throw e;
+            }
+        }
+        return Optional.empty();
     }
 
     /// Why the one cannot be copied to the other; empty when it can, or when they are different clusters.

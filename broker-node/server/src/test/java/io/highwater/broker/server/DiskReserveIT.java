@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -30,11 +32,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Producers have filled the disk of a node with default settings, up to its reserve of 1 MiB.
+/// Producers have filled the disk of a node with default settings, up to its reserve.
 @Tag("full")
 class DiskReserveIT {
     private static final String TOPIC = "large";
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
+    private static final int RESERVE_BYTES = 1 << 20;
 
     /// Far below the minutes that retention and the deletion of files usually take.
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -48,23 +51,16 @@ class DiskReserveIT {
     private KafkaProducer<String, String> producer;
 
     @BeforeEach
-    void fillTheDisk() {
+    void fillTheDisk() throws ExecutionException, InterruptedException {
         disk = new SmallDisk(folder, 8 << 20);
         cluster = new RunningCluster(folder, 1, Map.of("highwater.http.port", "0"), disk.measurable());
         admin = cluster.admin(1);
-        producer = new KafkaProducer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        cluster.bootstrapServers(),
-                        "retries",
-                        0,
-                        "enable.idempotence",
-                        false,
-                        "linger.ms",
-                        0),
-                new StringSerializer(),
-                new StringSerializer());
+        producer = producer(Map.of("retries", 0, "enable.idempotence", false, "linger.ms", 0));
         join(admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1))).all());
+        // The state of an idempotent producer must be written down before its segment may go.
+        try (var idempotent = producer(Map.of())) {
+            idempotent.send(new ProducerRecord<>(TOPIC, "first")).get();
+        }
         await().atMost(SOON).ignoreExceptions().untilAsserted(this::send);
         assertThatThrownBy(() -> {
                     for (int count = 0; count < 100; count++) {
@@ -87,7 +83,7 @@ class DiskReserveIT {
                 .untilAsserted(() -> assertThat(cluster.page(1, "health")).contains("UP", "the disk is full"));
         assertThat(cluster.page(1, "metrics"))
                 .containsPattern("highwater_log_directory_full\\{.*} 1")
-                .containsPattern("highwater_log_directory_reserve_bytes\\{.*} 1048576");
+                .containsPattern("highwater_log_directory_reserve_bytes\\{.*} " + RESERVE_BYTES);
         join(admin.alterConsumerGroupOffsets("readers", Map.of(PARTITION, new OffsetAndMetadata(1)))
                 .all());
 
@@ -100,7 +96,9 @@ class DiskReserveIT {
     }
 
     @Test
-    void deletedRecordsFreeTheActiveSegment() {
+    void deletedRecordsFreeTheActiveSegmentAlsoWhenOffsetsHaveTakenTheirPartOfTheReserve() throws IOException {
+        Files.write(folder.resolve("commits"), new byte[disk.room() - RESERVE_BYTES / 4]);
+
         join(admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(-1)))
                 .all());
 
@@ -117,8 +115,14 @@ class DiskReserveIT {
     }
 
     private void awaitRoom() {
-        await().atMost(SOON).untilAsserted(() -> assertThat(disk.room()).isGreaterThan(7 << 20));
+        await().atMost(SOON).untilAsserted(() -> assertThat(disk.room()).isGreaterThan(6 << 20));
         assertThatCode(this::send).doesNotThrowAnyException();
+    }
+
+    private KafkaProducer<String, String> producer(Map<String, Object> settings) {
+        var all = new HashMap<>(settings);
+        all.put("bootstrap.servers", cluster.bootstrapServers());
+        return new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());
     }
 
     private void send() throws ExecutionException, InterruptedException {

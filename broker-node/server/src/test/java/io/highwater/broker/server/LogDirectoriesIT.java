@@ -514,12 +514,29 @@ class LogDirectoriesIT {
     }
 
     @Test
+    void aSecondFolderWithoutAnIdIsSetAside() throws ExecutionException, InterruptedException, IOException {
+        try (var broker = broker()) {
+            createTopic(broker);
+        }
+        String twice = TOPIC + "-" + partitionsIn(one).getFirst();
+        Files.createDirectories(two.resolve(twice));
+
+        try (var broker = broker()) {
+            writeOneEach(broker);
+            assertThat(one.resolve(twice)).exists();
+            assertThat(two).isDirectoryContaining("glob:**/" + twice + ".*-stray");
+        }
+    }
+
+    @Test
     void aPartitionThatLiesInTwoDirectoriesIsRefused() throws ExecutionException, InterruptedException, IOException {
         try (var broker = broker()) {
             createTopic(broker);
         }
         int twice = partitionsIn(one).getFirst();
-        Files.createDirectories(two.resolve(TOPIC + "-" + twice));
+        Path id = Path.of(TOPIC + "-" + twice, "partition.metadata");
+        Files.createDirectories(two.resolve(id).getParent());
+        Files.copy(one.resolve(id), two.resolve(id));
 
         assertThatThrownBy(this::broker)
                 .hasMessageContaining(TOPIC + "-" + twice)

@@ -44,7 +44,7 @@ class StallsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final String ID = "shippers";
-    private static final String UP = "200 {\"status\":\"UP\"}";
+    private static final String UP = "200 {\"status\":\"UP\"";
 
     private final TroubledDisk disk = new TroubledDisk();
 

@@ -98,7 +98,7 @@ class TieredClusterIT {
     @Test
     void aDiskThatFilledWhileTheStoreWasDownGetsRoomAgain() throws Exception {
         var disk = new SmallDisk(directory, 16 << 20);
-        try (var broker = new RunningBroker(directory.resolve("data"), settings(), disk);
+        try (var broker = new RunningBroker(directory.resolve("data"), settings(), disk.measurable());
                 var topic = new TieredTopic(broker.broker().bootstrapServers(), "events").create(1)) {
             minio.close();
             try {

@@ -47,9 +47,11 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
                 this::keptFree));
     }
 
-    /// Uploads may take as much of the reserve as the records of followers.
+    /// The store may share a disk with a log directory. A large reserve of that one must not stop a
+    /// small store elsewhere.
     private long keptFree(long totalBytes) {
-        return DiskSpace.reserveBytes(config.get(Settings.DISK_RESERVE_BYTES), totalBytes) / 2;
+        long configured = DiskSpace.reserveBytes(config.get(Settings.DISK_RESERVE_BYTES), totalBytes);
+        return Math.min(configured, DiskSpace.reserveBytes(DiskSpace.AUTOMATIC, totalBytes)) / 2;
     }
 
     private ObjectStore s3() {

@@ -82,7 +82,8 @@ public final class LogDirectories implements AutoCloseable {
             var identities = new LinkedHashMap<Path, Optional<MetaProperties>>();
             for (Path path : all(dataPaths, metadataPath)) {
                 try {
-                    var space = new DiskSpace(disk, path, reserveBytes);
+                    // A directory of nothing but the metadata log has no writer that a reserve could hold back.
+                    var space = new DiskSpace(disk, path, dataPaths.contains(path) ? reserveBytes : 0);
                     spaces.put(path, space);
                     LogDirectory directory = LogDirectory.open(new ReservingDisk(disk, space), path, journal);
                     opened.put(path, directory);

@@ -1,6 +1,7 @@
 package io.highwater.broker.server.runtime.storage;
 
 import io.highwater.broker.core.controller.image.InternalTopics;
+import io.highwater.broker.log.producer.ProducerSnapshot;
 import io.highwater.broker.log.segment.SegmentNames;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskFullException;
@@ -19,21 +20,23 @@ import java.util.Objects;
 final class ReservingDisk extends ForwardingDisk {
     private final DiskSpace space;
 
-    /// What a file is needed for, and how many eighths of the reserve it must leave.
+    /// What a file is needed for, and how many sixteenths of the reserve it must leave.
     private enum Priority {
         /// Segments of users' topics, the journal and the cache of tiered storage.
-        RECORDS(4),
-        /// Segments of internal topics, indexes, producer snapshots and new partitions.
-        COORDINATION(2),
+        RECORDS(8),
+        /// Segments of internal topics, indexes and new partitions.
+        COORDINATION(4),
+        /// Producer snapshots, without which segments cannot be deleted.
+        PRODUCER_STATE(2),
         /// Files of a partition that are replaced as a whole; a log cannot be flushed or tiered without them.
         PARTITION_STATE(1),
         /// The metadata log, and the checkpoints of the directory.
         NODE_STATE(0);
 
-        private final int eighths;
+        private final int sixteenths;
 
-        Priority(int eighths) {
-            this.eighths = eighths;
+        Priority(int sixteenths) {
+            this.sixteenths = sixteenths;
         }
     }
 
@@ -96,7 +99,7 @@ final class ReservingDisk extends ForwardingDisk {
     }
 
     private void requireRoom(Path file, Priority priority, long growth) {
-        long kept = space.reserveBytes() / 8 * priority.eighths;
+        long kept = space.reserveBytes() / 16 * priority.sixteenths;
         if (kept > 0 && growth > 0 && space.freeBytes() - growth < kept) {
             throw new DiskFullException("write", file, "the rest of the disk is the node's reserve");
         }
@@ -117,6 +120,9 @@ final class ReservingDisk extends ForwardingDisk {
         Path folder = folderOf(file);
         if (folder.equals(space.directory()) || isMetadata(folder)) {
             return Priority.NODE_STATE;
+        }
+        if (file.toString().endsWith(ProducerSnapshot.SUFFIX)) {
+            return Priority.PRODUCER_STATE;
         }
         return file.toString().endsWith(".tmp") ? Priority.PARTITION_STATE : Priority.COORDINATION;
     }

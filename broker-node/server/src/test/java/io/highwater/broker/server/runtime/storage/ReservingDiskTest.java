@@ -45,7 +45,8 @@ class ReservingDiskTest {
         "journal, 400",
         "orders-0/0.txnindex, 200",
         "__consumer_offsets-12/0.log, 200",
-        "orders-0/leader-epoch-checkpoint.tmp, 100"
+        "orders-0/0.snapshot, 100",
+        "orders-0/leader-epoch-checkpoint.tmp, 50"
     })
     void aFileGrowsDownToItsPartOfTheReserve(String name, long kept) {
         Path file = create(name);
