@@ -7,8 +7,7 @@ import io.highwater.broker.server.runtime.partition.TenantStorage;
 import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.runtime.storage.DiskSpace;
 import io.highwater.broker.server.runtime.storage.LogDirectories;
-import java.util.HashSet;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +27,9 @@ public final class DiskSpaceMonitor implements AutoCloseable {
     /// Clients pause between their attempts, so one failed write counts for a while.
     private static final long FAILED_WRITE_MS = 10_000;
 
+    /// The first deleted segment may end a shortage. The rest of what an operator deletes should go as quickly.
+    private static final long SHORTAGE_MS = 60_000;
+
     private static final double BYTES_PER_MIB = 1 << 20;
 
     private final Shard shard;
@@ -36,7 +38,11 @@ public final class DiskSpaceMonitor implements AutoCloseable {
     private final Partitions partitions;
     private final Stalls warnings;
     private final Map<DiskSpace, Watch> watches = new ConcurrentHashMap<>();
-    private List<String> fullTenants = List.of();
+
+    /// Until when each disk counts as short of space, and each tenant by its prefix.
+    private final Map<DiskSpace, Long> shortDisks = new HashMap<>();
+
+    private final Map<String, Long> shortTenants = new HashMap<>();
     private volatile boolean closed;
 
     private enum State {
@@ -86,20 +92,26 @@ public final class DiskSpaceMonitor implements AutoCloseable {
         if (closed) {
             return;
         }
-        var shortDisks = new HashSet<DiskSpace>();
+        long nowMs = shard.monotonicMs();
         for (DiskSpace space : directories.spaces()) {
             space.measure().ifPresent(usage -> {
                 report(space, usage);
                 if (usage.isShort() || isFull(space)) {
-                    shortDisks.add(space);
+                    shortDisks.put(space, nowMs + SHORTAGE_MS);
                 }
             });
         }
-        reportTenants();
-        if (shortDisks.isEmpty() && fullTenants.isEmpty()) {
+        for (Tenant tenant : tenants.full()) {
+            if (shortTenants.put(tenant.owner(), nowMs + SHORTAGE_MS) == null) {
+                LOG.warn("tenant '{}' has reached its max.stored.bytes; its producers are refused", tenant.name());
+            }
+        }
+        shortDisks.values().removeIf(untilMs -> untilMs < nowMs);
+        shortTenants.values().removeIf(untilMs -> untilMs < nowMs);
+        if (shortDisks.isEmpty() && shortTenants.isEmpty()) {
             shard.schedule(INTERVAL_MS, this::check);
         } else {
-            freeSpace(shortDisks);
+            freeSpace(Set.copyOf(shortDisks.keySet()), Set.copyOf(shortTenants.keySet()));
         }
     }
 
@@ -130,19 +142,10 @@ public final class DiskSpaceMonitor implements AutoCloseable {
         }
     }
 
-    private void reportTenants() {
-        List<String> before = fullTenants;
-        fullTenants = tenants.full().stream().map(Tenant::name).toList();
-        fullTenants.stream()
-                .filter(name -> !before.contains(name))
-                .forEach(name ->
-                        LOG.warn("tenant '{}' has reached its max.stored.bytes; its producers are refused", name));
-    }
-
-    private void freeSpace(Set<DiskSpace> shortDisks) {
+    private void freeSpace(Set<DiskSpace> disks, Set<String> prefixes) {
         partitions
                 .survey(shard, partition -> {
-                    if (partition.space().isShort(shortDisks)) {
+                    if (partition.space().isAmong(disks, prefixes)) {
                         partition.maintenance().freeSpace();
                     }
                     return partition.id();

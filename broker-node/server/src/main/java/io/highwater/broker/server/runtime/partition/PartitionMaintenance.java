@@ -103,24 +103,21 @@ public final class PartitionMaintenance {
             return;
         }
         forgetProducers(shard.nowMs(), producerExpirationMs);
-        dropOldSegments(false);
+        dropOldSegments();
     }
 
-    /// Applies retention now, and deletes files without the usual delay. An active segment whose records were all
-    /// deleted on request goes too.
+    /// Applies retention now, and deletes files without the usual delay.
     public void freeSpace() {
         if (partition.isInUse()) {
-            dropOldSegments(true);
+            dropOldSegments();
         }
         delayed.forEach(background::run);
         delayed.clear();
     }
 
-    private void dropOldSegments(boolean isUrgent) {
+    private void dropOldSegments() {
         try {
-            if (isUrgent) {
-                log.rollIfDeleted(shard.nowMs());
-            }
+            log.rollIfDeleted(shard.nowMs());
             DeletionTask deletion = log.deleteOldSegments(shard.nowMs(), partition.highWatermark());
             if (!deletion.isEmpty()) {
                 LOG.atInfo()

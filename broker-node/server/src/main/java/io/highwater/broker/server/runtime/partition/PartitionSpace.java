@@ -37,9 +37,9 @@ public final class PartitionSpace {
         disk = space;
     }
 
-    /// Whether it lies in one of these directories, or belongs to a tenant that has reached its limit.
-    public boolean isShort(Set<DiskSpace> shortDisks) {
-        return (disk != null && shortDisks.contains(disk)) || fullTenant().isPresent();
+    /// Whether it lies in one of these directories, or its topic has one of these tenants' prefixes.
+    public boolean isAmong(Set<DiskSpace> disks, Set<String> prefixes) {
+        return (disk != null && disks.contains(disk)) || prefixes.contains(prefix);
     }
 
     /// Null when a producer's batch may go to the log. A repeated batch always may: its producer has to hear that it

@@ -25,7 +25,7 @@ public final class DiskSpace {
 
     private static final int LOW_PARTS = 4;
 
-    /// A disk without a reserve counts as full below this, which is about one batch.
+    /// A disk without a reserve is short of space below this, which is about one batch.
     private static final long LEAST_BYTES = 1L << 20;
 
     private final Disk disk;
