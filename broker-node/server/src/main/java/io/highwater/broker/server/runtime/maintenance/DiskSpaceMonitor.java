@@ -123,6 +123,9 @@ public final class DiskSpaceMonitor implements AutoCloseable {
         }
         boolean isFull = usage.isFull() || shard.monotonicMs() < watch.failingUntilMs;
         State state = isFull ? State.FULL : usage.isLow() ? State.LOW : State.ENOUGH;
+        if (state == State.ENOUGH && watch.state == State.ENOUGH) {
+            return;
+        }
         String name = "log directory " + space.directory();
         String text = String.format(
                 Locale.ROOT,

@@ -32,7 +32,7 @@ public final class DiskSpace {
     private final Path directory;
     private final long configuredBytes;
     private final LongAdder failedWrites = new LongAdder();
-    private final AtomicLong allowance = new AtomicLong(Long.MAX_VALUE);
+    private final AtomicLong allowance = new AtomicLong();
     private volatile long reserveBytes;
 
     /// One measurement.
@@ -63,7 +63,6 @@ public final class DiskSpace {
     /// The reserve holds from now on. Before, a start restores the journal with whatever room there is.
     void begin() {
         reserveBytes = reserveBytes(configuredBytes, disk.totalBytes(directory));
-        allowance.set(0);
     }
 
     /// The reserve of a file system; none if its size is unknown.
@@ -96,7 +95,7 @@ public final class DiskSpace {
 
     /// Counts a write, and returns whether it is known to leave the reserve alone. Even a few bytes may take a block.
     boolean allows(long bytes) {
-        return allowance.addAndGet(-bytes - Disk.BLOCK_BYTES) > 0;
+        return reserveBytes == 0 || allowance.addAndGet(-bytes - Disk.BLOCK_BYTES) > 0;
     }
 
     /// Whether nothing but the reserve is left.
