@@ -92,6 +92,8 @@ final class SimulatedNode {
     /// Before its first start. The reserve lies within the room that a disk has left when it fills up.
     void keepReserve() {
         properties.put(RESERVE, "3000");
+        // A disk that is short of space applies retention at once, and the records' timestamps are decades old.
+        properties.put("log.retention.ms", "-1");
     }
 
     private SimulatedDisk newDisk() {
