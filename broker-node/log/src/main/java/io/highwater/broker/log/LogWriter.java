@@ -229,12 +229,7 @@ final class LogWriter {
         if (snapshots.newestOffset() < offset) {
             takeSnapshot();
         }
-        if (snapshots.newestOffset() < offset && producers.count() == 0) {
-            // An older snapshot might name a transaction whose end is among the dropped records.
-            snapshots.deleteAfter(-1);
-            return offset;
-        }
-        return Math.min(offset, snapshots.newestOffset());
+        return producers.count() == 0 ? offset : Math.min(offset, snapshots.newestOffset());
     }
 
     /// The end of the log was cut off: forgets what producers had sent there.

@@ -62,6 +62,21 @@ class FullDiskTest {
     }
 
     @Test
+    void aSnapshotFromBeforeTheDroppedSegmentsDoesNotReopenTheirTransaction() {
+        var log = fixture.open();
+        fixture.append(log, Batches.transactional(PRODUCER, 0, "committed"));
+        log.close();
+        log = fixture.open();
+        log.append(Batches.marker(PRODUCER, ControlRecordType.COMMIT), 0, AppendOrigin.INTERNAL, fixture.nowMs);
+        log.deleteOldSegments(LATER_MS, 2).run();
+        fixture.append(log, "later");
+        fixture.disk.killProcess();
+        fixture.disk.tamper(fixture.file(2, ".snapshot"), new byte[0]);
+
+        assertThat(fixture.open().lastStableOffset(3)).isEqualTo(3);
+    }
+
+    @Test
     void aLogWithoutProducersNeedsNoSnapshot() {
         var log = fixture.open();
         fixture.append(log, "plain");

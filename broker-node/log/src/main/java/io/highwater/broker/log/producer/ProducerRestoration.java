@@ -41,6 +41,9 @@ public record ProducerRestoration(ProducerSnapshots snapshots, LogSegments segme
         var producers = snapshot.producers();
         if (auxState.isPresent() && snapshot.offset() < auxState.get().offset()) {
             producers = auxState.get().producers();
+        } else if (snapshot.offset() < segments.first().baseOffset()) {
+            // The records between the snapshot and the log are gone. They may have ended a transaction that it names.
+            producers = new ProducerStateManager();
         } else if (producers.count() > 0) {
             recall(producers, snapshot.offset(), logStartOffset, auxState);
         }

@@ -33,7 +33,7 @@ final class ProducerRecovery {
         var heardOf = complete ? nextOffset : trusted;
         var restoration = new ProducerRestoration(snapshots, segments);
         var restored = restoration.upTo(nextOffset, logStartOffset, heardOf, ended -> index(segments, ended, heardOf));
-        if (hasPassedOverProducers(logStartOffset, heardOf)) {
+        if (hasPassedOverProducers(segments.first().baseOffset(), heardOf)) {
             restored = restoration.upTo(nextOffset, logStartOffset);
         }
         if (restored.fromOffset() < nextOffset) {
@@ -47,9 +47,9 @@ final class ProducerRecovery {
     }
 
     /// Whether a replay from `heardOf` has lacked a snapshot of the dropped segments, which a newer snapshot covers.
-    private boolean hasPassedOverProducers(long logStartOffset, long heardOf) {
-        var covering = snapshots.offsets().tailSet(logStartOffset);
-        return logStartOffset > 0 && !covering.isEmpty() && covering.first() > heardOf;
+    private boolean hasPassedOverProducers(long firstOffset, long heardOf) {
+        var covering = snapshots.offsets().tailSet(firstOffset);
+        return firstOffset > 0 && !covering.isEmpty() && covering.first() > heardOf;
     }
 
     /// The indexes know all markers before this offset. The valid part of a torn index stays: it may be flushed, and
