@@ -138,6 +138,9 @@ final class ConsumerGroupMember {
             throw new Violation(
                     "the epoch of %s fell from %s to %s".formatted(memberId(), epoch, response.memberEpoch()));
         }
+        if (epoch == 0) {
+            grants.joined(response.memberEpoch());
+        }
         epoch = response.memberEpoch();
         assigned.clear();
         for (var topic : Objects.requireNonNull(response.assignment()).topicPartitions()) {
@@ -279,6 +282,7 @@ final class ConsumerGroupMember {
                 coordinator, ApiKey.OFFSET_COMMIT, 9, request, OffsetCommitResponse::read, REQUEST_TIMEOUT_MS);
         if (isFine(answer.topics().getFirst().partitions().getFirst().errorCode(), OVERTAKEN)) {
             simulation.history().committed(group, partition, offset);
+            grants.committed();
         }
     }
 }

@@ -8,12 +8,26 @@ import java.util.Map;
 final class Grants {
     private final Simulation simulation;
     private final Map<Integer, Grant> newest = new HashMap<>();
+    private boolean hasOffsets;
 
     /// A member was given a partition, at an epoch.
     record Grant(int partition, String memberId, int epoch) {}
 
     Grants(Simulation simulation) {
         this.simulation = simulation;
+    }
+
+    /// A commit was acknowledged.
+    void committed() {
+        hasOffsets = true;
+    }
+
+    /// A member has joined at this epoch. The coordinator deletes a group without members and offsets, and its epochs
+    /// then begin anew.
+    void joined(int epoch) {
+        if (!hasOffsets && newest.values().stream().anyMatch(grant -> grant.epoch() >= epoch)) {
+            newest.clear();
+        }
     }
 
     void add(Grant grant) {

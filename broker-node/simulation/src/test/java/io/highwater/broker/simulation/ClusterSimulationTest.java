@@ -39,6 +39,7 @@ class ClusterSimulationTest {
             Map.entry(113_272L, "as 102526"),
             Map.entry(702_646L, "as 102526"),
             Map.entry(305_107L, "a replaced voter never found the leader whose address its log lacked"),
+            Map.entry(4_001_248L, "the checker did not know that an empty group without offsets is deleted"),
             Map.entry(1_798_309_857_983L, "the simulated network delivered an answer whose log was cut meanwhile"),
             Map.entry(1_798_309_858_532L, "a directory that failed to close kept its lock, and those of the others"),
             Map.entry(
