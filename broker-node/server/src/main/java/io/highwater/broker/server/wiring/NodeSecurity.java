@@ -178,7 +178,10 @@ public final class NodeSecurity implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // it ends with its executor
     public void follow(MetadataCache metadata) {
         image = metadata::lastKnown;
-        if (config.isSecured()) {
+        // ACLs alone need no thread, which would keep each node of a simulation in memory.
+        if (!tls.isEmpty()
+                || listenerSecurities.values().stream()
+                        .anyMatch(listener -> listener.sasl().isPresent())) {
             refresh();
             watch = Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("certificates").daemon().factory());
