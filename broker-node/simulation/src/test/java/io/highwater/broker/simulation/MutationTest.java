@@ -259,14 +259,14 @@ class MutationTest {
                         141));
     }
 
-    /// These show in one of thousands of histories, so a seed that has changed needs a long search with [Explore].
+    /// Shows that the seeds of two rare bugs still lead to the accidents that they have found.
     static Stream<Mutation> mutationsOfAccidents() {
-        Stream<Mutation> fullDisks = LongStream.of(102_526, 702_646)
+        Stream<Mutation> fullDisks = LongStream.of(102_526, 113_272, 702_646)
                 .mapToObj(seed -> new Mutation(
-                        "tiered segments leave a full disk although their producers were not written down",
+                        "a probe: a full disk has no room for the producers of tiered segments that are to leave",
                         LOG + "LogTiering.java",
                         "if (disk.size(spare()) < content.length) {",
-                        "if (content.length > 0) { return; } else if (disk.size(spare()) < 0) {",
+                        "if (content.length > 0) { throw new AssertionError(); } else if (disk.size(spare()) < 0) {",
                         seed));
         var replacedVoter = new Mutation(
                 "a node whose log lacks the leader's address never learns it",
