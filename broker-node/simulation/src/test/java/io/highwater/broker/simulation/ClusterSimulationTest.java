@@ -40,6 +40,7 @@ class ClusterSimulationTest {
             Map.entry(702_646L, "as 102526"),
             Map.entry(305_107L, "a replaced voter never found the leader whose address its log lacked"),
             Map.entry(4_001_248L, "the checker did not know that an empty group without offsets is deleted"),
+            Map.entry(5_070_696L, "a share partition went on after its own write had ended it"),
             Map.entry(1_798_309_857_983L, "the simulated network delivered an answer whose log was cut meanwhile"),
             Map.entry(1_798_309_858_532L, "a directory that failed to close kept its lock, and those of the others"),
             Map.entry(

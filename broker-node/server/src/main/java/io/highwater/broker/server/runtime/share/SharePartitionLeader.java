@@ -259,6 +259,9 @@ final class SharePartitionLeader implements FetchWaiter {
         if (share != null) {
             charge(share.bytes());
             store(share);
+        }
+        // A write that makes the disk fail ends this leader before it returns.
+        if (share != null) {
             dueMs = share.nextDueMs();
             alarm.ringBy(Math.min(dueMs, probeAtMs));
         }
