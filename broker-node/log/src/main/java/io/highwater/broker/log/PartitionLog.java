@@ -323,7 +323,7 @@ public final class PartitionLog implements AutoCloseable {
             flushed(flush.get());
         }
         if (recoveryPoint() < nextOffset()) {
-            // A start after a clean stop would trust the index that lacks them, and serve the aborted records.
+            // A start after a clean stop would trust the incomplete transaction index, and serve aborted records.
             throw new DiskFullException("index the aborted transactions of", directory(), "no space left");
         }
     }

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DeleteRecordsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -25,6 +26,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +104,20 @@ class DiskReserveIT {
         join(admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(-1)))
                 .all());
 
+        awaitRoom();
+    }
+
+    @Test
+    void aDeletionIsConfirmedOnlyWithItsCheckpoint() throws IOException {
+        var all = Map.of(PARTITION, RecordsToDelete.beforeOffset(-1));
+        Path foreign = Files.write(folder.resolve("foreign"), new byte[disk.room()]);
+
+        assertThatThrownBy(() -> join(admin.deleteRecords(all, new DeleteRecordsOptions().timeoutMs(1_000))
+                        .all()))
+                .hasCauseInstanceOf(RetriableException.class);
+
+        Files.delete(foreign);
+        join(admin.deleteRecords(all).all());
         awaitRoom();
     }
 

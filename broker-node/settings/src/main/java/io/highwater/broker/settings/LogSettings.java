@@ -30,7 +30,7 @@ interface LogSettings {
             .longInteger("highwater.disk.reserve.bytes", -1)
             .atLeast(-1)
             .is("Free space below which a log directory refuses producers, so that the node can still start and"
-                    + " delete; -1 is 64 MiB, or an eighth of a smaller disk than 512 MiB, and 0 is none.");
+                    + " delete; -1 is 64 MiB, or an eighth of a disk below 512 MiB, and 0 is none.");
     Setting<Long> SCRUB_BYTES_PER_SECOND = DIRECTORIES
             .longInteger("highwater.scrub.bytes.per.second", 2_097_152)
             .atLeast(0)

@@ -21,9 +21,8 @@ public final class CheckpointWriter {
     private final Partitions partitions;
     private final LogManager storage;
     private final ReentrantLock writing = new ReentrantLock();
-    private Set<LogManager.Position> written = Set.of();
     private boolean closed;
-    private volatile Map<TopicPartition, LogManager.Position> byPartition = Map.of();
+    private volatile Map<TopicPartition, LogManager.Position> written = Map.of();
 
     public CheckpointWriter(Shard shard, Partitions partitions, LogManager storage) {
         this.shard = shard;
@@ -31,7 +30,7 @@ public final class CheckpointWriter {
         this.storage = storage;
     }
 
-    /// Writes the checkpoints if there is something new. Returns when they are on the disk, as far as it takes them.
+    /// Writes the checkpoints if there is something new. Those that a disk refuses are tried again next time.
     public void write() {
         writing.lock();
         try {
@@ -42,9 +41,8 @@ public final class CheckpointWriter {
                     .survey(shard, Partition::position)
                     .toCompletableFuture()
                     .join();
-            if (!Set.copyOf(positions).equals(written)) {
-                written = storage.checkpoint(positions);
-                byPartition = written.stream()
+            if (!Set.copyOf(positions).equals(Set.copyOf(written.values()))) {
+                written = storage.checkpoint(positions).stream()
                         .collect(Collectors.toUnmodifiableMap(LogManager.Position::partition, Function.identity()));
             }
         } finally {
@@ -54,7 +52,7 @@ public final class CheckpointWriter {
 
     /// Up to where a start after a crash would take the partition for flushed, as far as this run has written it down.
     long recoveryPoint(Partition partition) {
-        return Optional.ofNullable(byPartition.get(partition.id()))
+        return Optional.ofNullable(written.get(partition.id()))
                 .filter(position -> position.topicId().equals(partition.topicId()))
                 .map(LogManager.Position::recoveryPoint)
                 .orElse(0L);
@@ -62,7 +60,7 @@ public final class CheckpointWriter {
 
     /// Where the partition would start after a crash, as far as this run has written it down.
     public long logStartOffset(TopicPartition partition) {
-        return Optional.ofNullable(byPartition.get(partition))
+        return Optional.ofNullable(written.get(partition))
                 .map(LogManager.Position::logStartOffset)
                 .orElse(0L);
     }

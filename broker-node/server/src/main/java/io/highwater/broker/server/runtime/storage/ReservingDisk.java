@@ -13,8 +13,8 @@ import io.netty.buffer.ByteBuf;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/// The disk of one log directory, which is full earlier for a file the less the node depends on it. So followers,
-/// compaction and thousands of small files cannot take the room that the metadata log needs to delete a topic.
+/// The disk of one log directory. Each kind of file must leave a part of the reserve free, so followers, compaction
+/// and thousands of small files cannot take the room that the metadata log needs to delete a topic.
 ///
 /// Thread-safety: as the other disk.
 final class ReservingDisk extends ForwardingDisk {
