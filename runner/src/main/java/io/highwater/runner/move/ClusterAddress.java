@@ -31,6 +31,11 @@ public record ClusterAddress(String bootstrapServers, Map<String, String> client
                 .complaint(ServiceCatalog.current().firstTopic());
     }
 
+    /// As [#complaint()] for a source, whose user needs no right to the platform's topics.
+    Optional<String> connectionComplaint() throws InterruptedException {
+        return new ClusterProbe(bootstrapServers, client, TIMEOUT).connectionComplaint();
+    }
+
     /// What a client's exception says about the cluster.
     String complaint(Exception thrown) {
         return Complaint.of(thrown, bootstrapServers, client.getOrDefault("security.protocol", "PLAINTEXT"));

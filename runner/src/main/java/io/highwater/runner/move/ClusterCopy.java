@@ -45,7 +45,7 @@ public final class ClusterCopy implements AutoCloseable {
     public static ClusterCopy open(
             ClusterAddress source, ClusterAddress target, short replicationFactor, Consumer<String> report)
             throws InterruptedException {
-        refuseUnusable(source);
+        refuseUnreachable(source);
         refuseUnusable(target);
         var copy = new ClusterCopy(source, target, replicationFactor, report);
         try {
@@ -118,10 +118,18 @@ public final class ClusterCopy implements AutoCloseable {
         }
     }
 
+    /// As [#refuseUnusable], for a cluster that is only read.
+    static void refuseUnreachable(ClusterAddress address) throws InterruptedException {
+        var complaint = address.connectionComplaint();
+        if (complaint.isPresent()) {
+            throw new PlatformException(complaint.get());
+        }
+    }
+
     /// For a move, after which the source's brokers are gone.
     static void refuseSameCluster(ClusterAddress from, ClusterAddress to) throws InterruptedException {
-        refuseUnusable(from);
-        refuseUnusable(to);
+        refuseUnreachable(from);
+        refuseUnreachable(to);
         try (var source = Admin.create(from.properties());
                 var target = Admin.create(to.properties())) {
             if (new SharedCluster(source, target).exists()) {

@@ -4,6 +4,7 @@ import io.highwater.runner.PlatformException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -16,7 +17,9 @@ import org.apache.kafka.common.TopicPartition;
 /// @param topics    by name
 /// @param backlogs  records that each consumer group has not handled yet
 /// @param obstacles why the copy could not begin
-public record CopyPreview(Map<String, Size> topics, Map<String, Long> backlogs, List<String> obstacles) {
+/// @param warning   what the copy would leave behind
+public record CopyPreview(
+        Map<String, Size> topics, Map<String, Long> backlogs, List<String> obstacles, Optional<String> warning) {
     /// How large a topic is.
     ///
     /// @param records an upper limit: compaction and transactions leave offsets without a record
@@ -29,16 +32,15 @@ public record CopyPreview(Map<String, Size> topics, Map<String, Long> backlogs, 
     /// @param replicationFactor as the copy would get it
     public static CopyPreview of(ClusterAddress source, ClusterAddress target, short replicationFactor)
             throws InterruptedException {
-        source.complaint().ifPresent(complaint -> {
-            throw new PlatformException(complaint);
-        });
+        ClusterCopy.refuseUnreachable(source);
         try (var admin = Admin.create(source.properties())) {
             var topics = new Topics(admin);
             var partitions = Topics.partitions(topics.all().values());
             Map<TopicPartition, Long> begins = topics.offsets(partitions, OffsetSpec.earliest());
             Map<TopicPartition, Long> ends = topics.offsets(partitions, OffsetSpec.latest());
-            return new CopyPreview(
-                    sizes(begins, ends), backlogs(admin, begins, ends), obstacles(admin, target, replicationFactor));
+            List<String> obstacles = obstacles(admin, target, replicationFactor);
+            Optional<String> warning = obstacles.isEmpty() ? warning(admin, target) : Optional.empty();
+            return new CopyPreview(sizes(begins, ends), backlogs(admin, begins, ends), obstacles, warning);
         } catch (ExecutionException | KafkaException e) {
             throw new PlatformException(source.complaint(e), e);
         }
@@ -53,6 +55,7 @@ public record CopyPreview(Map<String, Size> topics, Map<String, Long> backlogs, 
         topics.forEach((topic, size) -> out.printf("  %-44s %5s %10s%n", topic, size.partitions(), size.records()));
         out.printf("would copy the positions of %s consumer groups, with the records before them%n", backlogs.size());
         backlogs.forEach((group, count) -> out.printf("  %-44s %16s%n", group, count));
+        warning.ifPresent(out::println);
         obstacles.forEach(obstacle -> out.println("would fail: " + obstacle));
         return obstacles.isEmpty() ? 0 : 1;
     }
@@ -78,6 +81,13 @@ public record CopyPreview(Map<String, Size> topics, Map<String, Long> backlogs, 
             });
         }
         return backlogs;
+    }
+
+    private static Optional<String> warning(Admin source, ClusterAddress address)
+            throws ExecutionException, InterruptedException {
+        try (var target = Admin.create(address.properties())) {
+            return new SharedCluster(source, target).warning();
+        }
     }
 
     private static List<String> obstacles(Admin source, ClusterAddress address, short replicationFactor)

@@ -35,7 +35,7 @@ record SharedCluster(Admin source, Admin target) {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof TopicAuthorizationException) {
                 return Optional.of(
-                        "the source's user may not read %s. If the team has a relay, allow that and copy again: the relay would send all kept rows once more"
+                        "the source's user may not read %s. Without that topic, a relay sends all kept rows again. If the team has one, allow it, and copy into an empty tenant"
                                 .formatted(RELAY_POSITIONS));
             }
             if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {

@@ -18,10 +18,20 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,6 +138,29 @@ class TenantCommandIT {
         }
         assertThat(copy(alice, alice)).contains("do not see different topics");
         assertThat(copy(operator, alice)).contains("sees topics of tenants");
+    }
+
+    @Test
+    void aUserWithRightsToOneTopicCopiesItAndHearsOfTheRelay() throws Exception {
+        var alice = client("alice", passwordIn(tenant("create team-a --admin alice --new-passwords")));
+        try (var admin = Admin.create(client("operator", "secret"))) {
+            var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4_096);
+            admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("team", scram, "secret")))
+                    .all()
+                    .get();
+            admin.createTopics(List.of(new NewTopic("parcels", 1, (short) 1)))
+                    .all()
+                    .get();
+            admin.createAcls(List.of(new AclBinding(
+                            new ResourcePattern(ResourceType.TOPIC, "parcels", PatternType.LITERAL),
+                            new AccessControlEntry("User:team", "*", AclOperation.ALL, AclPermissionType.ALLOW))))
+                    .all()
+                    .get();
+        }
+
+        assertThat(copy(client("team", "secret"), alice))
+                .startsWith("0 ")
+                .contains("of 1 partitions", "may not read __outbox_positions");
     }
 
     private String copy(Map<String, Object> from, Map<String, Object> to) throws IOException {
