@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { PATIENCE_MS = 60000, MAX_PRODUCERS = 64 };
+enum { TIMEOUT_MS = 60000, MAX_PRODUCERS = 64 };
 
 static const char *servers, *name;
 static rd_kafka_resp_err_t delivery;
@@ -25,30 +25,30 @@ static rd_kafka_t *create(const char *id, const char *timeout_ms) {
   rd_kafka_t *producer = rd_kafka_new(RD_KAFKA_PRODUCER, settings, NULL, 0);
   // Otherwise the first record may wait a second for its leader, which counts against its time-out.
   const struct rd_kafka_metadata *metadata;
-  rd_kafka_metadata(producer, 0, rd_kafka_topic_new(producer, name, NULL), &metadata, PATIENCE_MS);
+  rd_kafka_metadata(producer, 0, rd_kafka_topic_new(producer, name, NULL), &metadata, TIMEOUT_MS);
   return producer;
 }
 
 static rd_kafka_error_t *send_record(rd_kafka_t *producer, int partition, char *value) {
   delivery = rd_kafka_producev(producer, RD_KAFKA_V_TOPIC(name), RD_KAFKA_V_PARTITION(partition),
                                RD_KAFKA_V_VALUE(value, strlen(value)), RD_KAFKA_V_END);
-  rd_kafka_flush(producer, PATIENCE_MS);
+  rd_kafka_flush(producer, TIMEOUT_MS);
   return delivery ? rd_kafka_error_new(delivery, NULL) : NULL;
 }
 
 static rd_kafka_error_t *send_offset(rd_kafka_t *producer, long offset) {
   rd_kafka_topic_partition_list_t *offsets = rd_kafka_topic_partition_list_new(1);
   rd_kafka_topic_partition_list_add(offsets, name, 0)->offset = offset;
-  return rd_kafka_send_offsets_to_transaction(producer, offsets, rd_kafka_consumer_group_metadata_new(name), PATIENCE_MS);
+  return rd_kafka_send_offsets_to_transaction(producer, offsets, rd_kafka_consumer_group_metadata_new(name), TIMEOUT_MS);
 }
 
 static rd_kafka_error_t *run(ENTRY *producer, const char *command, char *first, char *second) {
-  if (!strcmp(command, "start")) return rd_kafka_init_transactions(producer->data = create(first, second), PATIENCE_MS);
+  if (!strcmp(command, "start")) return rd_kafka_init_transactions(producer->data = create(first, second), TIMEOUT_MS);
   if (!strcmp(command, "begin")) return rd_kafka_begin_transaction(producer->data);
   if (!strcmp(command, "send")) return send_record(producer->data, atoi(first), second);
   if (!strcmp(command, "offset")) return send_offset(producer->data, atol(first));
-  if (!strcmp(command, "commit")) return rd_kafka_commit_transaction(producer->data, PATIENCE_MS);
-  return rd_kafka_abort_transaction(producer->data, PATIENCE_MS);
+  if (!strcmp(command, "commit")) return rd_kafka_commit_transaction(producer->data, TIMEOUT_MS);
+  return rd_kafka_abort_transaction(producer->data, TIMEOUT_MS);
 }
 
 int main(int count, char **arguments) {

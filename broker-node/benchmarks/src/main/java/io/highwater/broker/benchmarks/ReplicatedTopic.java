@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /// A topic with a replica on each node of a cluster.
 record ReplicatedTopic(Admin admin, String name) {
 
-    private static final int PATIENCE_SECONDS = 600;
+    private static final int TIMEOUT_SECONDS = 600;
 
     /// Leaders as the cluster distributes them. Returns when all replicas are in sync.
     static ReplicatedTopic create(Admin admin, String name, int partitions, int nodes)
@@ -46,12 +46,12 @@ record ReplicatedTopic(Admin admin, String name) {
 
     /// Returns as soon as the cluster says this of every partition.
     void await(Predicate<TopicPartitionInfo> condition) throws InterruptedException, ExecutionException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         for (List<TopicPartitionInfo> partitions = partitions();
                 partitions.isEmpty() || !partitions.stream().allMatch(condition);
                 partitions = partitions()) {
             if (System.nanoTime() > deadline) {
-                throw new IllegalStateException("waited %s s for %s".formatted(PATIENCE_SECONDS, partitions));
+                throw new IllegalStateException("waited %s s for %s".formatted(TIMEOUT_SECONDS, partitions));
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }

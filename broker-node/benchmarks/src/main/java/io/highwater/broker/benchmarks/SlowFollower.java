@@ -2,7 +2,7 @@ package io.highwater.broker.benchmarks;
 
 import io.highwater.broker.benchmarks.Turns.Turn;
 import io.highwater.broker.benchmarks.failover.Cluster;
-import io.highwater.broker.benchmarks.failover.Fault;
+import io.highwater.broker.benchmarks.failover.NodeFault;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -77,14 +77,14 @@ public final class SlowFollower {
             producer.send(record).get();
             while (!isOver.get()) {
                 if (isSlow) {
-                    Fault.PAUSE.strike(turn.cluster(), Cluster.NODES);
+                    NodeFault.PAUSE.strike(turn.cluster(), Cluster.NODES);
                 }
                 long sentNs = System.nanoTime();
                 var answeredNs = new long[1];
                 var answer = producer.send(record, (_, _) -> answeredNs[0] = System.nanoTime());
                 TimeUnit.MILLISECONDS.sleep(STILL_MS);
                 if (isSlow) {
-                    Fault.PAUSE.end(turn.cluster(), Cluster.NODES);
+                    NodeFault.PAUSE.end(turn.cluster(), Cluster.NODES);
                 }
                 answer.get();
                 shortestMs = Math.min(shortestMs, (answeredNs[0] - sentNs) / 1e6);

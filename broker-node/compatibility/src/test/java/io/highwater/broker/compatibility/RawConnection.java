@@ -12,7 +12,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 
 /// Sends single requests that no client would send, such as the same batch again.
 public final class RawConnection implements AutoCloseable {
-    private static final int PATIENCE_MS = 30_000;
+    private static final int TIMEOUT_MS = 30_000;
 
     private final Socket socket;
     private final DataInputStream in;
@@ -23,7 +23,7 @@ public final class RawConnection implements AutoCloseable {
     public RawConnection(String address) throws IOException {
         int colon = address.lastIndexOf(':');
         socket = new Socket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
-        socket.setSoTimeout(PATIENCE_MS);
+        socket.setSoTimeout(TIMEOUT_MS);
         in = new DataInputStream(socket.getInputStream());
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class ShareKillIT {
     private static final int ROUNDS = Integer.getInteger("kill.rounds", 3);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String JOBS = "jobs";
     private static final String DEAD_LETTERS = "dlq.jobs";
     private static final int PARTITIONS = 3;
@@ -127,8 +127,7 @@ class ShareKillIT {
                 disturb(producer, nodes.get(round % nodes.size()));
             }
             producer.flush();
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(queue.lags()).containsExactly(0L, 0L, 0L));
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(queue.lags()).containsExactly(0L, 0L, 0L));
         }
 
         var accepted = Set.copyOf(accepted());
@@ -164,7 +163,7 @@ class ShareKillIT {
             sent.add(job);
             var _ = producer.send(new ProducerRecord<>(JOBS, i % PARTITIONS, null, job));
         }
-        await().atMost(PATIENCE).until(() -> accepted().size() > before + 300);
+        await().atMost(TIMEOUT).until(() -> accepted().size() > before + 300);
     }
 
     private void hire() throws IOException {

@@ -28,7 +28,7 @@ class StreamsSmokeTrials {
     private static final int KEYS = 20;
     private static final int RECORDS_PER_KEY = 1_000;
     private static final Duration INPUT = Duration.ofSeconds(Integer.getInteger("smoke.seconds", 150));
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final List<Process> clients = new ArrayList<>();
     private List<BrokerProcess> nodes = List.of();
@@ -62,7 +62,7 @@ class StreamsSmokeTrials {
                         "" + Duration.ofDays(3).toMillis()));
         servers = nodes.stream().map(BrokerProcess::bootstrapServers).collect(Collectors.joining(","));
         try (var admin = Admin.create(Map.of("bootstrap.servers", servers))) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> admin.describeCluster().nodes().get().size() == 3);
             admin.createTopics(Stream.of(SmokeTestDriver.topics())
                             .map(topic -> new NewTopic(topic, 3, (short) 3))
@@ -97,7 +97,7 @@ class StreamsSmokeTrials {
     /// Waits until every partition of the input has a new commit. Returns false when the input is at its end.
     private static boolean makesProgress(Admin admin, CompletableFuture<?> input) throws Exception {
         var before = positions(admin);
-        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> {
+        await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> {
             var now = positions(admin);
             return input.isDone() || (!now.isEmpty() && Collections.disjoint(before, now));
         });

@@ -241,7 +241,6 @@ class CompactionSimulationTest {
             var settings = new CompactionSettings(
                     random.nextInt(4) == 0 ? 400 : 100_000,
                     random.nextInt(100, 2_000),
-                    1 << 20,
                     random.nextLong(),
                     random.nextLong(),
                     fixture.nowMs);

@@ -160,7 +160,7 @@ class KafkaToolsIT {
             compaction
                     .work()
                     .run(
-                            new CompactionSettings(1 << 20, 1 << 16, 1 << 20, 1, 2, 1_000_000),
+                            new CompactionSettings(1 << 20, 1 << 16, 1, 2, 1_000_000),
                             CompactionObserver.NONE,
                             group -> log.cleaner()
                                     .swapIn(compaction.finished(group))

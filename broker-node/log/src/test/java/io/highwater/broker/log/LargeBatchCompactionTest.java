@@ -117,7 +117,7 @@ class LargeBatchCompactionTest {
             return compaction
                     .work()
                     .run(
-                            new CompactionSettings(1 << 16, 1 << 16, MEMORY, 1, 2, fixture.nowMs),
+                            new CompactionSettings(1 << 16, 1 << 16, 1, 2, fixture.nowMs),
                             CompactionObserver.NONE,
                             group -> log.cleaner()
                                     .swapIn(compaction.finished(group))

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The moment in which a replica is closed in one log directory and opened in another.
 @Tag("full")
 class DirectoryMovesIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final short FETCH_VERSION = 17;
 
@@ -52,7 +52,7 @@ class DirectoryMovesIT {
 
             move(admin, folder.resolve("two"));
 
-            await().atMost(PATIENCE).until(() -> disk.failures() > 0);
+            await().atMost(TIMEOUT).until(() -> disk.failures() > 0);
             write(broker.broker().bootstrapServers(), "second");
             assertThat(ProducerConsumerIT.values(broker.read(ORDERS, 2))).containsExactly("first", "second");
         }
@@ -121,7 +121,7 @@ class DirectoryMovesIT {
                     .sessionId();
 
             move(admin, folder.resolve("node-1/two"));
-            await().atMost(PATIENCE).until(() -> Files.exists(folder.resolve("node-1/two/" + ORDERS)));
+            await().atMost(TIMEOUT).until(() -> Files.exists(folder.resolve("node-1/two/" + ORDERS)));
             admin.listOffsets(Map.of(ORDERS, OffsetSpec.latest())).all().get();
             fetch(follower, new FetchRequest().sessionId(session).sessionEpoch(1));
             write(cluster.node(1).bootstrapServers(), "first");
@@ -165,7 +165,7 @@ class DirectoryMovesIT {
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", servers), new StringSerializer(), new StringSerializer())) {
             assertThat(producer.send(new ProducerRecord<>(ORDERS.topic(), value)))
-                    .succeedsWithin(PATIENCE);
+                    .succeedsWithin(TIMEOUT);
         }
     }
 
@@ -176,7 +176,7 @@ class DirectoryMovesIT {
     }
 
     private static void awaitFailed(Admin admin, Path directory) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(admin.describeLogDirs(List.of(1))
                                 .allDescriptions()
                                 .get()

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HostileClusterIT {
     private static final int ROUNDS = Integer.getInteger("hostile.rounds", 1);
     private static final long SEED = Long.getLong("hostile.seed", 1);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long AT_ONCE_MS = Long.getLong("hostile.limit.ms", 10_000);
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
             + " username=admin password=\"admin\" user_admin=\"admin\" user_guest=\"guest\";";
@@ -215,7 +215,7 @@ class HostileClusterIT {
 
     private Uuid create(String topic, int partitions) throws Exception {
         var wanted = new NewTopic(topic, partitions, (short) 1);
-        return await().atMost(PATIENCE)
+        return await().atMost(TIMEOUT)
                 .failFast("a node has ended", () -> !controller.isAlive() || !broker.isAlive())
                 .ignoreExceptions()
                 .until(() -> TestTopics.createIfMissing(admin, wanted), Objects::nonNull);
@@ -223,7 +223,7 @@ class HostileClusterIT {
 
     /// A caller with the rights of a node may start an election. What is forwarded waits for its end.
     private void awaitController() {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> admin.describeMetadataQuorum().quorumInfo().get(), Objects::nonNull);
     }
@@ -304,7 +304,7 @@ class HostileClusterIT {
 
     private static void holdsNothingForConnections(NodeProcess node) {
         for (String limit : List.of("connection_memory", "login_memory", "large_requests", "pending_logins")) {
-            await(limit).atMost(PATIENCE).until(() -> node.metric("highwater_limit_used{limit=\"" + limit) == 0);
+            await(limit).atMost(TIMEOUT).until(() -> node.metric("highwater_limit_used{limit=\"" + limit) == 0);
         }
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class LeaderBalanceIT {
     /// Well below `leader.imbalance.check.interval.seconds`.
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
     void afterARestartOfAllNodesEachLeadsItsShare(@TempDir Path directory) throws Exception {
@@ -36,7 +36,7 @@ class LeaderBalanceIT {
             cluster.startAll();
 
             try (Admin admin = cluster.admin(1)) {
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(partitions(admin))
                                 .hasSize(3)
                                 .allMatch(partition -> partition.isr().size() == 3

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// An operator replaces the disks of all voters, guided by `/ready`.
 @Tag("full")
 class NewDisksIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<Integer> NODES = List.of(1, 2, 3);
 
     @Test
@@ -50,7 +50,7 @@ class NewDisksIT {
                 assertThat(admin.listTopics().names().get()).contains("kept");
             }
             cluster.stop(2);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(cluster.page(3, "health")).contains("DOWN", "no quorum"));
             assertThat(cluster.page(3, "ready")).contains("DOWN", "no quorum");
             assertThat(cluster.page(3, "live")).contains("UP");
@@ -60,7 +60,7 @@ class NewDisksIT {
 
     private static void awaitWhole(RunningCluster cluster) {
         try (Admin admin = cluster.admin(1)) {
-            await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+            await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
                 for (int node : NODES) {
                     assertThat(cluster.page(node, "health")).contains("UP");
                     assertThat(cluster.page(node, "ready")).contains("UP");

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Java share consumers on one node. Each test has a topic and a group of the same name.
 class ShareGroupsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Map<String, String> TAKES_DEAD_LETTERS = Map.of("errors.deadletterqueue.group.enable", "true");
 
     private static RunningBroker broker;
@@ -146,7 +146,7 @@ class ShareGroupsIT {
         set("share.auto.offset.reset", "latest");
         send("old");
         try (var member = member()) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInSameThread()
                     .until(() -> member.poll(Duration.ofMillis(50)).isEmpty() && lag() == 0);
         }
@@ -177,7 +177,7 @@ class ShareGroupsIT {
 
         try (var member = member()) {
             assertThat(take(member, AcknowledgeType.ACCEPT)).isEqualTo("committed#1");
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInSameThread()
                     .until(() -> member.poll(Duration.ofMillis(50)).isEmpty() && lag() == 0);
         }
@@ -248,7 +248,7 @@ class ShareGroupsIT {
     }
 
     private static ConsumerRecord<String, String> next(KafkaShareConsumer<String, String> member) {
-        return member.poll(PATIENCE).iterator().next();
+        return member.poll(TIMEOUT).iterator().next();
     }
 
     /// The next value with its delivery count.
@@ -268,7 +268,7 @@ class ShareGroupsIT {
     }
 
     private void awaitLag(long expected) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .untilAsserted(() -> assertThat(lag()).isEqualTo(expected));
     }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ShareLimitsIT {
     private static final int GROUPS = 1_000;
     private static final int RECORDS = 3_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final int port = ReservedPorts.take();
     private NodeProcess node;
@@ -92,7 +92,7 @@ class ShareLimitsIT {
             assertThat(node.logged("share_locks")).isNotEmpty();
         }
         for (String limit : List.of("share_locks", "share_sessions")) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(node.metric("highwater_limit_used{limit=\"" + limit))
                             .isZero());
         }

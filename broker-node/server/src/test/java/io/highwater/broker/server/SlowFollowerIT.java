@@ -52,7 +52,7 @@ class SlowFollowerIT {
     private static final String MOVED = "moved";
     private static final String SHORTENED = "shortened";
     private static final String RECODED = "recoded";
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /// One partition for each shard and each of two leaders.
     private static final Map<Integer, List<Integer>> CACHED_REPLICAS =
@@ -134,34 +134,34 @@ class SlowFollowerIT {
             held.initTransactions();
             held.beginTransaction();
         }
-        assertThat(send(held, way.topic)).succeedsWithin(PATIENCE);
+        assertThat(send(held, way.topic)).succeedsWithin(TIMEOUT);
         DISK.hang();
         List<Future<RecordMetadata>> waiting = Stream.generate(() -> send(held, way.topic))
                 .limit(WAITING_REQUESTS)
                 .toList();
 
         for (int number = 0; number < 10; number++) {
-            assertThat(send(other, ELSEWHERE)).succeedsWithin(PATIENCE);
+            assertThat(send(other, ELSEWHERE)).succeedsWithin(TIMEOUT);
         }
 
         assertThat(waiting).noneMatch(Future::isDone);
         DISK.heal();
-        assertThat(waiting).allSatisfy(answer -> assertThat(answer).succeedsWithin(PATIENCE));
+        assertThat(waiting).allSatisfy(answer -> assertThat(answer).succeedsWithin(TIMEOUT));
     }
 
     @Test
     void aDeletionOfRecordsWaitsForItAndIsLeftToTheLeader() throws IOException {
         var producer = producer(Map.of());
-        assertThat(send(producer, DELETED)).succeedsWithin(PATIENCE);
-        assertThat(deleteFirstRecord(2, PATIENCE)).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        assertThat(send(producer, DELETED)).succeedsWithin(TIMEOUT);
+        assertThat(deleteFirstRecord(2, TIMEOUT)).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
         DISK.hang();
         var _ = send(producer, DELETED);
-        assertThat(DISK.waiting).succeedsWithin(PATIENCE);
+        assertThat(DISK.waiting).succeedsWithin(TIMEOUT);
 
         assertThat(deleteFirstRecord(1, Duration.ofMillis(300))).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
 
         DISK.heal();
-        assertThat(deleteFirstRecord(1, PATIENCE)).isEqualTo(ErrorCode.NONE);
+        assertThat(deleteFirstRecord(1, TIMEOUT)).isEqualTo(ErrorCode.NONE);
     }
 
     @Test
@@ -170,24 +170,24 @@ class SlowFollowerIT {
         var hasty = producer(Map.of("acks", "1"));
         DISK.hang();
         var _ = send(producer, Way.AT_ONCE.topic);
-        assertThat(DISK.waiting).succeedsWithin(PATIENCE);
+        assertThat(DISK.waiting).succeedsWithin(TIMEOUT);
         for (int number = 0; number < WAITING_REQUESTS; number++) {
-            assertThat(send(hasty, Way.AT_ONCE.topic)).succeedsWithin(PATIENCE);
+            assertThat(send(hasty, Way.AT_ONCE.topic)).succeedsWithin(TIMEOUT);
         }
 
         DISK.heal();
 
-        assertThat(send(producer, Way.AT_ONCE.topic)).succeedsWithin(PATIENCE);
+        assertThat(send(producer, Way.AT_ONCE.topic)).succeedsWithin(TIMEOUT);
     }
 
     @Test
     void aNewLeaderHearsOnlyOfWhatIsOnItsDiskAndOtherPartitionsGoOn() throws Exception {
         var producer = producer(Map.of());
         var partition = new TopicPartition(MOVED, 0);
-        assertThat(send(producer, MOVED)).succeedsWithin(PATIENCE);
+        assertThat(send(producer, MOVED)).succeedsWithin(TIMEOUT);
         DISK.hang();
         var answer = send(producer, MOVED);
-        assertThat(DISK.waiting).succeedsWithin(PATIENCE);
+        assertThat(DISK.waiting).succeedsWithin(TIMEOUT);
 
         try (var admin = cluster.admin(1)) {
             var secondFirst = new NewPartitionReassignment(List.of(2, 1, 3));
@@ -201,17 +201,17 @@ class SlowFollowerIT {
         var other = producer(Map.of());
         for (int number : CACHED_REPLICAS.keySet()) {
             assertThat(other.send(new ProducerRecord<>(CACHED, number, null, new byte[1])))
-                    .succeedsWithin(PATIENCE);
+                    .succeedsWithin(TIMEOUT);
         }
         DISK.heal();
-        assertThat(answer).succeedsWithin(PATIENCE);
+        assertThat(answer).succeedsWithin(TIMEOUT);
     }
 
     /// Its empty log then begins at an offset that no flush has reached, and no append asks for one.
     @Test
     void itJoinsAPartitionWhoseFirstRecordsAreDeleted() throws Exception {
         var partition = new TopicPartition(SHORTENED, 0);
-        assertThat(send(producer(Map.of()), SHORTENED)).succeedsWithin(PATIENCE);
+        assertThat(send(producer(Map.of()), SHORTENED)).succeedsWithin(TIMEOUT);
         try (var admin = cluster.admin(1)) {
             admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(1)))
                     .all()
@@ -222,7 +222,7 @@ class SlowFollowerIT {
                     .all()
                     .get();
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(admin.describeTopics(List.of(SHORTENED))
                                     .allTopicNames()
                                     .get()

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// What cannot load or go on is tried again or goes offline, and `/health` names it.
 @Tag("full")
 class StallsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final String ID = "shippers";
     private static final String UP = "200 {\"status\":\"UP\"";
@@ -189,7 +189,7 @@ class StallsIT {
 
             var answer = producer.send(new ProducerRecord<>(ORDERS.topic(), "first"));
 
-            assertThat(answer).succeedsWithin(PATIENCE);
+            assertThat(answer).succeedsWithin(TIMEOUT);
             assertThat(disk.failures()).isOne();
         }
     }
@@ -205,13 +205,13 @@ class StallsIT {
                     1, on(follower).and(TroubledDisk.by(MetadataLoader.class)).and(inCallback), TroubledDisk::ioError);
 
             var topics = new AtomicInteger();
-            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> {
+            await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5)).until(() -> {
                 admin.createTopics(List.of(new NewTopic("topic-" + topics.incrementAndGet(), 4, (short) 3)));
                 return disk.failures() > 0;
             });
 
             assertThat(cluster.node(follower).failure())
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(TIMEOUT)
                     .asString()
                     .contains("metadata log directory");
         }
@@ -247,7 +247,7 @@ class StallsIT {
     }
 
     private static void awaitHealth(Broker node, String... expected) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(page(node, "/health")).contains(expected));
     }
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// Who may do what in a history with the authorizer. Nodes and operators are super users, and the clients of the
-/// workload have ACLs: to refuse one of them is a violation. The [Stranger] has no rights.
+/// workload have ACLs: to refuse one of them is a violation. The [UnauthorizedClient] has no rights.
 enum Access {
     /// There is no authorizer.
     OPEN,
@@ -46,7 +46,8 @@ enum Access {
             return Principal.ANONYMOUS;
         }
         boolean isRoot = host.startsWith("node") || OPERATORS.contains(host);
-        return Principal.user(isRoot ? ROOT : host.equals(Stranger.NAME) ? Stranger.NAME : APPLICATION);
+        return Principal.user(
+                isRoot ? ROOT : host.equals(UnauthorizedClient.NAME) ? UnauthorizedClient.NAME : APPLICATION);
     }
 
     /// Creates the ACLs and waits until all nodes have them, on a fiber.
@@ -79,7 +80,7 @@ enum Access {
                 // For the markers that transactional clients repeat.
                 allow(APPLICATION, AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)));
         if (this == ALL_BUT_ONE) {
-            acls.add(allow(Stranger.NAME, AclOperation.ALL, ResourceType.TOPIC, topic)
+            acls.add(allow(UnauthorizedClient.NAME, AclOperation.ALL, ResourceType.TOPIC, topic)
                     .permissionType(code(Acl.Permission.DENY)));
         }
         return acls;

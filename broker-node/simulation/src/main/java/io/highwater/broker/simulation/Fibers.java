@@ -40,15 +40,15 @@ final class Fibers {
         }
     }
 
-    /// Starts `work` now. When the life has ended, it does not go on from where it waits.
+    /// Starts `work` now. When the incarnation has ended, it does not go on from where it waits.
     ///
     /// @param work must not throw
-    void start(Life life, String name, Runnable work) {
+    void start(ProcessIncarnation incarnation, String name, Runnable work) {
         Executor scheduler = next -> {
             Thread waker = Thread.currentThread();
             if (waker.equals(carrier) || waker.isVirtual()) {
-                time.after(0, () -> life.run(null, next));
-            } else if (!life.isOver()) {
+                time.after(0, () -> incarnation.run(null, next));
+            } else if (!incarnation.isOver()) {
                 // The JDK's own timers do that, and monitors: a shard's timer and a ReentrantLock do not.
                 onIntrusion.accept("%s was woken by %s".formatted(name, waker.getName()));
             }

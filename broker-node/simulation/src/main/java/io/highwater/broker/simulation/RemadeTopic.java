@@ -71,7 +71,7 @@ final class RemadeTopic {
 
     private void remake() {
         if (random.nextInt(3) == 0) {
-            simulation.misfortunes().crashSoon(simulation.node(coordinator(GROUP)));
+            simulation.faults().crashSoon(simulation.node(coordinator(GROUP)));
         }
         delete();
         create();

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// Producers write while one node or the whole cluster goes down again and again, amid the usual misfortunes. It comes
+/// Producers write while one node or the whole cluster goes down again and again, amid the usual faults. It comes
 /// back from a backup, or with log directories that are empty or old copies. An acknowledged record that a disk or the
 /// store has kept through this must stay at its offset: served, or at least in the store.
 final class RestoreWorkload implements Workload {

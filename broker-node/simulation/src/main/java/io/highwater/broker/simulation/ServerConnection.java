@@ -19,7 +19,7 @@ final class ServerConnection implements SimulatedNetwork.Listener {
     private final ClientConnection client;
     private final Dispatcher dispatcher;
     private final SimulatedNetwork.End end;
-    private final Life life;
+    private final ProcessIncarnation incarnation;
     private final ArrayDeque<Exchange> inOrder = new ArrayDeque<>();
     private boolean closed;
 
@@ -28,11 +28,12 @@ final class ServerConnection implements SimulatedNetwork.Listener {
         private byte @Nullable [] reply;
     }
 
-    ServerConnection(ClientConnection client, Dispatcher dispatcher, SimulatedNetwork.End end, Life life) {
+    ServerConnection(
+            ClientConnection client, Dispatcher dispatcher, SimulatedNetwork.End end, ProcessIncarnation incarnation) {
         this.client = client;
         this.dispatcher = dispatcher;
         this.end = end;
-        this.life = life;
+        this.incarnation = incarnation;
     }
 
     @Override
@@ -64,7 +65,7 @@ final class ServerConnection implements SimulatedNetwork.Listener {
             Throwable cause =
                     error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
             close();
-            if (!(cause instanceof RefusedRequestException) && !life.isOver()) {
+            if (!(cause instanceof RefusedRequestException) && !incarnation.isOver()) {
                 throw new IllegalStateException("a request failed", cause);
             }
             return;
@@ -79,7 +80,7 @@ final class ServerConnection implements SimulatedNetwork.Listener {
         Exchange head = inOrder.peekFirst();
         while (head != null && head.reply != null) {
             inOrder.removeFirst();
-            if (head.reply.length > 0 && !closed && !life.isOver()) {
+            if (head.reply.length > 0 && !closed && !incarnation.isOver()) {
                 end.send(head.reply);
             }
             head = inOrder.peekFirst();
@@ -89,7 +90,7 @@ final class ServerConnection implements SimulatedNetwork.Listener {
     private void close() {
         if (!closed) {
             closed = true;
-            if (!life.isOver()) {
+            if (!incarnation.isOver()) {
                 end.close();
             }
         }

@@ -28,7 +28,7 @@ record Settings(
         Access access,
         Map<String, String> properties) {
     static final int VOTERS = 3;
-    /// Upkeep and restores wait for the cluster, so their histories are this much longer, with as many misfortunes.
+    /// Upkeep and restores wait for the cluster, so their histories are this much longer, with as many faults.
     private static final int STRETCH = 3;
 
     private static final int REPLICAS = 3;

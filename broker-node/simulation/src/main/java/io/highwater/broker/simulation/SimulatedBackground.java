@@ -14,12 +14,12 @@ final class SimulatedBackground implements Background {
     private static final String FLUSH = "flush";
     private static final long HANDOVER_NS = 30_000;
 
-    private final Life life;
+    private final ProcessIncarnation incarnation;
     private final VirtualTime time;
     private final Fibers fibers;
 
-    SimulatedBackground(Life life, VirtualTime time, Fibers fibers) {
-        this.life = life;
+    SimulatedBackground(ProcessIncarnation incarnation, VirtualTime time, Fibers fibers) {
+        this.incarnation = incarnation;
         this.time = time;
         this.fibers = fibers;
     }
@@ -44,9 +44,9 @@ final class SimulatedBackground implements Background {
         time.after(
                 time.jitterNs(HANDOVER_NS),
                 () -> fibers.start(
-                        life,
+                        incarnation,
                         name,
-                        () -> life.run(null, () -> {
+                        () -> incarnation.run(null, () -> {
                             try {
                                 T value = work.call();
                                 home.execute(() -> result.complete(value));
@@ -69,6 +69,8 @@ final class SimulatedBackground implements Background {
 
     @Override
     public void run(Runnable work) {
-        time.after(time.jitterNs(HANDOVER_NS), () -> fibers.start(life, "background", () -> life.run(null, work)));
+        time.after(
+                time.jitterNs(HANDOVER_NS),
+                () -> fibers.start(incarnation, "background", () -> incarnation.run(null, work)));
     }
 }

@@ -59,7 +59,7 @@ final class SimulatedNode {
 
     /// What exists as long as the process does.
     private static final class Running {
-        private final Life life;
+        private final ProcessIncarnation incarnation;
         private final Shards shards;
         private @Nullable BrokerNode broker;
         /// Whether others reach it.
@@ -67,8 +67,8 @@ final class SimulatedNode {
         /// Whether it is in service.
         private boolean ready;
 
-        Running(Life life, Shards shards) {
-            this.life = life;
+        Running(ProcessIncarnation incarnation, Shards shards) {
+            this.incarnation = incarnation;
             this.shards = shards;
         }
     }
@@ -213,7 +213,7 @@ final class SimulatedNode {
         disk.failAfter(Long.MAX_VALUE / 2);
     }
 
-    // --- life and death
+    // --- start and stop
 
     /// Ends the process, in good order or not. The next one finds an empty disk.
     void replaceDisk() {
@@ -238,20 +238,20 @@ final class SimulatedNode {
         if (properties.containsKey(RESERVE)) {
             disk.tellSpace();
         }
-        var life = new Life(error -> simulation.fail(host() + " did not handle a failure", error));
+        var incarnation = new ProcessIncarnation(error -> simulation.fail(host() + " did not handle a failure", error));
         var shards = new ArrayList<SimulatedShard>();
         int count = 1 + random.nextInt(3);
         for (int shard = 0; shard < count; shard++) {
-            shards.add(new SimulatedShard(shard, life, simulation.time(), this::wallClockMs));
+            shards.add(new SimulatedShard(shard, incarnation, simulation.time(), this::wallClockMs));
         }
         simulation.note("%s starts with %s shards", host(), count);
-        var process = new Running(life, new Shards(shards));
+        var process = new Running(incarnation, new Shards(shards));
         running = process;
-        simulation.fibers().start(life, "main", () -> life.run(null, () -> live(process)));
+        simulation.fibers().start(incarnation, "main", () -> incarnation.run(null, () -> live(process)));
     }
 
     private void live(Running process) {
-        var background = new SimulatedBackground(process.life, simulation.time(), simulation.fibers());
+        var background = new SimulatedBackground(process.incarnation, simulation.time(), simulation.fibers());
         var environment = new BrokerNode.Environment(
                 process.shards,
                 background,
@@ -266,7 +266,7 @@ final class SimulatedNode {
             var address = List.of(new Registration.Address(LISTENER, host(), PORT));
             broker.start(address, address, () -> process.open = true);
         } catch (RuntimeException e) {
-            if (!isDiskTroubled && !process.life.isOver() && !isTakenForAnother(e)) {
+            if (!isDiskTroubled && !process.incarnation.isOver() && !isTakenForAnother(e)) {
                 throw e;
             }
             giveUp(process, String.valueOf(e.getMessage()));
@@ -285,7 +285,7 @@ final class SimulatedNode {
     private void giveUp(Running process, String reason) {
         simulation.note("%s gives up: %s", host(), reason);
         simulation.time().after(0, () -> {
-            if (!process.life.isOver()) {
+            if (!process.incarnation.isOver()) {
                 crashed(isDiskBroken ? End.POWER_LOSS : End.KILLED);
             }
         });
@@ -304,7 +304,7 @@ final class SimulatedNode {
             return;
         }
         simulation.note("%s: %s", host(), end);
-        here.life.end();
+        here.incarnation.end();
         running = null;
         rebooting = true;
         simulation.network().vanish(host(), end == End.POWER_LOSS && random.nextBoolean());
@@ -330,17 +330,17 @@ final class SimulatedNode {
         simulation
                 .fibers()
                 .start(
-                        here.life,
+                        here.incarnation,
                         "stop",
-                        () -> here.life.run(null, () -> {
+                        () -> here.incarnation.run(null, () -> {
                             BrokerNode broker = Objects.requireNonNull(here.broker);
                             broker.leave();
                             here.open = false;
                             simulation.network().vanish(host(), false);
                             broker.close();
-                            if (!here.life.isOver()) {
+                            if (!here.incarnation.isOver()) {
                                 simulation.note("%s has stopped", host());
-                                here.life.end();
+                                here.incarnation.end();
                                 running = null;
                             }
                         }));
@@ -361,7 +361,7 @@ final class SimulatedNode {
         var client = new ClientConnection(++connections, shard, LISTENER, InetAddress.getLoopbackAddress())
                 .as(simulation.access().userOf(connection.client.host()));
         connection.server.listen(new ServerConnection(
-                client, Objects.requireNonNull(here.broker).dispatcher(), connection.server, here.life));
+                client, Objects.requireNonNull(here.broker).dispatcher(), connection.server, here.incarnation));
         return true;
     }
 }

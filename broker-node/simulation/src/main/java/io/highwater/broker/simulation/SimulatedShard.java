@@ -9,15 +9,15 @@ final class SimulatedShard implements Shard {
     private static final long TASK_NS = 10_000;
 
     private final int id;
-    private final Life life;
+    private final ProcessIncarnation incarnation;
     private final VirtualTime time;
     private final LongSupplier wallClockMs;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private boolean awake;
 
-    SimulatedShard(int id, Life life, VirtualTime time, LongSupplier wallClockMs) {
+    SimulatedShard(int id, ProcessIncarnation incarnation, VirtualTime time, LongSupplier wallClockMs) {
         this.id = id;
-        this.life = life;
+        this.incarnation = incarnation;
         this.time = time;
         this.wallClockMs = wallClockMs;
     }
@@ -30,7 +30,7 @@ final class SimulatedShard implements Shard {
     @Override
     @SuppressWarnings("ReferenceEquality") // whether it is this very shard
     public boolean isCurrent() {
-        return life.current() == this;
+        return incarnation.current() == this;
     }
 
     @Override
@@ -43,7 +43,7 @@ final class SimulatedShard implements Shard {
     }
 
     private void runNext() {
-        life.run(this, tasks.removeFirst());
+        incarnation.run(this, tasks.removeFirst());
         awake = !tasks.isEmpty();
         if (awake) {
             time.after(time.jitterNs(TASK_NS), this::runNext);

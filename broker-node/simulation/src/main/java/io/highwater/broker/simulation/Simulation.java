@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// One history of a cluster: nodes, clients and misfortunes, all drawn from a seed. First all clients work while things
+/// One history of a cluster: nodes, clients and faults, all drawn from a seed. First all clients work while things
 /// break; then everything is mended, what was begun is finished, and the logs are read from end to end.
 /// Clients use transactions in the histories with an odd seed, and the consumer protocol in every eighth.
 /// Every fifth has [Upkeep], every seventh a share group, and every ninth [Tiering]. Every thirteenth has the
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safety: none; a simulation is one thread.
 public final class Simulation {
     /// How long the cluster has to come to rest once everything is mended.
-    private static final long PATIENCE_MS = 30_000;
+    private static final long TIMEOUT_MS = 30_000;
 
     /// Ten times what the longest history needs: something goes round in circles.
     private static final long MOST_EVENTS = 400_000;
@@ -54,10 +54,10 @@ public final class Simulation {
     private final Fibers fibers;
     private final SimulatedNetwork network;
     private final History history = new History();
-    private final Life clients = new Life(error -> fail("a client failed", error));
+    private final ProcessIncarnation clients = new ProcessIncarnation(error -> fail("a client failed", error));
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final Workload workload;
-    private final Misfortunes misfortunes;
+    private final FaultInjector faults;
     private final Optional<Upkeep> upkeep;
     private final Optional<Tiering> tiering;
     private final Set<Long> producerIds = new HashSet<>();
@@ -126,7 +126,7 @@ public final class Simulation {
             nodes.forEach(SimulatedNode::keepReserve);
         }
         this.workload = workload();
-        this.misfortunes = new Misfortunes(this, nodes, settings, random.split());
+        this.faults = new FaultInjector(this, nodes, settings, random.split());
         this.upkeep = settings.hasUpkeep()
                 ? Optional.of(new Upkeep(this, nodes, settings.replicas(), random.split()))
                 : Optional.empty();
@@ -187,7 +187,7 @@ public final class Simulation {
     private void passTime() {
         try {
             time.passUntilMs(
-                    settings.workMs() + PATIENCE_MS * (settings.hasRestores() ? 2 : 1),
+                    settings.workMs() + TIMEOUT_MS * (settings.hasRestores() ? 2 : 1),
                     () -> over || violation != null || time.count() > MOST_EVENTS);
         } catch (RuntimeException e) {
             // Such as an answer that cannot be parsed, which belongs to no process.
@@ -202,7 +202,7 @@ public final class Simulation {
                 .configs(tiering.map(tiers -> tiers.topicSettings(-1)).orElse(List.of())));
         if (settings.access() != Access.OPEN) {
             settings.access().grant(TOPIC, this, nodes);
-            begin(new Stranger(partitions(), this, random.split())::run);
+            begin(new UnauthorizedClient(partitions(), this, random.split())::run);
         }
         workload.prepare();
         upkeep.ifPresent(Upkeep::begin);
@@ -213,8 +213,8 @@ public final class Simulation {
         if (!settings.hasRestores()) {
             begin(new QuorumWatch(this, random.split())::run);
         }
-        begin(misfortunes::run);
-        begin(misfortunes::restart);
+        begin(faults::run);
+        begin(faults::restart);
         if (settings.directories() > 1) {
             begin(new DirectoryMover(this, random.split())::run);
         }
@@ -224,7 +224,7 @@ public final class Simulation {
         fibers.sleepMs(settings.workMs());
         note("everything is mended");
         ending = true;
-        misfortunes.end();
+        faults.end();
         network.mendAll();
         while (!isWhole()) {
             fibers.sleepMs(50);
@@ -290,8 +290,8 @@ public final class Simulation {
         return network;
     }
 
-    Misfortunes misfortunes() {
-        return misfortunes;
+    FaultInjector faults() {
+        return faults;
     }
 
     History history() {

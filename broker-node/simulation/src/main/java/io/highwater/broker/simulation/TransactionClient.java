@@ -232,7 +232,7 @@ final class TransactionClient {
     /// Asks for a commit, once, while its coordinator crashes. Chance alone rarely hits this moment.
     void commitIntoCrash() {
         int node = coordinator();
-        simulation.misfortunes().crashSoon(simulation.node(node));
+        simulation.faults().crashSoon(simulation.node(node));
         client.send(node, ApiKey.END_TXN, bumps ? 5 : 3, ending(true), EndTxnResponse::read, REQUEST_TIMEOUT_MS);
     }
 

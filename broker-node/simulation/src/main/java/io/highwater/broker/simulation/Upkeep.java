@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// What people do to a cluster on purpose, amid the misfortunes: they correct its clocks, replace its disks, and make
+/// What people do to a cluster on purpose, amid the faults: they correct its clocks, replace its disks, and make
 /// a topic anew.
 final class Upkeep {
     /// More than the retention of offsets and transactional ids.

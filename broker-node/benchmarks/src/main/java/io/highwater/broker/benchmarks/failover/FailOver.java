@@ -22,9 +22,9 @@ public final class FailOver {
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         int rounds = Integer.parseInt(arguments[0]);
-        List<Fault> faults = arguments.length > 1
-                ? Stream.of(arguments).skip(1).map(Fault::valueOf).toList()
-                : List.of(Fault.values());
+        List<NodeFault> faults = arguments.length > 1
+                ? Stream.of(arguments).skip(1).map(NodeFault::valueOf).toList()
+                : List.of(NodeFault.values());
         Path directory = ScratchFolder.create("failover");
         boolean isFlawless = true;
         for (String name : System.getProperty("clusters", "highwater").split(",", -1)) {
@@ -46,10 +46,10 @@ public final class FailOver {
         };
     }
 
-    private static boolean run(Cluster cluster, List<Fault> faults, int rounds)
+    private static boolean run(Cluster cluster, List<NodeFault> faults, int rounds)
             throws IOException, InterruptedException {
         boolean isFlawless = true;
-        for (Fault fault : faults) {
+        for (NodeFault fault : faults) {
             var gaps = new ArrayList<Duration>();
             for (int number = 1; number <= rounds; number++) {
                 Round round = Round.run(

@@ -36,7 +36,7 @@ public final class Ledger implements AutoCloseable {
     private static final int PRODUCERS = 2;
     private static final int KEYS = 24;
     private static final int VALUE_BYTES = 100;
-    private static final int PATIENCE_MS = 120_000;
+    private static final int TIMEOUT_MS = 120_000;
 
     private final String bootstrapServers;
     private final String topic;
@@ -91,9 +91,9 @@ public final class Ledger implements AutoCloseable {
                         ProducerConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG,
                         (long) requestTimeoutMs,
                         ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
-                        PATIENCE_MS,
+                        TIMEOUT_MS,
                         ProducerConfig.MAX_BLOCK_MS_CONFIG,
-                        (long) PATIENCE_MS,
+                        (long) TIMEOUT_MS,
                         ProducerConfig.BUFFER_MEMORY_CONFIG,
                         4L << 20),
                 new StringSerializer(),

@@ -24,7 +24,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 /// @param refused  records that a producer gave up
 public record Round(Duration gap, Ledger.Finding finding, List<Exception> refused) {
     static final int PARTITIONS = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration BEFORE = Duration.ofMillis(1_500);
     private static final Duration ON_ITS_WAY = Duration.ofMillis(400);
     private static final Duration AFTER = Duration.ofSeconds(1);
@@ -40,7 +40,7 @@ public record Round(Duration gap, Ledger.Finding finding, List<Exception> refuse
 
     /// @param requestTimeoutMs how long a producer waits for a node that hangs; one that is dead answers at once
     /// @param recordsPerSecond of each producer, at most
-    public static Round run(Cluster cluster, Fault fault, String topic, int requestTimeoutMs, int recordsPerSecond)
+    public static Round run(Cluster cluster, NodeFault fault, String topic, int requestTimeoutMs, int recordsPerSecond)
             throws IOException, InterruptedException {
         try (var admin = admin(cluster)) {
             create(admin, topic);
@@ -111,7 +111,7 @@ public record Round(Duration gap, Ledger.Finding finding, List<Exception> refuse
             return admin
                     .describeTopics(List.of(topic))
                     .allTopicNames()
-                    .get(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .values()
                     .stream()
                     .flatMap(description -> description.partitions().stream())
@@ -134,7 +134,7 @@ public record Round(Duration gap, Ledger.Finding finding, List<Exception> refuse
 
     private static boolean get(KafkaFuture<?> answer) {
         try {
-            answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             return true;
         } catch (ExecutionException | TimeoutException e) {
             return false;
@@ -145,10 +145,10 @@ public record Round(Duration gap, Ledger.Finding finding, List<Exception> refuse
     }
 
     static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new IllegalStateException("waited %s s for this: %s".formatted(PATIENCE.toSeconds(), what));
+                throw new IllegalStateException("waited %s s for this: %s".formatted(TIMEOUT.toSeconds(), what));
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }

@@ -59,8 +59,8 @@ class FailOverIT {
     }
 
     @ParameterizedTest
-    @EnumSource(Fault.class)
-    void nothingAcknowledgedIsLostDoubledOrOutOfOrder(Fault fault) throws IOException, InterruptedException {
+    @EnumSource(NodeFault.class)
+    void nothingAcknowledgedIsLostDoubledOrOutOfOrder(NodeFault fault) throws IOException, InterruptedException {
         Round round = Round.run(cluster, fault, "leader-" + fault.ordinal(), REQUEST_TIMEOUT_MS, RECORDS_PER_SECOND);
 
         assertThat(round.refused()).isEmpty();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 class LinksTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final int SILENCE_MS = 500;
-    private static final int PATIENCE_MS = 60_000;
+    private static final int TIMEOUT_MS = 60_000;
 
     private final int localPort = ReservedPorts.take();
 
@@ -37,7 +37,7 @@ class LinksTest {
                         List.of(ReservedPorts.take(), second.getLocalPort()),
                         node -> node == 1 ? ProcessHandle.current().pid() : -1)) {
             links.cutOff(1);
-            second.setSoTimeout(PATIENCE_MS);
+            second.setSoTimeout(TIMEOUT_MS);
             try (var first = connect(links.port(2));
                     var accepted = second.accept()) {
                 first.getOutputStream().write(7);
@@ -46,7 +46,7 @@ class LinksTest {
                 assertThatThrownBy(accepted.getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
 
                 links.heal(1);
-                accepted.setSoTimeout(PATIENCE_MS);
+                accepted.setSoTimeout(TIMEOUT_MS);
                 assertThat(accepted.getInputStream().read()).isEqualTo(7);
             }
         }

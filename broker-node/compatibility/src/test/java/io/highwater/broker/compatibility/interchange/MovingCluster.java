@@ -16,7 +16,7 @@ import org.awaitility.Awaitility;
 
 /// The nodes of an Apache Kafka cluster, of which this broker runs the data folders and the settings files for a while.
 final class MovingCluster implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final ApacheKafka nodes;
     private final List<Process> ours = new ArrayList<>();
@@ -80,7 +80,7 @@ final class MovingCluster implements AutoCloseable {
     private void awaitBrokers() {
         try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()))) {
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(50))
                     .ignoreExceptions()
                     .until(() -> {

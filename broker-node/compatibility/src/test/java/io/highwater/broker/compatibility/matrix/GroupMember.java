@@ -16,7 +16,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /// A consumer that reads on a thread of its own until it is asked to leave its group or is removed from it.
 final class GroupMember implements ConsumerRebalanceListener {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final KafkaConsumer<String, String> consumer;
     private final CountDownLatch assigned = new CountDownLatch(1);
@@ -52,7 +52,7 @@ final class GroupMember implements ConsumerRebalanceListener {
         var member = new GroupMember(consumer, group);
         consumer.subscribe(List.of(topic), member);
         member.thread.start();
-        if (!member.assigned.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        if (!member.assigned.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("no partitions for " + group + " at " + side.name());
         }
         return member;
@@ -60,7 +60,7 @@ final class GroupMember implements ConsumerRebalanceListener {
 
     void leave() throws InterruptedException {
         consumer.wakeup();
-        thread.join(PATIENCE);
+        thread.join(TIMEOUT);
     }
 
     private void read() {

@@ -40,7 +40,6 @@ import io.highwater.broker.protocol.message.BrokerRegistrationResponse;
 import io.highwater.broker.protocol.message.CreatePartitionsRequest;
 import io.highwater.broker.protocol.message.CreatePartitionsResponse;
 import io.highwater.broker.protocol.message.CreateTopicsRequest;
-import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.highwater.broker.protocol.message.CreateTopicsResponse;
 import io.highwater.broker.protocol.message.DeleteTopicsRequest;
 import io.highwater.broker.protocol.message.DeleteTopicsResponse;
@@ -58,9 +57,7 @@ import io.highwater.broker.protocol.metadata.ConfigRecord;
 import io.highwater.broker.protocol.metadata.ProducerIdsRecord;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -140,22 +137,6 @@ public final class Controller {
     public ControllerResult<CreateTopicsResponse> createTopics(
             MetadataImage image, CreateTopicsRequest request, short version) {
         return createTopics(image, request, version, ControllerMutationQuota.UNLIMITED);
-    }
-
-    /// Topics that were used before they were created, with default partitions and replicas. A topic that exists
-    /// already is fine.
-    public ControllerResult<Map<String, ErrorCode>> autoCreateTopics(MetadataImage image, Collection<String> names) {
-        var request = new CreateTopicsRequest();
-        names.stream()
-                .distinct()
-                .filter(name -> image.topic(name).isEmpty())
-                .forEach(name -> request.topics()
-                        .add(new CreatableTopic().name(name).numPartitions(-1).replicationFactor((short) -1)));
-        var created = createTopics(image, request, CreateTopicsRequest.HIGHEST_VERSION);
-        var errors = new LinkedHashMap<String, ErrorCode>();
-        names.forEach(name -> errors.put(name, ErrorCode.NONE));
-        created.response().topics().forEach(topic -> errors.put(topic.name(), ErrorCode.of(topic.errorCode())));
-        return new ControllerResult<>(created.records(), errors);
     }
 
     /// DeleteTopics, by name or by id.

@@ -61,14 +61,14 @@ public final class LeaderState {
         this.voters = voters;
         this.startOffset = startOffset;
         this.settings = settings;
-        this.quorumDeadlineMs = nowMs + patienceMs();
+        this.quorumDeadlineMs = nowMs + adaptiveTimeoutMs();
         this.announceAtMs = nowMs;
         this.startMs = nowMs;
     }
 
     /// Half as long again as a follower waits: when we give up, no follower considers us the leader any more.
-    private long patienceMs() {
-        return settings.patienceMs(slowestMs) * 3 / 2;
+    private long adaptiveTimeoutMs() {
+        return settings.adaptiveTimeoutMs(slowestMs) * 3 / 2;
     }
 
     public int epoch() {
@@ -99,9 +99,9 @@ public final class LeaderState {
         if (before.lastFetchMs() >= 0) {
             slowestMs = Math.max(nowMs - before.lastFetchMs(), slowestMs / 2);
         }
-        if (hasMajoritySince(nowMs - patienceMs())) {
+        if (hasMajoritySince(nowMs - adaptiveTimeoutMs())) {
             // The leader alone may be the majority, and it is never silent.
-            quorumDeadlineMs = Math.min(lastMajorityMs(), nowMs) + patienceMs();
+            quorumDeadlineMs = Math.min(lastMajorityMs(), nowMs) + adaptiveTimeoutMs();
         }
     }
 
@@ -151,7 +151,7 @@ public final class LeaderState {
     /// Whether a voter has been silent for a fetch timeout, and a majority has gone on without it since.
     boolean doesWithout(int voter) {
         return voter != self
-                && hasMajoritySince(voterHeardMs.getOrDefault(voter, startMs) + settings.patienceMs(slowestMs));
+                && hasMajoritySince(voterHeardMs.getOrDefault(voter, startMs) + settings.adaptiveTimeoutMs(slowestMs));
     }
 
     /// All replicas that fetch, except ourselves.

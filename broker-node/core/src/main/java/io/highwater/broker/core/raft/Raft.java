@@ -365,7 +365,7 @@ public final class Raft {
             if (following.onAnswer(response, nowMs)) {
                 ledEpoch = election.epoch();
                 givenUp = 0;
-                role = new EpochState.Follower(following, nowMs + following.patienceMs(), true);
+                role = new EpochState.Follower(following, nowMs + following.adaptiveTimeoutMs(), true);
             } else {
                 role = new EpochState.Follower(following, silentAtMs, hasHeard);
             }

@@ -35,8 +35,8 @@ final class RaftFollower {
     }
 
     /// How long the leader may be silent from now on.
-    long patienceMs() {
-        return settings.patienceMs(slowestMs);
+    long adaptiveTimeoutMs() {
+        return settings.adaptiveTimeoutMs(slowestMs);
     }
 
     /// Sends the next fetch if it is due.

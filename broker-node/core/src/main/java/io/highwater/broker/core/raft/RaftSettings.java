@@ -28,7 +28,7 @@ public record RaftSettings(
     /// default timeout, so this matters only where answers are late.
     private static final int TIMES_SLOWER = 3;
     /// In fetch timeouts.
-    private static final int MOST_PATIENCE = 8;
+    private static final int MAX_TIMEOUT_FACTOR = 8;
 
     public RaftSettings {
         if (fetchMaxWaitMs >= fetchTimeoutMs) {
@@ -39,7 +39,7 @@ public record RaftSettings(
 
     /// How long to wait for a node that lately needed `latelyMs` for an answer. On overloaded machines, living
     /// nodes would otherwise be given up one after the other.
-    long patienceMs(long latelyMs) {
-        return Math.clamp(TIMES_SLOWER * latelyMs, fetchTimeoutMs, MOST_PATIENCE * (long) fetchTimeoutMs);
+    long adaptiveTimeoutMs(long latelyMs) {
+        return Math.clamp(TIMES_SLOWER * latelyMs, fetchTimeoutMs, MAX_TIMEOUT_FACTOR * (long) fetchTimeoutMs);
     }
 }

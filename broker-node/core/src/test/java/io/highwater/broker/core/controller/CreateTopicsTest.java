@@ -281,22 +281,4 @@ class CreateTopicsTest {
         assertThat(decision.records()).isEmpty();
         assertThat(decision.response().topics().getFirst().errorCode()).isEqualTo(ErrorCode.NONE.code());
     }
-
-    @Test
-    void useOfAnUnknownTopicCreatesItWithDefaults() {
-        cluster.create(topic("known", 1, 1));
-
-        var errors = cluster.commit(
-                cluster.controller.autoCreateTopics(cluster.image, List.of("known", "new", "not valid")));
-
-        assertThat(errors)
-                .isEqualTo(Map.of(
-                        "known",
-                        ErrorCode.NONE,
-                        "new",
-                        ErrorCode.NONE,
-                        "not valid",
-                        ErrorCode.INVALID_TOPIC_EXCEPTION));
-        assertThat(cluster.topic("new").partitions()).hasSize(1);
-    }
 }

@@ -7,9 +7,7 @@ import static io.highwater.broker.core.group.GroupHost.joinRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.protocol.ErrorCode;
-import io.highwater.broker.protocol.message.OffsetFetchRequest;
 import io.highwater.broker.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
-import io.highwater.broker.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopic;
 import io.highwater.broker.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopics;
 import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartitions;
 import java.util.ArrayList;
@@ -194,40 +192,6 @@ class OffsetsTest {
         assertThat(all.topics().getFirst().partitions())
                 .extracting(OffsetFetchResponsePartitions::committedOffset)
                 .containsExactly(10L, 11L);
-    }
-
-    @Test
-    void oldRequestsAreTranslatedToGroupsAndBack() {
-        host.commitSimple("events", 0, 10);
-        var request = new OffsetFetchRequest().groupId(GROUP);
-        request.topics(new ArrayList<>(
-                List.of(new OffsetFetchRequestTopic().name("events").partitionIndexes(List.of(0, 1)))));
-
-        var groups = OffsetFetches.groups(request, (short) 7);
-        var response =
-                OffsetFetches.response(List.of(host.coordinator.fetchOffsets(groups.getFirst(), false)), (short) 7);
-
-        assertThat(response.groups()).isEmpty();
-        assertThat(response.topics().getFirst().partitions())
-                .extracting(partition -> partition.committedOffset())
-                .containsExactly(10L, -1L);
-    }
-
-    @Test
-    void theOldestVersionCarriesErrorsInItsPartitions() {
-        var group = new OffsetFetchRequestGroup().groupId(GROUP);
-        group.topics(new ArrayList<>(
-                List.of(new OffsetFetchRequestTopics().name("events").partitionIndexes(List.of(0)))));
-
-        var one = OffsetFetches.response(
-                List.of(OffsetFetches.refusal(group, ErrorCode.NOT_COORDINATOR, (short) 1)), (short) 1);
-        var two = OffsetFetches.response(
-                List.of(OffsetFetches.refusal(group, ErrorCode.NOT_COORDINATOR, (short) 2)), (short) 2);
-
-        assertThat(one.topics().getFirst().partitions().getFirst().errorCode())
-                .isEqualTo(ErrorCode.NOT_COORDINATOR.code());
-        assertThat(two.errorCode()).isEqualTo(ErrorCode.NOT_COORDINATOR.code());
-        assertThat(two.topics()).isEmpty();
     }
 
     // ---- expiry

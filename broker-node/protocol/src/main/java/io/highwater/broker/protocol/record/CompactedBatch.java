@@ -40,15 +40,6 @@ public final class CompactedBatch {
         return count;
     }
 
-    /// As [#keep].
-    ///
-    /// @deprecated the shift follows from the delete horizon that the batch is written with
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void keepShifted(RecordCursor walk, long shift) {
-        keep(walk);
-    }
-
     /// Keeps the record of the original that the walk is at.
     public void keep(RecordCursor walk) {
         kept.set(walk.index());

@@ -317,7 +317,7 @@ public final class BrokerConfig {
 
     private void readForeign(String key, String value, List<String> problems) {
         Optional<String> meant =
-                Spelling.meant(key, Settings.ofBrokers().names()).filter(_ -> !ForeignKeys.isOfADistribution(key));
+                Spelling.meant(key, Settings.ofBrokers().names()).filter(_ -> !UnknownConfigs.isOfADistribution(key));
         if (meant.isPresent()) {
             boolean isSecret =
                     Settings.ofBrokers().find(meant.get()).orElseThrow().isSensitive();
@@ -330,7 +330,7 @@ public final class BrokerConfig {
         } else if (!key.startsWith(Settings.CONFIG_PROVIDERS.name() + ".")) {
             // Without a backslash at the end of each line, the lines of a private key in PEM are read as keys.
             String shown = key.matches("[A-Za-z0-9+/]{40,}") ? "a line in Base64" : key;
-            warnings.add("%s has no effect: %s".formatted(shown, ForeignKeys.reason(key)));
+            warnings.add("%s has no effect: %s".formatted(shown, UnknownConfigs.reason(key)));
         }
     }
 

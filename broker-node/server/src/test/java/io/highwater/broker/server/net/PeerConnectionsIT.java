@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Requests to another node, sent to a broker with its usual listener.
 @Tag("full")
 class PeerConnectionsIT {
-    private static final int PATIENCE_MS = 20_000;
+    private static final int TIMEOUT_MS = 20_000;
 
     private final EventLoops loops = new EventLoops(2);
     private final Shard home = loops.shards().all().getLast();
@@ -85,7 +85,7 @@ class PeerConnectionsIT {
 
         for (int index = 0; index < created.size(); index++) {
             var topic = created.get(index)
-                    .get(PATIENCE_MS, TimeUnit.MILLISECONDS)
+                    .get(TIMEOUT_MS, TimeUnit.MILLISECONDS)
                     .topics()
                     .getFirst();
             assertThat(topic.name()).isEqualTo("abcd".substring(index, index + 1));
@@ -99,35 +99,35 @@ class PeerConnectionsIT {
 
         ask(metadata()).whenComplete((_, _) -> wasHome.complete(home.isCurrent()));
 
-        assertThat(wasHome.get(PATIENCE_MS, TimeUnit.MILLISECONDS)).isTrue();
+        assertThat(wasHome.get(TIMEOUT_MS, TimeUnit.MILLISECONDS)).isTrue();
     }
 
     @Test
     void aFetchThatWaitsHoldsUpNobodyAndBringsTheRecords() throws Exception {
         Uuid topic = ask(createTopic("t"))
                 .toCompletableFuture()
-                .get(PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .get(TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .topics()
                 .getFirst()
                 .topicId();
         var fetched = new CompletableFuture<String>();
 
         home.execute(() -> ask(fetch(topic)).whenComplete((answer, _) -> fetched.complete(text(answer))));
-        ask(metadata()).toCompletableFuture().get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+        ask(metadata()).toCompletableFuture().get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
 
         assertThat(fetched).isNotDone();
-        ask(produce(topic, "hello")).toCompletableFuture().get(PATIENCE_MS, TimeUnit.MILLISECONDS);
-        assertThat(fetched.get(PATIENCE_MS, TimeUnit.MILLISECONDS)).contains("hello");
+        ask(produce(topic, "hello")).toCompletableFuture().get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        assertThat(fetched.get(TIMEOUT_MS, TimeUnit.MILLISECONDS)).contains("hello");
     }
 
     @Test
     void aNodeThatDiesIsNoticedAtOnce() throws Exception {
-        ask(metadata()).toCompletableFuture().get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+        ask(metadata()).toCompletableFuture().get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
 
         broker.close();
 
-        assertThat(disconnected.poll(PATIENCE_MS, TimeUnit.MILLISECONDS)).isEqualTo(peer);
-        assertThatThrownBy(() -> ask(metadata()).toCompletableFuture().get(PATIENCE_MS, TimeUnit.MILLISECONDS))
+        assertThat(disconnected.poll(TIMEOUT_MS, TimeUnit.MILLISECONDS)).isEqualTo(peer);
+        assertThatThrownBy(() -> ask(metadata()).toCompletableFuture().get(TIMEOUT_MS, TimeUnit.MILLISECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .cause()
                 .isInstanceOf(PeerUnavailableException.class)
@@ -141,9 +141,8 @@ class PeerConnectionsIT {
             var request =
                     new PeerRequest<>(ApiKey.METADATA, (short) 12, new MetadataRequest(), MetadataResponse::read, 50);
 
-            assertThatThrownBy(() -> peers.ask(home, mute, request)
-                            .toCompletableFuture()
-                            .get(PATIENCE_MS, TimeUnit.MILLISECONDS))
+            assertThatThrownBy(() ->
+                            peers.ask(home, mute, request).toCompletableFuture().get(TIMEOUT_MS, TimeUnit.MILLISECONDS))
                     .cause()
                     .isInstanceOf(PeerUnavailableException.class)
                     .hasMessageContaining("node 1")
@@ -158,7 +157,7 @@ class PeerConnectionsIT {
 
     private static PeerRequest<MetadataResponse> metadata() {
         return new PeerRequest<>(
-                ApiKey.METADATA, (short) 12, new MetadataRequest(), MetadataResponse::read, PATIENCE_MS);
+                ApiKey.METADATA, (short) 12, new MetadataRequest(), MetadataResponse::read, TIMEOUT_MS);
     }
 
     private static PeerRequest<CreateTopicsResponse> createTopic(String name) {
@@ -169,18 +168,18 @@ class PeerConnectionsIT {
         return new PeerRequest<>(
                 ApiKey.CREATE_TOPICS,
                 (short) 7,
-                new CreateTopicsRequest().topics(List.of(topic)).timeoutMs(PATIENCE_MS),
+                new CreateTopicsRequest().topics(List.of(topic)).timeoutMs(TIMEOUT_MS),
                 CreateTopicsResponse::read,
-                PATIENCE_MS);
+                TIMEOUT_MS);
     }
 
     private static PeerRequest<FetchResponse> fetch(Uuid topic) {
         var partition = new FetchRequest.FetchPartition().partition(0).partitionMaxBytes(100_000);
         var request = new FetchRequest()
-                .maxWaitMs(PATIENCE_MS)
+                .maxWaitMs(TIMEOUT_MS)
                 .minBytes(1)
                 .topics(List.of(new FetchRequest.FetchTopic().topicId(topic).partitions(List.of(partition))));
-        return new PeerRequest<>(ApiKey.FETCH, (short) 15, request, FetchResponse::read, PATIENCE_MS);
+        return new PeerRequest<>(ApiKey.FETCH, (short) 15, request, FetchResponse::read, TIMEOUT_MS);
     }
 
     private static PeerRequest<ProduceResponse> produce(Uuid topic, String value) {
@@ -190,10 +189,10 @@ class PeerConnectionsIT {
         var partition = new ProduceRequest.PartitionProduceData().index(0).records(new BufferRecords(batch));
         var request = new ProduceRequest()
                 .acks((short) -1)
-                .timeoutMs(PATIENCE_MS)
+                .timeoutMs(TIMEOUT_MS)
                 .topicData(List.of(
                         new ProduceRequest.TopicProduceData().topicId(topic).partitionData(List.of(partition))));
-        return new PeerRequest<>(ApiKey.PRODUCE, (short) 13, request, ProduceResponse::read, PATIENCE_MS);
+        return new PeerRequest<>(ApiKey.PRODUCE, (short) 13, request, ProduceResponse::read, TIMEOUT_MS);
     }
 
     private static String text(FetchResponse answer) {

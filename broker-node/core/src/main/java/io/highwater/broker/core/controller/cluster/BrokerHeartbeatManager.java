@@ -87,8 +87,8 @@ public final class BrokerHeartbeatManager {
     private Session heardAgain(Session session, long nowMs) {
         var lately = session.pauseMs() - session.pauseMs() / FORGOTTEN;
         var pauseMs = Math.clamp(nowMs - session.heardMs(), lately, timeoutMs / TIMES_SLOWER);
-        var patienceMs = Math.max(TIMES_SLOWER * pauseMs, timeoutMs / 2);
-        return new Session(nowMs + patienceMs, State.ALIVE, true, nowMs, pauseMs);
+        var sessionMs = Math.max(TIMES_SLOWER * pauseMs, timeoutMs / 2);
+        return new Session(nowMs + sessionMs, State.ALIVE, true, nowMs, pauseMs);
     }
 
     /// A connection between the controller and the broker broke.

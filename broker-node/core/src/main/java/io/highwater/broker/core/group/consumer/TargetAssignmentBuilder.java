@@ -25,10 +25,10 @@ final class TargetAssignmentBuilder {
     private static final int TOPIC_BYTES = 70;
 
     /// A target waits so long for regular expressions. Without them, it would take partitions away for a moment.
-    private static final long REGEX_PATIENCE_MS = 1_000;
+    private static final long REGEX_TIMEOUT_MS = 1_000;
 
     /// The same while a member that waits for its expression has partitions to lose.
-    private static final long HOLDER_PATIENCE_MS = 30_000;
+    private static final long ASSIGNED_REGEX_TIMEOUT_MS = 30_000;
 
     /// When a group that had no room for more topics tries again.
     private static final long CRAMPED_RETRY_MS = 10_000;
@@ -129,7 +129,9 @@ final class TargetAssignmentBuilder {
                         .filter(member ->
                                 !subscriptions.isResolved(member.details().regex()))
                         .anyMatch(member -> waitedMs
-                                < (member.progress().assigned().isEmpty() ? REGEX_PATIENCE_MS : HOLDER_PATIENCE_MS));
+                                < (member.progress().assigned().isEmpty()
+                                        ? REGEX_TIMEOUT_MS
+                                        : ASSIGNED_REGEX_TIMEOUT_MS));
     }
 
     private List<SubscriptionGroup> subscriptionGroups() {

@@ -254,7 +254,6 @@ public final class LogCleanerManager implements AutoCloseable {
         return new CompactionSettings(
                 now.mapBytes() / sharers,
                 now.bufferBytes() / sharers / 2,
-                0,
                 random.nextLong(),
                 random.nextLong(),
                 partition.shard().nowMs());

@@ -19,7 +19,7 @@ final class MetadataFlush {
     private final MetadataLog log;
     private final Shard shard;
     private final Background background;
-    private final DiskRoom room;
+    private final DiskSpaceWaiter diskSpace;
     private final Listener listener;
     private boolean isWanted;
     private boolean isUnderWay;
@@ -41,7 +41,7 @@ final class MetadataFlush {
         this.log = log;
         this.shard = shard;
         this.background = background;
-        this.room = new DiskRoom(shard, LOG);
+        this.diskSpace = new DiskSpaceWaiter(shard, LOG);
         this.listener = listener;
     }
 
@@ -87,7 +87,7 @@ final class MetadataFlush {
         isUnderWay = false;
         if (error instanceof DiskFullException full) {
             log.log().notFlushed(task);
-            room.await(full, this::again);
+            diskSpace.await(full, this::again);
             listener.postponed();
             return;
         }
@@ -101,7 +101,7 @@ final class MetadataFlush {
             listener.failed(e);
             return;
         }
-        room.found();
+        diskSpace.found();
         isWanted |= log.log().recoveryPoint() < log.log().nextOffset();
         listener.flushed(log.log().recoveryPoint());
     }

@@ -59,7 +59,7 @@ public final class Quorum {
     private final Map<Long, CompletableFuture<RaftResponse>> questioners = new HashMap<>();
     private final Map<Long, CompletableFuture<VotersChanged>> changes = new HashMap<>();
     private final RefusingVoters refusals;
-    private final OwnVote ownVote;
+    private final VoterRegistrationCheck registrationCheck;
     private final Supplier<List<Peer>> contacts;
     private final LeaderDiscovery discovery;
     private QuorumListener listener = new Silence();
@@ -117,7 +117,8 @@ public final class Quorum {
         ElectionState persisted = state.read(log.end().epoch(), isAlone);
         this.raft = new Raft(self, configured, log, persisted, settings, random, shard.monotonicMs());
         this.refusals = new RefusingVoters(self.id());
-        this.ownVote = new OwnVote(self, log, this.addresses, raft::voters, this::tellLeader, shard);
+        this.registrationCheck =
+                new VoterRegistrationCheck(self, log, this.addresses, raft::voters, this::tellLeader, shard);
         this.contacts = contacts;
         this.discovery = new LeaderDiscovery(self, questions, peers, shard, settings.fetchTimeoutMs());
         this.loop =
@@ -289,7 +290,7 @@ public final class Quorum {
             case RaftEffect.ReplySnapshot(long token, int epoch, LogPosition snapshot, long position) ->
                 replySnapshot(token, epoch, snapshot, position);
             case RaftEffect.Committed(long offset) -> {
-                ownVote.compare(raft.votersAt(offset));
+                registrationCheck.compare(raft.votersAt(offset));
                 listener.committed(offset);
             }
             case RaftEffect.Leader(int epoch, OptionalInt leaderId) -> {

@@ -33,7 +33,7 @@ final class RaftDriver {
     private final Consumer<RaftEffect> effectsElsewhere;
     private final Consumer<Throwable> onFailure;
     private final MetadataFlush flush;
-    private final DiskRoom room;
+    private final DiskSpaceWaiter diskSpace;
     private final ArrayDeque<Arrival> arrivals = new ArrayDeque<>();
     private final ArrayDeque<RaftEffect> effects = new ArrayDeque<>();
     private Shard.@Nullable Timer timer;
@@ -65,7 +65,7 @@ final class RaftDriver {
         this.effectsElsewhere = effectsElsewhere;
         this.onFailure = onFailure;
         this.flush = new MetadataFlush(log, shard, background, new Flushes());
-        this.room = new DiskRoom(shard, LOG);
+        this.diskSpace = new DiskSpaceWaiter(shard, LOG);
     }
 
     void start() {
@@ -116,14 +116,14 @@ final class RaftDriver {
                 }
             }
             isWorking = false;
-            room.found();
+            diskSpace.found();
             if (!hasEnded) {
                 requestTick();
                 flush.begin();
             }
             endWhenIdle();
         } catch (DiskFullException e) {
-            room.await(e, this::goOn);
+            diskSpace.await(e, this::goOn);
         } catch (RuntimeException e) {
             fail(e);
         }
@@ -148,7 +148,7 @@ final class RaftDriver {
                     if (error == null) {
                         goOn();
                     } else if (error instanceof DiskFullException full) {
-                        room.await(full, () -> persist(election));
+                        diskSpace.await(full, () -> persist(election));
                     } else {
                         fail(error);
                     }

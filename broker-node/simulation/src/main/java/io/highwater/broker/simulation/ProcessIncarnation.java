@@ -4,13 +4,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One run of a process, from its start to its end. Whatever it still had in mind does not happen afterwards.
-final class Life {
+final class ProcessIncarnation {
     private final Consumer<Throwable> onFailure;
     private volatile boolean over;
     private @Nullable SimulatedShard current;
 
     /// @param onFailure hears what the process failed to handle
-    Life(Consumer<Throwable> onFailure) {
+    ProcessIncarnation(Consumer<Throwable> onFailure) {
         this.onFailure = onFailure;
     }
 

@@ -11,15 +11,16 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.event.SubstituteLoggingEvent;
 import org.slf4j.helpers.SubstituteLogger;
 
-class DiskRoomTest {
+class DiskSpaceWaiterTest {
     private final ManualShard shard = new ManualShard();
     private final LinkedBlockingQueue<SubstituteLoggingEvent> said = new LinkedBlockingQueue<>();
-    private final DiskRoom room = new DiskRoom(shard, new SubstituteLogger("room", said, false));
+    private final DiskSpaceWaiter diskSpace = new DiskSpaceWaiter(shard, new SubstituteLogger("room", said, false));
     private int attempts;
 
     private void write() {
         attempts++;
-        room.await(new DiskFullException("write", Path.of("log"), 0, new IOException("no space left")), this::write);
+        diskSpace.await(
+                new DiskFullException("write", Path.of("log"), 0, new IOException("no space left")), this::write);
     }
 
     @Test
@@ -36,8 +37,8 @@ class DiskRoomTest {
     @Test
     void roomIsReportedOnceAndTheNextFullDiskAgain() {
         write();
-        room.found();
-        room.found();
+        diskSpace.found();
+        diskSpace.found();
         assertThat(said).hasSize(2);
 
         write();

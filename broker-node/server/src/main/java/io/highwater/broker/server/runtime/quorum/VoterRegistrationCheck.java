@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 /// listens.
 ///
 /// Thread-safety: none; owned by the controller's shard.
-final class OwnVote {
-    private static final Logger LOG = LoggerFactory.getLogger(OwnVote.class);
+final class VoterRegistrationCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(VoterRegistrationCheck.class);
     private static final int PLACE_CHECK_MS = 1_000;
 
     private final ReplicaKey self;
@@ -30,7 +30,7 @@ final class OwnVote {
 
     /// @param voters     as the log names them now
     /// @param tellLeader says where this voter listens; empty while there is no leader to tell
-    OwnVote(
+    VoterRegistrationCheck(
             ReplicaKey self,
             MetadataLog log,
             QuorumAddresses addresses,

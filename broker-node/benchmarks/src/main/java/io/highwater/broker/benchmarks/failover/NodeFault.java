@@ -3,7 +3,7 @@ package io.highwater.broker.benchmarks.failover;
 import java.io.IOException;
 
 /// What happens to a node, and how it ends.
-public enum Fault {
+public enum NodeFault {
     /// kill -9; the sockets close.
     KILL {
         @Override

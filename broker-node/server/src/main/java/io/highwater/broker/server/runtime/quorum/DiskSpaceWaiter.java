@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 /// if it were slow.
 ///
 /// Thread-safety: none; owned by the controller's shard.
-final class DiskRoom {
+final class DiskSpaceWaiter {
     private static final int CHECK_MS = 1_000;
 
     private final Shard shard;
@@ -16,7 +16,7 @@ final class DiskRoom {
     private boolean isMissing;
 
     /// @param log hears once that there is no room, and once that there is some again
-    DiskRoom(Shard shard, Logger log) {
+    DiskSpaceWaiter(Shard shard, Logger log) {
         this.shard = shard;
         this.log = log;
     }

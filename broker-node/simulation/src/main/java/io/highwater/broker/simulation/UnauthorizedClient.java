@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 
 /// A user without rights, who never reads or writes: not at a new leader, and not at a node that is just starting. A
 /// record that was refused and written all the same is found by the readers, who know no such value.
-final class Stranger {
+final class UnauthorizedClient {
     static final String NAME = "stranger";
 
     /// The last version that names a topic; the next one has its id.
@@ -32,7 +32,7 @@ final class Stranger {
     /// Asks as a user with rights: the stranger is not told where the leaders are.
     private final Topology topology;
 
-    Stranger(List<TopicPartition> partitions, Simulation simulation, RandomGenerator random) {
+    UnauthorizedClient(List<TopicPartition> partitions, Simulation simulation, RandomGenerator random) {
         this.partitions = partitions;
         this.simulation = simulation;
         this.random = random;

@@ -7,11 +7,11 @@ import java.util.Set;
 
 /// Keys that the table of settings does not have: those of plug-ins, of vendors, of single listeners and of other
 /// releases of Kafka. As in Apache Kafka, a node starts in spite of them.
-final class ForeignKeys {
+final class UnknownConfigs {
     /// They look like typing errors. Bitnami's chart writes `logs.dir`, for the node's own log.
     private static final Set<String> OF_DISTRIBUTIONS = Set.of("logs.dir");
 
-    private ForeignKeys() {}
+    private UnknownConfigs() {}
 
     static boolean isOfADistribution(String key) {
         return OF_DISTRIBUTIONS.contains(key);

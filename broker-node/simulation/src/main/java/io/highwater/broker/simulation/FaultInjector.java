@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// What goes wrong, one thing after the other and sometimes several at a time.
-final class Misfortunes {
+final class FaultInjector {
     private final Simulation simulation;
     private final List<SimulatedNode> nodes;
     private final Settings settings;
@@ -17,7 +17,7 @@ final class Misfortunes {
     private final RandomGenerator random;
     private boolean over;
 
-    Misfortunes(Simulation simulation, List<SimulatedNode> nodes, Settings settings, RandomGenerator random) {
+    FaultInjector(Simulation simulation, List<SimulatedNode> nodes, Settings settings, RandomGenerator random) {
         this.settings = settings;
         this.danger = settings.danger();
         this.simulation = simulation;
