@@ -33,11 +33,12 @@ import java.util.zip.ZipOutputStream;
 ///
 /// @param classes by internal name: `io/highwater/outbox/Outbox`
 record OfferedTypes(SortedMap<String, byte[]> classes) {
-    /// Those of the broker that the manual shows in use.
+    /// The entry points of the embedded broker.
     private static final List<String> OF_THE_BROKER = List.of(
             "io/highwater/broker/server/Broker",
             "io/highwater/broker/server/Main",
-            "io/highwater/broker/server/config/BrokerConfig");
+            "io/highwater/broker/server/config/BrokerConfig",
+            "io/highwater/broker/server/config/Settings");
 
     /// Modules of the broker on which it does not depend. They may be compiled meanwhile.
     private static final List<String> TOOLS = List.of("benchmarks", "compatibility", "simulation");
