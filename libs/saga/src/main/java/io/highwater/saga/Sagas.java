@@ -105,7 +105,7 @@ public final class Sagas {
     public Optional<SagaState> cancel(String type, String businessKey, String reason) {
         var address = Address.of(type, businessKey);
         return inTransaction(() -> {
-            var hanging = inputQueue.inHangingCode(address);
+            var hanging = inputQueue.findBlockedInLocalStep(address);
             if (hanging.isPresent()) {
                 inputQueue.park(ParkedInput.cancellation(address, reason));
                 return hanging.map(StoredSaga::state);
@@ -196,7 +196,7 @@ public final class Sagas {
 
     /// Empty when the key is free now, because its saga has released it or was just deleted.
     private Optional<StartResult> keyHolder(Address address, boolean reusesKey) {
-        var busy = reusesKey ? inputQueue.inHangingCode(address) : inputQueue.inLocalCode(address);
+        var busy = reusesKey ? inputQueue.findBlockedInLocalStep(address) : inputQueue.findLockedInLocalStep(address);
         var known = busy.or(() -> inputQueue.open(address));
         if (reusesKey && known.filter(saga -> saga.state().status().isFinal()).isPresent()) {
             executor.releaseKey(known.get());
@@ -212,7 +212,7 @@ public final class Sagas {
 
     private boolean deliver(Address address, Object message) {
         Function<Address, ParkedInput> toPark = to -> ParkedInput.signal(to, definitions.write(message));
-        var hanging = inputQueue.inHangingCode(address);
+        var hanging = inputQueue.findBlockedInLocalStep(address);
         if (hanging.isPresent()) {
             return signalsOf(hanging.get()).values().stream().anyMatch(type -> type.isInstance(message))
                     && inputQueue.park(toPark.apply(address));
@@ -227,11 +227,11 @@ public final class Sagas {
     private Optional<Decision> intervene(
             UUID sagaId, String action, Function<SagaExecutor.Running<?>, Decision> operation) {
         return inTransaction(() -> inputQueue
-                .inHangingCode(Address.of(sagaId))
+                .findBlockedInLocalStep(Address.of(sagaId))
                 .<Decision>map(saga -> new Decision.Refused(LocalStepKey.of(saga) + " is still running"))
                 .or(() -> inputQueue
                         .open(Address.of(sagaId))
-                        .map(saga -> inputQueue.notingFailure(
+                        .map(saga -> inputQueue.recordFailures(
                                 saga, action, () -> store(saga, action, decide(saga, operation))))));
     }
 

@@ -25,7 +25,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class KindsOfStepsIT extends BareApplication {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final RetryPolicy ONCE = new RetryPolicy(Duration.ofHours(1), Duration.ofHours(1), 1);
 
     private volatile Runnable code = () -> {};
@@ -35,7 +35,7 @@ class KindsOfStepsIT extends BareApplication {
         var business = application(TripSaga.business(TIMING));
         business.run(app -> {
             var id = app.getBean(Sagas.class).start("trip", "a", ADA);
-            await().atMost(PATIENCE).until(() -> sent(id).size() == 2);
+            await().atMost(TIMEOUT).until(() -> sent(id).size() == 2);
             reply(app, id, new CarBooked());
 
             assertThat(app.getBean(Sagas.class).signal("trip", "a", new Approved("\0\\u0000")))
@@ -84,13 +84,13 @@ class KindsOfStepsIT extends BareApplication {
             reply(app, id, new Paid());
 
             for (var then : List.<Runnable>of(fail, catchFailure, meddle, () -> {})) {
-                await().atMost(PATIENCE).until(() -> saga(app, id).state().status() == SagaStatus.NEEDS_OPERATOR);
+                await().atMost(TIMEOUT).until(() -> saga(app, id).state().status() == SagaStatus.NEEDS_OPERATOR);
                 code = () -> List.of(write, then).forEach(Runnable::run);
                 sagas.operate(id, new Operation(Action.RETRY, "olga", "mended"));
                 app.getBean(DueSagas.class).scan();
             }
 
-            await().atMost(PATIENCE).until(() -> saga(app, id).state().status() == SagaStatus.COMPLETED);
+            await().atMost(TIMEOUT).until(() -> saga(app, id).state().status() == SagaStatus.COMPLETED);
             assertThat(JDBC.sql("SELECT * FROM invoice").query().listOfRows()).hasSize(1);
             assertThat(sent(id)).containsExactly("Pay.v1");
         });
@@ -106,7 +106,7 @@ class KindsOfStepsIT extends BareApplication {
             app.getBean(Sagas.class).start("pause", "waits", ADA);
             app.getBean(DueSagas.class).scanOnceHeard();
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() ->
                             assertThat(ends).extracting(SagaEnded::businessKey).containsExactly("omitted", "waits"));
         });

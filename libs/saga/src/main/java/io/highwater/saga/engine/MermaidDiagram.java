@@ -130,6 +130,7 @@ final class MermaidDiagram<D> {
             lines.add(id + nodes.getFirst());
             return;
         }
+        // The label is fixed, because applications test that their documents contain the diagram's exact text.
         lines.add("subgraph %s [\"side by side\"]".formatted(id));
         for (int index = 0; index < nodes.size(); index++) {
             lines.add("    %s_%s%s".formatted(id, index + 1, nodes.get(index)));

@@ -9,13 +9,13 @@ public record Stage<D>(List<Step<D>> steps) {
     public Stage {
         steps = List.copyOf(steps);
         if (steps.isEmpty()) {
-            throw new IllegalArgumentException("name the steps that run side by side");
+            throw new IllegalArgumentException("name the steps that run in parallel");
         }
         var kinds = steps.stream().map(Step::kind).distinct().toList();
         if (steps.size() > 1
                 && (kinds.size() > 1 || kinds.contains(StepKind.PIVOT) || kinds.contains(StepKind.LOCAL))) {
             throw new IllegalArgumentException(
-                    "steps that run side by side must be all compensatable or all retriable or all waits, but %s are not"
+                    "steps that run in parallel must be all compensatable or all retriable or all waits, but %s are not"
                             .formatted(names(steps)));
         }
     }

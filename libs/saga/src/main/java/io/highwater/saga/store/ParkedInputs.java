@@ -131,7 +131,7 @@ public final class ParkedInputs {
     /// nothing if another transaction is delivering it.
     ///
     /// @param failure null when the input is not at fault; then later ones do not pass it
-    public void putOff(long number, @Nullable String failure, Instant now) {
+    public void postpone(long number, @Nullable String failure, Instant now) {
         jdbc.sql(tables.in("""
             UPDATE saga_input SET failure = left(:failure, 500),
                 retry_at = :now + least(greatest(:now - parked_at, interval '1 second'), interval '5 minutes')
@@ -141,6 +141,13 @@ public final class ParkedInputs {
                 .param("failure", failure == null ? null : SagaColumns.text(failure), Types.VARCHAR)
                 .param("now", SagaColumns.time(now))
                 .update();
+    }
+
+    /// @deprecated use [#postpone]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void putOff(long number, @Nullable String failure, Instant now) {
+        postpone(number, failure, now);
     }
 
     /// Those that were parked before then, unless they only wait for their saga to start.

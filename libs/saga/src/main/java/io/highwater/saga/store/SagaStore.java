@@ -320,7 +320,7 @@ public final class SagaStore {
     }
 
     /// Puts off a due saga whose transaction failed: by a second, and twice as long each time, up to five minutes.
-    public void putOff(UUID sagaId, Instant now) {
+    public void postpone(UUID sagaId, Instant now) {
         jdbc.sql(tables.in("""
             UPDATE saga_instance SET failed_turns = failed_turns + 1,
                 wake_at = :now + least(1 << least(failed_turns, 16), 300) * interval '1 second'
@@ -331,14 +331,28 @@ public final class SagaStore {
                 .update();
     }
 
-    /// Those of these sagas that were [put off][#putOff] at least so often since they last moved.
-    public Set<UUID> putOffAmong(Set<UUID> sagaIds, int times) {
+    /// Those of these sagas that were [put off][#postpone] at least so often since they last moved.
+    public Set<UUID> postponedAmong(Set<UUID> sagaIds, int times) {
         return Set.copyOf(jdbc.sql(tables.in(
                         "SELECT saga_id FROM saga_instance WHERE saga_id = ANY (:ids) AND failed_turns >= :times"))
                 .param("ids", sagaIds.toArray(UUID[]::new))
                 .param("times", times)
                 .query((row, number) -> row.getObject(1, UUID.class))
                 .list());
+    }
+
+    /// @deprecated use [#postpone]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void putOff(UUID sagaId, Instant now) {
+        postpone(sagaId, now);
+    }
+
+    /// @deprecated use [#postponedAmong]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Set<UUID> putOffAmong(Set<UUID> sagaIds, int times) {
+        return postponedAmong(sagaIds, times);
     }
 
     /// Hides a due saga, which the caller has locked, from the scans until then or until it moves.

@@ -41,7 +41,7 @@ public final class RollbackRecorder {
     private final TransactionOperations transactions;
     private final Clock clock;
     private final Queue<Note> unwritten = new ArrayBlockingQueue<>(CAPACITY);
-    private final Map<UUID, String> putOff = new ConcurrentHashMap<>();
+    private final Map<UUID, String> postponed = new ConcurrentHashMap<>();
 
     private record Note(UUID sagaId, TimelineEntry entry) {}
 
@@ -62,13 +62,13 @@ public final class RollbackRecorder {
     /// Puts a due saga off, and calls an operator after as many failures as a compensation has attempts. Call it
     /// without a transaction. In an outage it throws, and the saga stays due.
     public void wakeUpFailed(UUID sagaId, Throwable cause) {
-        unlessLocked(sagaId, () -> store.putOff(sagaId, clock.instant()));
+        unlessLocked(sagaId, () -> store.postpone(sagaId, clock.instant()));
         LOG.atError()
                 .addKeyValue("sagaId", sagaId)
                 .setCause(cause)
                 .log("the saga {} could not be woken; put off", sagaId);
-        if (putOff.size() < CAPACITY) {
-            putOff.put(sagaId, LogText.of(cause));
+        if (postponed.size() < CAPACITY) {
+            postponed.put(sagaId, LogText.of(cause));
         }
         try {
             unlessLocked(sagaId, () -> store.lock(sagaId).ifPresent(saga -> escalate(saga, cause)));
@@ -83,19 +83,19 @@ public final class RollbackRecorder {
             transactions.executeWithoutResult(transaction -> store.noteOnce(note.sagaId(), note.entry()));
             unwritten.remove();
         }
-        if (!putOff.isEmpty()) {
-            var moved = new HashSet<>(putOff.keySet());
-            moved.removeAll(store.putOffAmong(moved, 1));
-            moved.forEach(putOff::remove);
+        if (!postponed.isEmpty()) {
+            var moved = new HashSet<>(postponed.keySet());
+            moved.removeAll(store.postponedAmong(moved, 1));
+            moved.forEach(postponed::remove);
         }
     }
 
     /// For health.
     public List<String> waitingFor() {
-        return putOff.entrySet().stream()
+        return postponed.entrySet().stream()
                 .limit(1)
                 .map(it -> "the next attempt of %s sagas that could not be woken, such as %s: %s"
-                        .formatted(putOff.size(), it.getKey(), it.getValue()))
+                        .formatted(postponed.size(), it.getKey(), it.getValue()))
                 .toList();
     }
 
@@ -108,7 +108,7 @@ public final class RollbackRecorder {
             int attempts = Math.max(
                     MIN_ATTEMPTS,
                     running.machine().definition().timing().mustSucceedPolicy().attempts());
-            if (!store.putOffAmong(Set.of(saga.id()), attempts).isEmpty()) {
+            if (!store.postponedAmong(Set.of(saga.id()), attempts).isEmpty()) {
                 executor.store(saga, running.callOperator("could not go on in %s attempts".formatted(attempts)));
             }
         }

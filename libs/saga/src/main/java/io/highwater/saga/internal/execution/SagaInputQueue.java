@@ -82,7 +82,7 @@ public final class SagaInputQueue {
 
     /// The saga, not locked, if it is at a local step and another transaction has it. Park its input then: a listener
     /// that waits for that lock holds up the replies and deadlines of all sagas.
-    public Optional<StoredSaga> inLocalCode(Address address) {
+    public Optional<StoredSaga> findLockedInLocalStep(Address address) {
         return hasLocalSteps && store.canPark()
                 ? store.lockedByOther(address)
                         .filter(saga -> executor.localStepOf(saga).isPresent())
@@ -90,10 +90,10 @@ public final class SagaInputQueue {
     }
 
     /// The same after waiting for short code, for a call that returns the result of its input.
-    public Optional<StoredSaga> inHangingCode(Address address) {
-        return inLocalCode(address).flatMap(saga -> {
+    public Optional<StoredSaga> findBlockedInLocalStep(Address address) {
+        return findLockedInLocalStep(address).flatMap(saga -> {
             store.awaitLock(saga.id(), USUAL_DELAY);
-            return inLocalCode(address);
+            return findLockedInLocalStep(address);
         });
     }
 
@@ -124,7 +124,7 @@ public final class SagaInputQueue {
     public Moved deliver(StoredSaga saga, SagaEvent event, Function<Address, ParkedInput> toPark) {
         Moved moved;
         try {
-            moved = notingFailure(saga, nameOf(event), () -> executor.decide(saga, event));
+            moved = recordFailures(saga, nameOf(event), () -> executor.decide(saga, event));
         } catch (StrandedSagaException e) {
             if (!park(toPark.apply(Address.of(saga.id())))) {
                 throw e;
@@ -137,12 +137,12 @@ public final class SagaInputQueue {
                     saga.version()));
             return new Moved(saga.state(), List.of(), List.of());
         }
-        notingFailure(saga, nameOf(event), () -> executor.store(saga, moved));
+        recordFailures(saga, nameOf(event), () -> executor.store(saga, moved));
         return moved;
     }
 
     /// Runs a part of a transaction. What that throws also goes to the timeline, unless it only takes another instance.
-    public <T> T notingFailure(StoredSaga saga, String input, Supplier<T> part) {
+    public <T> T recordFailures(StoredSaga saga, String input, Supplier<T> part) {
         try {
             return part.get();
         } catch (Throwable e) {
@@ -178,7 +178,7 @@ public final class SagaInputQueue {
 
     public void postpone(long number, Throwable cause) {
         // After a deadlock or a lost connection, the input keeps its place.
-        parked.putOff(number, Failure.of(cause) == Failure.INFRASTRUCTURE ? null : cause.toString(), clock.instant());
+        parked.postpone(number, Failure.of(cause) == Failure.INFRASTRUCTURE ? null : cause.toString(), clock.instant());
         LOG.atError().setCause(cause).log("the parked input {} could not be delivered; put off", number);
     }
 
@@ -190,10 +190,10 @@ public final class SagaInputQueue {
             var before = saga;
             Optional<Moved> moved;
             try {
-                moved = notingFailure(before, "a parked input", () -> decide(before, entry.input()));
+                moved = recordFailures(before, "a parked input", () -> decide(before, entry.input()));
             } catch (StrandedSagaException e) {
                 if (upTo != LATEST) { // The scan took this version for one that runs here.
-                    parked.putOff(upTo, null, clock.instant());
+                    parked.postpone(upTo, null, clock.instant());
                 }
                 return saga.withParked(true);
             } catch (RuntimeException e) { // It must not take the caller's own input with it.
@@ -201,7 +201,7 @@ public final class SagaInputQueue {
                 continue;
             }
             if (parked.take(entry.number()).isPresent() && moved.isPresent()) {
-                saga = notingFailure(before, "a parked input", () -> executor.store(before, moved.get()));
+                saga = recordFailures(before, "a parked input", () -> executor.store(before, moved.get()));
             }
         }
         return saga;

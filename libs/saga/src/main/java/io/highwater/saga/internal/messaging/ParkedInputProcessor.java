@@ -90,12 +90,14 @@ public final class ParkedInputProcessor {
             transactions.executeWithoutResult(transaction -> {
                 if (next.sagaId() == null) {
                     parked.take(next.number()).ifPresent(this::route);
-                } else if (inputQueue.inLocalCode(Address.of(next.sagaId())).isEmpty()) {
+                } else if (inputQueue
+                        .findLockedInLocalStep(Address.of(next.sagaId()))
+                        .isEmpty()) {
                     store.lock(next.sagaId())
                             .ifPresent(saga -> trace.continueTrace(
                                     saga, "saga parked input", () -> inputQueue.catchUp(saga, next.number())));
                 } else if (isCrowded) {
-                    parked.putOff(next.number(), null, now);
+                    parked.postpone(next.number(), null, now);
                 }
             });
         } catch (RuntimeException | Error e) { // In an outage this throws too.

@@ -102,9 +102,9 @@ public final class SagaMessageRouter {
         var busy = new HashSet<UUID>();
         var missing = new ArrayList<Address>();
         for (var address : addresses) {
-            var inLocalCode = inputQueue.inLocalCode(address);
-            inLocalCode.ifPresent(saga -> busy.add(saga.id()));
-            inLocalCode
+            var findLockedInLocalStep = inputQueue.findLockedInLocalStep(address);
+            findLockedInLocalStep.ifPresent(saga -> busy.add(saga.id()));
+            findLockedInLocalStep
                     .or(() -> inputQueue.open(address, received.number()))
                     .map(saga -> address.sagaId() == null ? orPredecessor(saga, reply) : saga)
                     .ifPresentOrElse(saga -> found.put(saga.id(), saga), () -> missing.add(address));
@@ -162,7 +162,7 @@ public final class SagaMessageRouter {
 
     /// @param started a message does not cancel the saga that it starts
     private void cancel(Received received, Address address, String reason, Set<Address> started) {
-        if (inputQueue.inLocalCode(address).isPresent()) {
+        if (inputQueue.findLockedInLocalStep(address).isPresent()) {
             inputQueue.park(ParkedInput.cancellation(address, reason));
             return;
         }

@@ -28,7 +28,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /// A room and a car are booked side by side, after the seat; the ticket and the map are sent side by side.
-class SideBySideTest {
+class ParallelStepsTest {
     private final SagaDriver trip = new SagaDriver(TripSaga.parallel(TripSaga.TIMING)).replied(new SeatBooked());
 
     @Test
