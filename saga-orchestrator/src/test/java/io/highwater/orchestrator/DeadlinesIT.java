@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /// Deadlines go by the offsets of the group in a real broker, not by what one instance has polled.
 @Tag("full")
 class DeadlinesIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final TestClock clock = new TestClock();
     private final UUID order = UUID.randomUUID();
@@ -28,7 +28,7 @@ class DeadlinesIT {
     void aDeadlineWaitsVisiblyForAnUnreadReplyAndNotForItsMarker() throws Exception {
         try (var service = SagaService.start(clock, TestBroker.bootstrapServers())) {
             var listeners = service.bean(Subscriptions.class);
-            await().atMost(PATIENCE).until(() -> listeners.listeningSince().isPresent());
+            await().atMost(TIMEOUT).until(() -> listeners.listeningSince().isPresent());
             listeners.stop();
             replyInATransaction(service.place(order));
             clock.advance(Duration.ofSeconds(30));
@@ -38,9 +38,9 @@ class DeadlinesIT {
             assertThat(service.text("/actuator/health")).contains("the group saga-orchestrator");
 
             listeners.start();
-            await().atMost(PATIENCE).until(() -> service.sent(order).size() == 2);
+            await().atMost(TIMEOUT).until(() -> service.sent(order).size() == 2);
             clock.advance(Duration.ofSeconds(10));
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 service.bean(DueSagas.class).scanOnceHeard();
                 assertThat(service.sentTypes(order))
                         .containsExactly("ReserveStock.v1", "AuthorizePayment.v1", "AuthorizePayment.v1");

@@ -36,8 +36,8 @@ class OrderSagaWithCourier {
     static SagaDefinition<PlacedOrder> definition(Timing timing) {
         var first = OrderSaga.definition(timing);
         return SagaDefinition.of(OrderSaga.TYPE, 2, PlacedOrder.class)
-                .startedBy(ORDERS_EVENTS, OrderPlaced.class, OrderService::orderId, PlacedOrder::of)
-                .cancelledBy(ORDERS_EVENTS, CancellationRequested.class, OrderService::orderId, OrderSaga::why)
+                .startedBy(ORDERS_EVENTS, OrderPlaced.class, OrderParticipant::orderId, PlacedOrder::of)
+                .cancelledBy(ORDERS_EVENTS, CancellationRequested.class, OrderParticipant::orderId, OrderSaga::why)
                 .step(first.step("reserve-stock").orElseThrow())
                 .step(bookCourier())
                 .step(first.step("authorize-payment").orElseThrow())
@@ -46,7 +46,7 @@ class OrderSagaWithCourier {
                 .step(first.step("ship-order").orElseThrow())
                 .rejection(first.rejection().orElseThrow())
                 .repliesOn(SAGA_REPLIES)
-                .repliesByBusinessKey(ORDERS_EVENTS, OrderEvent.class, OrderService::orderId)
+                .repliesByBusinessKey(ORDERS_EVENTS, OrderEvent.class, OrderParticipant::orderId)
                 .timing(timing)
                 .build();
     }

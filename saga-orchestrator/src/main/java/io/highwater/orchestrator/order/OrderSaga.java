@@ -47,8 +47,8 @@ public final class OrderSaga {
 
     static SagaDefinition<PlacedOrder> definition(Timing timing) {
         return SagaDefinition.of(TYPE, 1, PlacedOrder.class)
-                .startedBy(ORDERS_EVENTS, OrderPlaced.class, OrderService::orderId, PlacedOrder::of)
-                .cancelledBy(ORDERS_EVENTS, CancellationRequested.class, OrderService::orderId, OrderSaga::why)
+                .startedBy(ORDERS_EVENTS, OrderPlaced.class, OrderParticipant::orderId, PlacedOrder::of)
+                .cancelledBy(ORDERS_EVENTS, CancellationRequested.class, OrderParticipant::orderId, OrderSaga::why)
                 .step(compensatable(
                         "reserve-stock",
                         ask(INVENTORY_COMMANDS, OrderSaga::reserveStock, StockReserved.class)
@@ -68,12 +68,12 @@ public final class OrderSaga {
                         ask(PAYMENT_COMMANDS, OrderSaga::capturePayment, PaymentCaptured.class)
                                 .orRefusal(PaymentDeclined.class, OrderSaga::declined)
                                 .skippable()))
-                .step(retriable("confirm-order", OrderService.tell(OrderSaga::confirmOrder, OrderConfirmed.class)))
-                .step(retriable("ship-order", OrderService.tell(OrderSaga::shipOrder, OrderShipped.class)))
-                .rejection(OrderService.tell(OrderSaga::rejectOrder, OrderRejected.class))
+                .step(retriable("confirm-order", OrderParticipant.tell(OrderSaga::confirmOrder, OrderConfirmed.class)))
+                .step(retriable("ship-order", OrderParticipant.tell(OrderSaga::shipOrder, OrderShipped.class)))
+                .rejection(OrderParticipant.tell(OrderSaga::rejectOrder, OrderRejected.class))
                 .repliesBySagaId(SAGA_REPLIES, InventoryReply.class, InventoryReply::sagaId)
                 .repliesBySagaId(SAGA_REPLIES, PaymentReply.class, PaymentReply::sagaId)
-                .repliesByBusinessKey(ORDERS_EVENTS, OrderEvent.class, OrderService::orderId)
+                .repliesByBusinessKey(ORDERS_EVENTS, OrderEvent.class, OrderParticipant::orderId)
                 .timing(timing)
                 .build();
     }

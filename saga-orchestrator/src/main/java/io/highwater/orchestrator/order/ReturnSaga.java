@@ -38,7 +38,7 @@ public final class ReturnSaga {
                 .startedBy(
                         ORDERS_EVENTS,
                         ReturnRequested.class,
-                        OrderService::orderId,
+                        OrderParticipant::orderId,
                         it -> new ReturnedOrder(it.orderId()))
                 .step(pivot(
                         "refund-payment",
@@ -49,11 +49,12 @@ public final class ReturnSaga {
                         "return-stock",
                         ask(INVENTORY_COMMANDS, ReturnSaga::returnStock, StockReturned.class)
                                 .skippable()))
-                .step(retriable("complete-return", OrderService.tell(ReturnSaga::completeReturn, OrderReturned.class)))
-                .rejection(OrderService.tell(ReturnSaga::rejectReturn, ReturnRejected.class))
+                .step(retriable(
+                        "complete-return", OrderParticipant.tell(ReturnSaga::completeReturn, OrderReturned.class)))
+                .rejection(OrderParticipant.tell(ReturnSaga::rejectReturn, ReturnRejected.class))
                 .repliesBySagaId(SAGA_REPLIES, InventoryReply.class, InventoryReply::sagaId)
                 .repliesBySagaId(SAGA_REPLIES, PaymentReply.class, PaymentReply::sagaId)
-                .repliesByBusinessKey(ORDERS_EVENTS, OrderEvent.class, OrderService::orderId)
+                .repliesByBusinessKey(ORDERS_EVENTS, OrderEvent.class, OrderParticipant::orderId)
                 .timing(timing)
                 .build();
     }

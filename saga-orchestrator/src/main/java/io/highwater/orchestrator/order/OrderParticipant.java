@@ -8,8 +8,8 @@ import java.util.function.Function;
 
 /// The order service as a participant. It starts both sagas, and replies with its ordinary events, which name the
 /// order.
-final class OrderService {
-    private OrderService() {}
+final class OrderParticipant {
+    private OrderParticipant() {}
 
     static <D> Exchange<D> tell(Function<Ask<D>, Object> command, Class<? extends OrderEvent> done) {
         return Exchange.ask(Topics.ORDER_COMMANDS, command, done)
