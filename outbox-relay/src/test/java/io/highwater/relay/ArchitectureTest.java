@@ -64,8 +64,9 @@ class ArchitectureTest {
     @Test
     void theDecisionsArePure() {
         var pure = resideInAnyPackage(ROOT + "continuity")
-                .or(nameMatching(
-                        ".*[.](EngineSupervisor|OwnershipCheck|Claim|SourceIdentity|WaitReason|Link)([$;].*)?"));
+                .or(
+                        nameMatching(
+                                ".*[.](EngineSupervisor|OwnershipCheck|Claim|SourceIdentity|WaitReason|BlockedComponent)([$;].*)?"));
         var plain = resideInAnyPackage(
                 "java.lang..", "java.util", "java.util.function", "java.util.stream", "java.time", "org.jspecify..");
 

@@ -2,7 +2,7 @@ package io.highwater.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AutoClose;
@@ -71,7 +71,7 @@ class BinaryRowsIT {
         database.execute(publish.formatted(", binary_topic, binary_content_type"));
         trial.insert(database, "json");
         var relay = trial.relay(database, directory);
-        Trial.awaitWaiting(relay, Link.OUTBOX, "column list");
+        Trial.awaitWaiting(relay, BlockedComponent.OUTBOX, "column list");
 
         database.execute(publish.formatted(""));
 

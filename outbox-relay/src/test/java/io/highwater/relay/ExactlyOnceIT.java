@@ -2,7 +2,7 @@ package io.highwater.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.relay.source.Delivery;
+import io.highwater.relay.source.DeliveryGuarantee;
 import io.highwater.relay.source.SourceStatus;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.kafka.ApacheKafka;
@@ -81,7 +81,7 @@ class ExactlyOnceIT {
     void exactlyOnceIsRefusedWhereTheClusterCannotGiveIt() throws Exception {
         var strict = Files.createFile(directory.resolve("strict"));
         try {
-            launch(kafka.bootstrapServers(), Delivery.EXACTLY_ONCE);
+            launch(kafka.bootstrapServers(), DeliveryGuarantee.EXACTLY_ONCE);
 
             await().untilAsserted(() -> assertThat(status().lastError())
                     .contains("highwater.relay.delivery", "refuses the compacted topic"));
@@ -95,7 +95,7 @@ class ExactlyOnceIT {
     void everyRowIsThereOnceHoweverOftenTheRelayIsCutOff() throws Exception {
         createTopic(kafka.bootstrapServers());
         start(kafka.bootstrapServers());
-        assertThat(status().delivery()).isEqualTo(Delivery.EXACTLY_ONCE);
+        assertThat(status().delivery()).isEqualTo(DeliveryGuarantee.EXACTLY_ONCE);
         insert(0, 9);
         try (var connection = database.connect()) {
             connection.setAutoCommit(false);
@@ -128,9 +128,9 @@ class ExactlyOnceIT {
     void aMoveToAnotherClusterRepeatsNothing() throws Exception {
         createTopic(TestBroker.bootstrapServers());
         createTopic(kafka.bootstrapServers());
-        launch(TestBroker.bootstrapServers(), Delivery.AT_LEAST_ONCE);
+        launch(TestBroker.bootstrapServers(), DeliveryGuarantee.AT_LEAST_ONCE);
         awaitStreaming();
-        assertThat(status().delivery()).isEqualTo(Delivery.AT_LEAST_ONCE);
+        assertThat(status().delivery()).isEqualTo(DeliveryGuarantee.AT_LEAST_ONCE);
         insert(0, 10);
         read(TestBroker.bootstrapServers(), 10);
         relay.close();
@@ -160,11 +160,11 @@ class ExactlyOnceIT {
     }
 
     private void start(String bootstrapServers) {
-        launch(bootstrapServers, Delivery.AUTO);
+        launch(bootstrapServers, DeliveryGuarantee.AUTO);
         awaitStreaming();
     }
 
-    private void launch(String bootstrapServers, Delivery delivery) {
+    private void launch(String bootstrapServers, DeliveryGuarantee delivery) {
         relay = BareRelay.start(
                 database, bootstrapServers, position.getParent(), Map.of("relay.delivery", delivery.name()));
     }

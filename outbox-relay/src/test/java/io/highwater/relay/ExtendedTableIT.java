@@ -2,7 +2,7 @@ package io.highwater.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.testing.TestBroker;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -70,9 +70,9 @@ class ExtendedTableIT {
         trial.insert(database, "read");
         var relay = trial.relay(database, directory);
 
-        Trial.awaitWaiting(relay, Link.OUTBOX, "column list");
+        Trial.awaitWaiting(relay, BlockedComponent.OUTBOX, "column list");
         database.execute(publish.formatted(", payload"));
-        Trial.awaitWaiting(relay, Link.OUTBOX, "row-level security");
+        Trial.awaitWaiting(relay, BlockedComponent.OUTBOX, "row-level security");
         database.execute("CREATE POLICY relay ON outbox_event FOR SELECT TO relay USING (true)");
 
         assertReadsAndStreams(relay);

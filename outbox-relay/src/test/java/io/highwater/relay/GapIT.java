@@ -2,7 +2,7 @@ package io.highwater.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceStatus;
 import io.highwater.testing.TestBroker;
@@ -95,7 +95,7 @@ class GapIT {
     void aBrokenOutboxIsNamedUntilItIsMended(String change, String named, String mend) throws SQLException {
         database.execute(change);
         insertFive();
-        awaitWaitingFor(Link.OUTBOX, named);
+        awaitWaitingFor(BlockedComponent.OUTBOX, named);
 
         database.execute(mend + "; DROP PUBLICATION IF EXISTS outbox; " + PUBLISH);
         insertFive();
@@ -134,7 +134,7 @@ class GapIT {
         database.execute(loss);
         database.execute("REVOKE SELECT ON outbox_event FROM relay");
         relay.act(Relays.Action.RESUME);
-        awaitWaitingFor(Link.OUTBOX, "GRANT SELECT");
+        awaitWaitingFor(BlockedComponent.OUTBOX, "GRANT SELECT");
 
         database.execute("GRANT SELECT ON outbox_event TO relay");
 
@@ -166,7 +166,7 @@ class GapIT {
             insertFive();
             assertAllArriveOnce();
             database.execute("ALTER PUBLICATION outbox SET (publish = 'insert')");
-            awaitWaitingFor(Link.DATABASE, "open transaction of pid %s, user postgres".formatted(pid));
+            awaitWaitingFor(BlockedComponent.DATABASE, "open transaction of pid %s, user postgres".formatted(pid));
 
             OutboxDatabase.insert(open, topic, "alice", payload(rows++));
             open.commit();
@@ -179,7 +179,7 @@ class GapIT {
     void aMissingTopicIsNamed() throws Exception {
         database.insert(topic + "_late", "alice", "{}");
         insertFive();
-        awaitWaitingFor(Link.TOPIC, topic + "_late");
+        awaitWaitingFor(BlockedComponent.TOPIC, topic + "_late");
         assertThat(status().missingTopic()).isEqualTo(topic + "_late");
 
         createTopic(topic + "_late");
@@ -267,7 +267,7 @@ class GapIT {
                 && database.count("SELECT count(*) FROM pg_replication_slots WHERE active") == 0);
     }
 
-    private static void awaitWaitingFor(Link link, String text) {
+    private static void awaitWaitingFor(BlockedComponent link, String text) {
         await().untilAsserted(() -> {
             var status = status();
             assertThat(status.link()).isEqualTo(link);

@@ -2,7 +2,7 @@ package io.highwater.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.relay.source.Relays;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -47,13 +47,13 @@ class LeaseIT {
             late.insert(database, "late");
             database.execute(rows.formatted(trial.name(), 3001, 8000));
             var first = trial.relay(database, directory);
-            Trial.awaitWaiting(first, Link.TOPIC, late.name());
+            Trial.awaitWaiting(first, BlockedComponent.TOPIC, late.name());
 
             var standby = trial.relay(database, directory.resolve("standby"));
-            Trial.awaitWaiting(standby, Link.STANDBY, "another relay");
+            Trial.awaitWaiting(standby, BlockedComponent.STANDBY, "another relay");
             assertThat(first.status().restarts()).isZero();
             first.act(Relays.Action.PAUSE);
-            Trial.awaitWaiting(standby, Link.TOPIC, late.name());
+            Trial.awaitWaiting(standby, BlockedComponent.TOPIC, late.name());
             late.createTopic();
 
             assertThat(trial.sentBy(standby, database)).hasSize(8000).doesNotHaveDuplicates();
@@ -74,7 +74,7 @@ class LeaseIT {
                             + " pg_locks JOIN pg_database d ON d.oid = database WHERE locktype = 'advisory' AND datname ="
                             + " current_database()");
             trial.insert(database, "held");
-            Trial.awaitWaiting(relay, Link.STANDBY, "another relay");
+            Trial.awaitWaiting(relay, BlockedComponent.STANDBY, "another relay");
             assertThat(relay.status().sent()).isZero();
         }
 
@@ -93,14 +93,14 @@ class LeaseIT {
             var other = otherServer.another(trial.name());
             trial.insert(other, "other");
             var second = trial.relay(other, directory.resolve("second"));
-            Trial.awaitWaiting(second, Link.CONFLICT, "another name", "resnapshot");
+            Trial.awaitWaiting(second, BlockedComponent.CONFLICT, "another name", "resnapshot");
             assertThat(trial.sentBy(first, database)).containsExactly("one");
             assertThat(first.status().restarts()).isZero();
 
             first.close();
             second.act(Relays.Action.RESNAPSHOT);
             assertThat(trial.sentBy(second, other)).containsExactly("one", "other");
-            Trial.awaitWaiting(trial.relay(database, directory), Link.CONFLICT, "another name");
+            Trial.awaitWaiting(trial.relay(database, directory), BlockedComponent.CONFLICT, "another name");
             assertThat(trial.sentBy(second, other)).containsExactly("one", "other");
             second.close();
         }
@@ -116,8 +116,12 @@ class LeaseIT {
         trial.stop(first, database);
 
         Trial.awaitWaiting(
-                trial.relay(other, directory.resolve("b")), Link.CONFLICT, "belongs to database " + trial.name());
+                trial.relay(other, directory.resolve("b")),
+                BlockedComponent.CONFLICT,
+                "belongs to database " + trial.name());
         Trial.awaitWaiting(
-                trial.relay(other, directory.resolve("c"), Map.of("slot", "own")), Link.CONFLICT, "another name");
+                trial.relay(other, directory.resolve("c"), Map.of("slot", "own")),
+                BlockedComponent.CONFLICT,
+                "another name");
     }
 }

@@ -2,7 +2,7 @@ package io.highwater.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Map;
@@ -50,7 +50,7 @@ class NamesIT {
         trial.insert(database, "read");
 
         var relay = trial.relay(database, directory, Map.of("table", setting, "publication", publication));
-        Trial.awaitWaiting(relay, Link.OUTBOX, "GRANT USAGE");
+        Trial.awaitWaiting(relay, BlockedComponent.OUTBOX, "GRANT USAGE");
         database.execute(relay.status().detail().replaceFirst(".*; run ", ""));
         assertThat(trial.sentBy(relay, database)).containsExactly("read");
         trial.insert(database, "streamed");
@@ -87,7 +87,8 @@ class NamesIT {
         var database = server.another(trial.name());
         rename(database, "loans", "a''b");
 
-        Trial.awaitWaiting(trial.relay(database, directory, Map.of("table", "loans.a''b")), Link.OUTBOX, "rename");
+        Trial.awaitWaiting(
+                trial.relay(database, directory, Map.of("table", "loans.a''b")), BlockedComponent.OUTBOX, "rename");
     }
 
     /// A view keeps the usual name for inserts.

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.broker.server.Broker;
 import io.highwater.broker.server.config.BrokerConfig;
-import io.highwater.relay.source.Delivery;
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
+import io.highwater.relay.source.DeliveryGuarantee;
 import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceStatus;
 import java.io.IOException;
@@ -179,7 +179,7 @@ class RelayIT {
 
         var restarts = status().restarts();
         database.stop();
-        await().atMost(Duration.ofSeconds(10)).until(() -> status().link() == Link.DATABASE);
+        await().atMost(Duration.ofSeconds(10)).until(() -> status().link() == BlockedComponent.DATABASE);
         database.startAgain();
         insert(10, 20);
 
@@ -396,7 +396,7 @@ class RelayIT {
 
         relays().act("orders", Relays.Action.PAUSE);
         await().until(() -> status().state().equals("HALTED"));
-        assertThat(status().link()).isEqualTo(Link.SOURCE);
+        assertThat(status().link()).isEqualTo(BlockedComponent.SOURCE);
         assertThat(status().detail()).contains("paused");
         insert(0, 5);
         relays().act("orders", Relays.Action.RESUME);
@@ -411,7 +411,7 @@ class RelayIT {
         startRelay();
         awaitStreaming();
 
-        assertThat(status().delivery()).isEqualTo(Delivery.EXACTLY_ONCE);
+        assertThat(status().delivery()).isEqualTo(DeliveryGuarantee.EXACTLY_ONCE);
     }
 
     @Test

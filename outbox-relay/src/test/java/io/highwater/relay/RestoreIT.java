@@ -2,7 +2,7 @@ package io.highwater.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.server.EmbeddedPostgresServer;
 import java.io.IOException;
@@ -97,7 +97,7 @@ class RestoreIT {
                             + " generate_series(1, 3000) n")
                     .formatted(late.name(), trial.name()));
             relay = trial.relay(database, directory);
-            Trial.awaitWaiting(relay, Link.TOPIC, late.name());
+            Trial.awaitWaiting(relay, BlockedComponent.TOPIC, late.name());
             trial.stop(relay, database);
             late.createTopic();
         }
@@ -131,7 +131,7 @@ class RestoreIT {
             relay = trial.relay(database, directory);
             assertThat(trial.sentBy(relay, database)).containsExactly("first");
 
-            Trial.awaitWaiting(trial.relay(clone, directory.resolve("clone")), Link.CONFLICT, "a copy");
+            Trial.awaitWaiting(trial.relay(clone, directory.resolve("clone")), BlockedComponent.CONFLICT, "a copy");
 
             assertThat(trial.sentBy(relay, database)).containsExactly("first");
             assertThat(relay.status().restarts()).isZero();

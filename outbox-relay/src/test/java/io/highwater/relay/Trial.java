@@ -2,7 +2,7 @@ package io.highwater.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.testing.TestBroker;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -95,7 +95,7 @@ final class Trial implements AutoCloseable {
         }
     }
 
-    static void awaitWaiting(BareRelay relay, Link link, String... words) {
+    static void awaitWaiting(BareRelay relay, BlockedComponent link, String... words) {
         await().untilAsserted(() -> {
             var status = relay.status();
             assertThat(status.link()).isEqualTo(link);

@@ -7,7 +7,7 @@ import io.highwater.relay.continuity.WalHistory;
 import io.highwater.relay.forwarding.ForwardingFailedException;
 import io.highwater.relay.forwarding.OutboxEventRouter;
 import io.highwater.relay.lease.SlotLease;
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.relay.source.Prerequisites;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
@@ -69,8 +69,8 @@ public final class GapDetector implements AutoCloseable {
         var session = lease.session();
         var catalog = new OutboxCatalog(source, session);
         var table = Table.find(session, source.table())
-                .orElseThrow(() ->
-                        new SourceNotReadyException(Link.OUTBOX, "table %s does not exist".formatted(source.table())));
+                .orElseThrow(() -> new SourceNotReadyException(
+                        BlockedComponent.OUTBOX, "table %s does not exist".formatted(source.table())));
         var snapshot = catalog.snapshot(table.oid());
         var confirmedLsn = catalog.confirmedLsn();
         var history = stored.isPresent() && confirmedLsn.isPresent()
@@ -81,7 +81,7 @@ public final class GapDetector implements AutoCloseable {
         // After the look, so that the run never takes a broken publication for the right one.
         var missing = new Prerequisites(source, session).firstMissing(!readsTable);
         if (missing.isPresent()) {
-            throw new SourceNotReadyException(Link.OUTBOX, missing.get());
+            throw new SourceNotReadyException(BlockedComponent.OUTBOX, missing.get());
         }
         if (!readsTable) {
             SourceDatabase.heartbeat(session);

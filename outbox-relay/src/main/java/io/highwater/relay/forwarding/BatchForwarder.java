@@ -99,13 +99,13 @@ public final class BatchForwarder implements Forwarder {
             List<RecordChangeEvent<SourceRecord>> events,
             DebeziumEngine.RecordCommitter<RecordChangeEvent<SourceRecord>> committer)
             throws InterruptedException {
-        var deliveries = new ArrayList<Optional<Delivery>>(mappings.size());
+        var sends = new ArrayList<Optional<PendingSend>>(mappings.size());
         for (var mapping : mappings) {
-            deliveries.add(start(mapping));
+            sends.add(start(mapping));
         }
-        for (var i = 0; i < deliveries.size(); i++) {
-            if (deliveries.get(i).isPresent()) {
-                settle(deliveries.get(i).get());
+        for (var i = 0; i < sends.size(); i++) {
+            if (sends.get(i).isPresent()) {
+                settle(sends.get(i).get());
             }
             committer.markProcessed(events.get(i));
         }
@@ -121,12 +121,12 @@ public final class BatchForwarder implements Forwarder {
     }
 
     /// A row on its way.
-    private record Delivery(OutboxRow row, Future<RecordMetadata> acknowledgement) {}
+    private record PendingSend(OutboxRow row, Future<RecordMetadata> acknowledgement) {}
 
     /// Empty for what is not sent.
-    private Optional<Delivery> start(RoutingResult mapping) throws InterruptedException {
+    private Optional<PendingSend> start(RoutingResult mapping) throws InterruptedException {
         return switch (mapping) {
-            case RoutingResult.Forward(var row, var record) -> Optional.of(new Delivery(row, enqueue(record)));
+            case RoutingResult.Forward(var row, var record) -> Optional.of(new PendingSend(row, enqueue(record)));
             case RoutingResult.Refuse(var refusal) -> {
                 quarantineRow(refusal);
                 yield Optional.empty();
@@ -153,10 +153,10 @@ public final class BatchForwarder implements Forwarder {
         return acknowledgement.state() == Future.State.FAILED ? acknowledgement.exceptionNow() : null;
     }
 
-    private void settle(Delivery delivery) throws InterruptedException {
-        var row = delivery.row();
+    private void settle(PendingSend send) throws InterruptedException {
+        var row = send.row();
         try {
-            sent(row, await(row.topic(), delivery.acknowledgement()));
+            sent(row, await(row.topic(), send.acknowledgement()));
         } catch (ExecutionException failed) {
             var cause = Objects.requireNonNullElse(failed.getCause(), failed);
             var reason = cause instanceof MissingTopic

@@ -1,6 +1,6 @@
 package io.highwater.relay.lease;
 
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.relay.source.WaitReason;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,13 +56,13 @@ public final class OwnershipCheck {
         }
         return claim.at().plus(silence).isAfter(now)
                 ? Optional.of(new WaitReason(
-                        Link.STANDBY, "another relay has just used the source's name, and may still run"))
+                        BlockedComponent.STANDBY, "another relay has just used the source's name, and may still run"))
                 : Optional.empty();
     }
 
     private static Optional<WaitReason> conflict(String holder) {
         return Optional.of(new WaitReason(
-                Link.CONFLICT,
+                BlockedComponent.CONFLICT,
                 ("in this cluster the source's name belongs to %s; give the source another name,"
                                 + " or stop the other relay and take the name over with the action resnapshot")
                         .formatted(holder)));

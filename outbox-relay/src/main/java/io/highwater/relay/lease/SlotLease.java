@@ -2,7 +2,7 @@ package io.highwater.relay.lease;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceDatabase;
 import io.highwater.relay.source.SourceNotReadyException;
@@ -50,7 +50,8 @@ public final class SlotLease implements AutoCloseable {
         try {
             SourceDatabase.text(session, EXPIRE);
             if (!Boolean.parseBoolean(SourceDatabase.text(session, lock))) {
-                throw new SourceNotReadyException(Link.STANDBY, "another relay reads from slot " + source.slot());
+                throw new SourceNotReadyException(
+                        BlockedComponent.STANDBY, "another relay reads from slot " + source.slot());
             }
             var lease = new SlotLease(session, ownerIn(session, source.slot()));
             lease.renewer.start();

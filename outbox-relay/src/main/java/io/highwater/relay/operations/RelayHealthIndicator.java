@@ -1,6 +1,6 @@
 package io.highwater.relay.operations;
 
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceStatus;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ public class RelayHealthIndicator implements HealthIndicator {
         var flowing = true;
         for (var entry : relays.statuses().entrySet()) {
             var status = entry.getValue();
-            flowing &= status.isStreaming() || status.link() == Link.STANDBY;
+            flowing &= status.isStreaming() || status.link() == BlockedComponent.STANDBY;
             details.put(entry.getKey(), describe(status));
         }
         return (flowing ? Health.up() : Health.down()).withDetails(details).build();

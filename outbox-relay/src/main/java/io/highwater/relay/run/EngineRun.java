@@ -14,7 +14,7 @@ import io.highwater.relay.lease.OwnershipCheck;
 import io.highwater.relay.lease.SlotLease;
 import io.highwater.relay.offset.OffsetFile;
 import io.highwater.relay.offset.OffsetResolver;
-import io.highwater.relay.source.Delivery;
+import io.highwater.relay.source.DeliveryGuarantee;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceNotReadyException;
@@ -100,7 +100,7 @@ public final class EngineRun {
     }
 
     /// What this run promises; never `AUTO`.
-    public Delivery delivery() {
+    public DeliveryGuarantee delivery() {
         return sink.delivery();
     }
 

@@ -14,7 +14,7 @@ import io.highwater.relay.offset.OffsetFile;
 import io.highwater.relay.offset.OffsetPartitioner;
 import io.highwater.relay.offset.OffsetResolver;
 import io.highwater.relay.offset.OffsetTopic;
-import io.highwater.relay.source.Delivery;
+import io.highwater.relay.source.DeliveryGuarantee;
 import io.highwater.relay.source.KafkaClients;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.RetainedTopics;
@@ -44,10 +44,12 @@ import org.slf4j.LoggerFactory;
 /// Opens the producer and the forwarder that send the rows of one engine run to the cluster. A run has a producer of
 /// its own, so that nothing of a failed run is sent behind its back.
 ///
-/// @param delivery what is promised: {@link Delivery#EXACTLY_ONCE} or {@link Delivery#AT_LEAST_ONCE}
+/// @param delivery what is promised: {@link DeliveryGuarantee#EXACTLY_ONCE} or {@link DeliveryGuarantee#AT_LEAST_ONCE}
 /// @param forwarder makes the run's one forwarder
 record KafkaSink(
-        Delivery delivery, KafkaProducer<byte[], byte[]> producer, Function<OutboxEventRouter, Forwarder> forwarder)
+        DeliveryGuarantee delivery,
+        KafkaProducer<byte[], byte[]> producer,
+        Function<OutboxEventRouter, Forwarder> forwarder)
         implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaSink.class);
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
@@ -75,14 +77,14 @@ record KafkaSink(
         var timeouts = new ForwardingTimeouts(settings.topicPatience(), settings.brokerPatience(), PROBE_INTERVAL);
         var topics = new AdminTopicLookup(settings);
         var quarantine = new QuarantineRecords(settings.quarantineTopic(), source.name());
-        if (settings.delivery() != Delivery.AT_LEAST_ONCE) {
+        if (settings.delivery() != DeliveryGuarantee.AT_LEAST_ONCE) {
             var positions = new OffsetTopic(source, owner, client);
             var transactions =
                     transactions(source, settings, client, positions, new OffsetResolver(file, owner, ownership));
             if (transactions.isPresent()) {
                 var producer = transactions.get();
                 return new KafkaSink(
-                        Delivery.EXACTLY_ONCE,
+                        DeliveryGuarantee.EXACTLY_ONCE,
                         producer,
                         router -> new TransactionalForwarder(
                                 producer,
@@ -97,7 +99,7 @@ record KafkaSink(
         OffsetResolver.leaveCluster(file);
         var producer = new KafkaProducer<byte[], byte[]>(producerSettings(source, client));
         return new KafkaSink(
-                Delivery.AT_LEAST_ONCE,
+                DeliveryGuarantee.AT_LEAST_ONCE,
                 producer,
                 router -> new BatchForwarder(producer, router, topics, quarantine, listener, timeouts));
     }
@@ -131,7 +133,7 @@ record KafkaSink(
         } catch (ExecutionException | KafkaException failed) {
             var reason = permanentReason(failed instanceof ExecutionException ? failed.getCause() : failed)
                     .orElseThrow(() -> new KafkaException(KafkaClients.complaint(settings, failed), failed));
-            if (settings.delivery() == Delivery.EXACTLY_ONCE) {
+            if (settings.delivery() == DeliveryGuarantee.EXACTLY_ONCE) {
                 throw new IllegalStateException(
                         "highwater.relay.delivery is exactly-once, but %s; with auto the relay sends at least once"
                                 .formatted(reason),

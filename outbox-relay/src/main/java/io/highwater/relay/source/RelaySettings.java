@@ -36,7 +36,7 @@ public record RelaySettings(
         @DefaultValue("localhost:9092") String bootstrapServers,
         @DefaultValue("data/relay") Path dataDirectory,
         @DefaultValue("outbox_quarantine") String quarantineTopic,
-        @DefaultValue("auto") Delivery delivery,
+        @DefaultValue("auto") DeliveryGuarantee delivery,
         @DefaultValue("1m") Duration topicPatience,
         @DefaultValue("2m") Duration brokerPatience,
         @DefaultValue("5s") Duration heartbeatInterval,

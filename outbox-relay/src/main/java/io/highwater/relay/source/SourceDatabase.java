@@ -28,7 +28,7 @@ public final class SourceDatabase {
     /// @param missing what has to be created first; empty if an engine can be started
     /// @param slot    the state of the source's replication slot
     public record Finding(Optional<WaitReason> missing, Slot slot) {
-        private static Finding notYet(Link link, String missing) {
+        private static Finding notYet(BlockedComponent link, String missing) {
             return new Finding(Optional.of(new WaitReason(link, missing)), Slot.UNKNOWN);
         }
     }
@@ -59,7 +59,7 @@ public final class SourceDatabase {
                             .formatted(source.slot()));
             if (!foreign.isEmpty()) {
                 return Finding.notYet(
-                        Link.CONFLICT,
+                        BlockedComponent.CONFLICT,
                         "slot %s belongs to %s; give the source another name and slot, or drop the slot if nothing reads it any more"
                                 .formatted(source.slot(), foreign));
             }
@@ -69,7 +69,8 @@ public final class SourceDatabase {
                 slot = slot(connection);
             }
             if (slot == Slot.ACTIVE) {
-                return Finding.notYet(Link.STANDBY, "another relay reads from slot %s".formatted(source.slot()));
+                return Finding.notYet(
+                        BlockedComponent.STANDBY, "another relay reads from slot %s".formatted(source.slot()));
             }
             // A lost slot is dropped next, which needs the same privilege and reports its own failure.
             var prerequisites = new Prerequisites(source, connection);
@@ -78,10 +79,10 @@ public final class SourceDatabase {
                     .firstMissing(slot == Slot.PRESENT)
                     .or(slot == Slot.LOST ? Optional::empty : () -> replicationRefusal(role));
             return missing.isPresent()
-                    ? Finding.notYet(Link.OUTBOX, missing.get())
+                    ? Finding.notYet(BlockedComponent.OUTBOX, missing.get())
                     : new Finding(Optional.empty(), slot);
         } catch (SQLException failed) {
-            return Finding.notYet(Link.DATABASE, explain(failed));
+            return Finding.notYet(BlockedComponent.DATABASE, explain(failed));
         }
     }
 

@@ -2,10 +2,10 @@ package io.highwater.relay.source;
 
 /// No engine can start while there is a [WaitReason].
 public final class SourceNotReadyException extends Exception {
-    private final Link link;
+    private final BlockedComponent link;
 
     /// @param what one sentence for the person on call
-    public SourceNotReadyException(Link link, String what) {
+    public SourceNotReadyException(BlockedComponent link, String what) {
         super(what);
         this.link = link;
     }

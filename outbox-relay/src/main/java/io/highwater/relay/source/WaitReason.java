@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 /// @param what one sentence for the person on call
 /// @param missingTopic set at the link `TOPIC`
 
-public record WaitReason(Link link, String what, @Nullable String missingTopic) {
-    public WaitReason(Link link, String what) {
+public record WaitReason(
+        BlockedComponent link, String what, @Nullable String missingTopic) {
+    public WaitReason(BlockedComponent link, String what) {
         this(link, what, null);
     }
 }

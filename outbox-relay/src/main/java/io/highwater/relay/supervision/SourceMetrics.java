@@ -4,7 +4,7 @@ import io.highwater.relay.backfill.BackfillListener;
 import io.highwater.relay.continuity.StartMode;
 import io.highwater.relay.forwarding.ForwardingListener;
 import io.highwater.relay.forwarding.QuarantineCause;
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.WaitReason;
 import io.highwater.router.internal.OutboxRow;
@@ -112,12 +112,12 @@ final class SourceMetrics implements ForwardingListener, BackfillListener {
 
     @Override
     public void waits(String reason) {
-        waits(new WaitReason(Link.BROKER, reason));
+        waits(new WaitReason(BlockedComponent.BROKER, reason));
     }
 
     @Override
     public void waitsForTopic(String topic) {
-        waits(new WaitReason(Link.TOPIC, "topic %s does not exist".formatted(topic), topic));
+        waits(new WaitReason(BlockedComponent.TOPIC, "topic %s does not exist".formatted(topic), topic));
     }
 
     private void waits(WaitReason waitReason) {

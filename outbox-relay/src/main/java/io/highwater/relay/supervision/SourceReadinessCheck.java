@@ -1,8 +1,8 @@
 package io.highwater.relay.supervision;
 
 import io.highwater.relay.lease.SlotLease;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.relay.source.KafkaClients;
-import io.highwater.relay.source.Link;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceDatabase;
@@ -36,7 +36,8 @@ final class SourceReadinessCheck {
     Optional<WaitReason> prepare() {
         var finding = database.probe();
         return finding.missing()
-                .or(() -> KafkaClients.problem(settings).map(problem -> new WaitReason(Link.BROKER, problem)))
+                .or(() ->
+                        KafkaClients.problem(settings).map(problem -> new WaitReason(BlockedComponent.BROKER, problem)))
                 .or(this::takeLease)
                 .or(() -> prepare(finding.slot()));
     }
@@ -50,7 +51,7 @@ final class SourceReadinessCheck {
         } catch (SourceNotReadyException taken) {
             return Optional.of(taken.waitReason());
         } catch (SQLException failed) {
-            return Optional.of(new WaitReason(Link.DATABASE, database.explain(failed)));
+            return Optional.of(new WaitReason(BlockedComponent.DATABASE, database.explain(failed)));
         }
     }
 
@@ -79,7 +80,7 @@ final class SourceReadinessCheck {
             return Optional.empty();
         } catch (SQLException failed) {
             return Optional.of(new WaitReason(
-                    Link.ENGINE,
+                    BlockedComponent.ENGINE,
                     "slot %s is lost and cannot be dropped: %s"
                             .formatted(source.slot(), SourceDatabase.firstLine(failed))));
         }

@@ -4,7 +4,7 @@ import io.highwater.relay.lease.OwnershipCheck;
 import io.highwater.relay.offset.OffsetFile;
 import io.highwater.relay.offset.OffsetResolver;
 import io.highwater.relay.run.EngineRun;
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceDatabase;
@@ -158,7 +158,7 @@ public final class SourceRelay {
             OffsetResolver.forget(OffsetFile.of(source, settings));
         } catch (UncheckedIOException failed) {
             waitFor(new WaitReason(
-                    Link.ENGINE,
+                    BlockedComponent.ENGINE,
                     "the resnapshot cannot begin: %s (%s)".formatted(failed.getMessage(), failed.getCause())));
             return;
         }
@@ -184,10 +184,11 @@ public final class SourceRelay {
             return;
         } catch (SQLException | RuntimeException failed) {
             var waitReason = switch (failed) {
-                case SQLException refusal -> new WaitReason(Link.DATABASE, SourceDatabase.firstLine(refusal));
+                case SQLException refusal ->
+                    new WaitReason(BlockedComponent.DATABASE, SourceDatabase.firstLine(refusal));
 
-                case KafkaException _ -> new WaitReason(Link.BROKER, String.valueOf(failed.getMessage()));
-                default -> new WaitReason(Link.ENGINE, failed.toString());
+                case KafkaException _ -> new WaitReason(BlockedComponent.BROKER, String.valueOf(failed.getMessage()));
+                default -> new WaitReason(BlockedComponent.ENGINE, failed.toString());
             };
             report.heldUpBy(waitReason);
             take(new Event.Ended(engine, waitReason.what()));
@@ -200,7 +201,7 @@ public final class SourceRelay {
             try {
                 reason = started.run();
             } finally {
-                report.heldUpBy(new WaitReason(Link.ENGINE, reason));
+                report.heldUpBy(new WaitReason(BlockedComponent.ENGINE, reason));
                 submit(new Event.Ended(engine, reason));
             }
         });

@@ -1,7 +1,7 @@
 package io.highwater.relay.supervision;
 
-import io.highwater.relay.source.Delivery;
-import io.highwater.relay.source.Link;
+import io.highwater.relay.source.BlockedComponent;
+import io.highwater.relay.source.DeliveryGuarantee;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceStatus;
 import io.highwater.relay.source.WaitReason;
@@ -25,11 +25,13 @@ final class SourceStatusReporter {
     private static final Logger LOG = LoggerFactory.getLogger(SourceStatusReporter.class);
 
     private static final WaitReason UNCHECKED =
-            new WaitReason(Link.ENGINE, "the database and the broker are being checked");
-    private static final WaitReason CONNECTING = new WaitReason(Link.ENGINE, "the engine connects to the database");
-    private static final WaitReason RESTARTING = new WaitReason(Link.ENGINE, "the engine is being restarted");
+            new WaitReason(BlockedComponent.ENGINE, "the database and the broker are being checked");
+    private static final WaitReason CONNECTING =
+            new WaitReason(BlockedComponent.ENGINE, "the engine connects to the database");
+    private static final WaitReason RESTARTING =
+            new WaitReason(BlockedComponent.ENGINE, "the engine is being restarted");
     private static final WaitReason PAUSED =
-            new WaitReason(Link.SOURCE, "the source is paused until an operator resumes it");
+            new WaitReason(BlockedComponent.SOURCE, "the source is paused until an operator resumes it");
 
     private final Source source;
     private final Clock clock;
@@ -44,7 +46,7 @@ final class SourceStatusReporter {
     /// What the periodic look at the database has found; an engine that waits for the database tells nothing.
     private volatile @Nullable WaitReason inDatabase;
 
-    private volatile @Nullable Delivery delivery;
+    private volatile @Nullable DeliveryGuarantee delivery;
     private volatile int restarts;
     private volatile @Nullable Long lagBytes;
     private volatile @Nullable String lastError;
@@ -58,7 +60,7 @@ final class SourceStatusReporter {
         gauge(meters, "highwater.relay.lag.seconds", "Age of the oldest unacknowledged row", progress::lagSeconds);
         gauge(meters, "highwater.relay.restarts", "Engines that failed and were restarted", () -> restarts);
         gauge(meters, "highwater.relay.streaming", "1 while rows flow", () -> status().isStreaming() ? 1 : 0);
-        for (var link : Link.values()) {
+        for (var link : BlockedComponent.values()) {
             Gauge.builder("highwater.relay.waiting", () -> status().link() == link ? 1 : 0)
                     .description("1 for the link at which the rows are held up")
                     .tags("source", source.name(), "link", link.name().toLowerCase(Locale.ROOT))
@@ -121,9 +123,11 @@ final class SourceStatusReporter {
             case State.Halting(int _, var next) -> next == EngineSupervisor.Next.STAY_HALTED ? PAUSED : RESTARTING;
             case State.Streaming _ -> seen == null ? progress.waiting() : seen;
             // A slot that is still being created, perhaps for an engine that gave up, counts as another relay's.
-            case State.Missing _ -> seen != null && last.link() == Link.STANDBY ? seen : last;
+            case State.Missing _ -> seen != null && last.link() == BlockedComponent.STANDBY ? seen : last;
             case State.Probing _, State.Starting _, State.BackingOff _ ->
-                seen != null && (last.link() == Link.ENGINE || last.link() == Link.STANDBY) ? seen : last;
+                seen != null && (last.link() == BlockedComponent.ENGINE || last.link() == BlockedComponent.STANDBY)
+                        ? seen
+                        : last;
         };
     }
 
@@ -142,14 +146,14 @@ final class SourceStatusReporter {
     /// What is a failure, and no usual wait, gets one warning.
     void waitsFor(WaitReason waitReason) {
         lastWaitReason = waitReason;
-        var isFailure = waitReason.link() == Link.ENGINE || waitReason.link() == Link.CONFLICT;
+        var isFailure = waitReason.link() == BlockedComponent.ENGINE || waitReason.link() == BlockedComponent.CONFLICT;
         if (isFailure && !waitReason.what().equals(lastMissing)) {
             warn(waitReason.what(), "nothing is sent until a retry succeeds");
             lastMissing = waitReason.what();
         }
     }
 
-    void engineConnects(Delivery promised) {
+    void engineConnects(DeliveryGuarantee promised) {
         delivery = promised;
         lastMissing = null;
         lastWaitReason = CONNECTING;
@@ -162,12 +166,13 @@ final class SourceStatusReporter {
         if (inDatabase == null) {
             blocker.ifPresent(what -> log("waiting: " + what));
         }
-        inDatabase = blocker.map(what -> new WaitReason(Link.DATABASE, what)).orElse(null);
+        inDatabase = blocker.map(what -> new WaitReason(BlockedComponent.DATABASE, what))
+                .orElse(null);
     }
 
     /// The first failure may be only that of a connection which the database has closed meanwhile.
     void databaseFails(String why) {
-        inDatabase = lagBytes == null ? new WaitReason(Link.DATABASE, why) : null;
+        inDatabase = lagBytes == null ? new WaitReason(BlockedComponent.DATABASE, why) : null;
         lagBytes = null;
     }
 

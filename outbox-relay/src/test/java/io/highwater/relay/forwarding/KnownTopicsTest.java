@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class KnownTopicsTest {
-    private static final Duration TOPIC_PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TOPIC_TIMEOUT = Duration.ofMinutes(1);
 
     private final List<String> questions = new ArrayList<>();
     private TopicLookup.Presence answer = TopicLookup.Presence.PRESENT;
@@ -22,7 +22,7 @@ class KnownTopicsTest {
                 return answer;
             },
             new Heard(),
-            new ForwardingTimeouts(TOPIC_PATIENCE, Duration.ofMinutes(1), Duration.ofMillis(1)),
+            new ForwardingTimeouts(TOPIC_TIMEOUT, Duration.ofMinutes(1), Duration.ofMillis(1)),
             () -> nowNs);
 
     @Test

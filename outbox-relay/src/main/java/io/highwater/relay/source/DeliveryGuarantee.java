@@ -1,7 +1,7 @@
 package io.highwater.relay.source;
 
 /// How often a row may come into the log; `highwater.relay.delivery`.
-public enum Delivery {
+public enum DeliveryGuarantee {
     /// Exactly once where the cluster has transactions and allows them, at least once elsewhere.
     AUTO,
     /// Once. Sends nothing, and says why, where the cluster has no transactions.

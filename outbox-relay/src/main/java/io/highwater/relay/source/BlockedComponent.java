@@ -1,7 +1,7 @@
 package io.highwater.relay.source;
 
 /// Where the rows of a source are held up.
-public enum Link {
+public enum BlockedComponent {
     /// An operator has paused the source.
     SOURCE,
     /// PostgreSQL is down, refuses the relay, or makes it wait for a transaction.
