@@ -36,13 +36,13 @@ class BlockedDeliveriesIT {
             sql("ANALYZE delivery").update(); // as on a usual day, when next to nothing is open
             insert(500, statusOfFirst, "PENDING");
 
-            assertThat(rowsReadBy(this::putOff)).isLessThan(20_000);
+            assertThat(rowsReadBy(this::postpone)).isLessThan(20_000);
 
             assertThat(rowsReadBy(() -> {
                         processes
                                 .deliveries()
                                 .findDue("PENDING", new String[] {"PUSH"}, new Integer[] {8}, Instant.now());
-                        putOff();
+                        postpone();
                         changeFirst("status = 'SENT'");
                     }))
                     .isLessThan(300);
@@ -55,7 +55,7 @@ class BlockedDeliveriesIT {
     void theOthersFollowInOrderWhenTheFirstIsOutOfTheWay(String change) {
         processes.inTransaction(() -> {
             insert(1, "RETRYING", "PENDING");
-            putOff();
+            postpone();
             assertThat(notDue()).isEqualTo(3);
         });
 
@@ -70,7 +70,7 @@ class BlockedDeliveriesIT {
 
         processes.inTransaction(() -> {
             changeFirst("status = 'SENT'");
-            CompletableFuture.runAsync(this::putOff).join();
+            CompletableFuture.runAsync(this::postpone).join();
         });
 
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(attempted()).containsExactly("2", "3"));
@@ -105,7 +105,7 @@ class BlockedDeliveriesIT {
                 .update();
     }
 
-    private void putOff() {
+    private void postpone() {
         processes.deliveries().postponeBlocked(new String[] {"PUSH"}, Instant.now(), Instant.now(), 2_000);
     }
 

@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("full")
 class ChoicesIT {
     private static final AtomicLong NUMBERS = new AtomicLong(15_553_000_000L);
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Processes processes = Processes.RUNNING;
     private final String user = "user-" + UUID.randomUUID();
@@ -47,7 +47,7 @@ class ChoicesIT {
                 .formatted(now.minusHours(1), now.plusHours(3)));
         processes.hear(new OrderConfirmed(order, user, 100, Instant.now()));
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(processes.deliveries(order))
                         .hasSize(2)
                         .allSatisfy(delivery -> {
@@ -109,7 +109,7 @@ class ChoicesIT {
                 .contains("\"language\":\"de\"");
         var cache = processes.cache();
         // Reading puts a copy into the cache, which may be slow for a moment.
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(cache.find(user)).hasValueSatisfying(copy -> {
                     assertThat(copy.choices().channelOrder()).containsExactly(Channel.SMS, Channel.EMAIL);
                     assertThat(copy.choices().optOut()).containsExactly("OrderConfirmed", "OrderPlaced");
@@ -231,7 +231,7 @@ class ChoicesIT {
     }
 
     private void awaitSent(UUID order, String... channels) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(processes.deliveries(order))
                         .filteredOn(
                                 delivery -> delivery.get("status").asString().equals("SENT"))

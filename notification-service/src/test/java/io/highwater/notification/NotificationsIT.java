@@ -39,7 +39,7 @@ import tools.jackson.databind.JsonNode;
 @ExtendWith(OutputCaptureExtension.class)
 class NotificationsIT {
     private static final AtomicLong NUMBERS = new AtomicLong(15_551_000_000L);
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Instant YEARS_AGO = Instant.parse("2000-01-01T00:00:00Z");
 
     private final Processes processes = Processes.RUNNING;
@@ -88,12 +88,12 @@ class NotificationsIT {
         prefersSms();
         fault("SMS", "{\"recipient\": \"%s\", \"failRate\": 1}".formatted(number));
         processes.hear(confirmed(user));
-        await().atMost(PATIENCE).until(() -> status(order).equals("DEAD_LETTERED"));
+        await().atMost(TIMEOUT).until(() -> status(order).equals("DEAD_LETTERED"));
 
         var others = IntStream.range(0, 20).mapToObj(_ -> UUID.randomUUID()).toList();
         others.forEach(other -> processes.hear(new OrderConfirmed(other, "bob", 100, Instant.now())));
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(others)
                         .allSatisfy(other -> assertThat(processes.deliveries(other))
                                 .hasSize(2)
@@ -124,7 +124,7 @@ class NotificationsIT {
         prefersSms();
         fault("SMS", "{\"recipient\": \"%s\", \"failNext\": 1}".formatted(number));
         processes.hear(confirmed(user));
-        await().atMost(PATIENCE).until(() -> status(order).equals("DEAD_LETTERED"));
+        await().atMost(TIMEOUT).until(() -> status(order).equals("DEAD_LETTERED"));
 
         processes
                 .jdbc()
@@ -132,7 +132,7 @@ class NotificationsIT {
                 .param("order", order)
                 .update();
 
-        await().atMost(PATIENCE).until(() -> status(order).equals("SENT"));
+        await().atMost(TIMEOUT).until(() -> status(order).equals("SENT"));
     }
 
     /// And plans are made once, not for each search.
@@ -267,7 +267,7 @@ class NotificationsIT {
         Runnable notify = () -> {
             var before = sent.getAsDouble();
             processes.hear(confirmed(user));
-            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(1)).until(() -> sent.getAsDouble() >= before + 2);
+            await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> sent.getAsDouble() >= before + 2);
         };
 
         // Earlier deliveries, what is due, commit; the leases, what is due, commit; and six writes.
@@ -343,7 +343,7 @@ class NotificationsIT {
         prefersSms();
         fault("SMS", "{\"recipient\": \"%s\", \"delayMs\": 60000}".formatted(number));
         processes.hear(confirmed(user));
-        await().atMost(PATIENCE).until(() -> !outcomesOf(order).isEmpty());
+        await().atMost(TIMEOUT).until(() -> !outcomesOf(order).isEmpty());
 
         processes.delete("/providers/SMS/faults");
 
@@ -357,7 +357,7 @@ class NotificationsIT {
         var orders = IntStream.range(0, 30).mapToObj(_ -> UUID.randomUUID()).toList();
         orders.forEach(each -> processes.hear(new OrderConfirmed(each, user, 100, Instant.now())));
 
-        await().atMost(PATIENCE).until(() -> sentInOrder(user).size() == orders.size());
+        await().atMost(TIMEOUT).until(() -> sentInOrder(user).size() == orders.size());
 
         assertThat(sentInOrder(user)).isEqualTo(orders);
     }
@@ -370,7 +370,7 @@ class NotificationsIT {
         processes.inTransaction(
                 () -> orders.forEach(each -> processes.hear(new OrderConfirmed(each, user, 100, Instant.now()))));
 
-        await().atMost(PATIENCE).until(() -> sentInOrder(user).size() == orders.size());
+        await().atMost(TIMEOUT).until(() -> sentInOrder(user).size() == orders.size());
 
         assertThat(sentInOrder(user)).isEqualTo(orders);
     }
@@ -383,7 +383,7 @@ class NotificationsIT {
         var orders = IntStream.range(0, 5).mapToObj(_ -> UUID.randomUUID()).toList();
         orders.forEach(each -> processes.hear(new OrderConfirmed(each, user, 100, Instant.now())));
 
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             processes.relay();
             return sentInOrder(user).size() == orders.size();
         });
@@ -443,7 +443,7 @@ class NotificationsIT {
         assertThat(processes.deliveries(order).getFirst().get("channel").asString())
                 .isEqualTo("EMAIL");
         processes.reviveRedis();
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             chosenChannels();
             return processes
                     .scrape()
@@ -573,7 +573,7 @@ class NotificationsIT {
     }
 
     private void awaitAll(UUID order, int count, String status) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             processes.relay();
             assertThat(processes.deliveries(order))
                     .hasSize(count)

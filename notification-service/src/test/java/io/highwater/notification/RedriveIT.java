@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("full")
 class RedriveIT {
     private static final AtomicLong NUMBERS = new AtomicLong(15_554_000_000L);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Processes processes = Processes.RUNNING;
     private final String user = "user-" + UUID.randomUUID();
@@ -39,16 +39,16 @@ class RedriveIT {
     void aDeadLetterThatIsFasterThanItsCommitIsTakenUp() {
         processes.put("/providers/SMS/faults", "{\"recipient\": \"%s\", \"failNext\": 1}".formatted(number));
         var order = confirm();
-        await().atMost(PATIENCE).until(() -> status(order).equals("DEAD_LETTERED"));
+        await().atMost(TIMEOUT).until(() -> status(order).equals("DEAD_LETTERED"));
         setStatus(order, "UNDELIVERABLE");
 
         processes.inTransaction(() -> {
             setStatus(order, "DEAD_LETTERED");
             var relay = Thread.ofVirtual().start(processes::relay);
-            await().atMost(PATIENCE).until(() -> !relay.isAlive() || somebodyWaitsForALock());
+            await().atMost(TIMEOUT).until(() -> !relay.isAlive() || somebodyWaitsForALock());
         });
 
-        await().atMost(PATIENCE).until(() -> status(order).equals("SENT"));
+        await().atMost(TIMEOUT).until(() -> status(order).equals("SENT"));
     }
 
     private void setStatus(UUID order, String status) {
@@ -90,7 +90,7 @@ class RedriveIT {
              "reason": "the provider is back"}\
             """.formatted(user), 200);
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(parked)
                         .allSatisfy(order -> assertThat(status(order)).isEqualTo("SENT")));
         var sentAt = parked.stream()
@@ -115,7 +115,7 @@ class RedriveIT {
         heal();
         var id = redrive("{\"selection\": {\"userId\": \"%s\"}, \"reason\": \"healed\"}".formatted(user), 200)
                 .get("redriveId");
-        await().atMost(PATIENCE).until(() -> status(order).equals("SENT"));
+        await().atMost(TIMEOUT).until(() -> status(order).equals("SENT"));
         redrives();
 
         processes
@@ -139,7 +139,7 @@ class RedriveIT {
         for (var round = 2; round <= 4; round++) {
             redrive(request, 200);
             var attempts = 6 * round;
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> status(order).equals("PARKED")
                             && delivery(order).get("attempts").size() == attempts);
         }
@@ -155,7 +155,7 @@ class RedriveIT {
         var parked = park(1).getFirst();
         heal();
         var sent = confirm();
-        await().atMost(PATIENCE).until(() -> status(sent).equals("SENT"));
+        await().atMost(TIMEOUT).until(() -> status(sent).equals("SENT"));
 
         var refused = redrive(
                 "{\"selection\": {\"deliveryIds\": [\"%s\", \"%s\"]}, \"reason\": \"try\"}"
@@ -218,7 +218,7 @@ class RedriveIT {
     void theStandInForgetsWhatWasSentLongAgo() {
         var old = confirm();
         var young = confirm();
-        await().atMost(PATIENCE).until(() -> keptByStandIn(old) && keptByStandIn(young));
+        await().atMost(TIMEOUT).until(() -> keptByStandIn(old) && keptByStandIn(young));
         processes
                 .jdbc()
                 .sql("UPDATE stand_in_message SET sent_at = sent_at - interval '400 days' WHERE delivery_id = :id")
@@ -247,7 +247,7 @@ class RedriveIT {
     private List<UUID> park(int count) {
         processes.put("/providers/SMS/faults", "{\"recipient\": \"%s\", \"failRate\": 1}".formatted(number));
         var orders = IntStream.range(0, count).mapToObj(_ -> confirm()).toList();
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             processes.relay();
             return orders.stream().allMatch(order -> status(order).equals("PARKED"));
         });

@@ -10,6 +10,6 @@ public interface RecipientRepository {
     /// The user of an event.
     ///
     /// @param erasedSince whether the user was erased after it had happened
-    /// @param told        whether it has deliveries. Those that this transaction has not flushed do not count.
-    record Recipient(long preferencesVersion, boolean erasedSince, boolean told) {}
+    /// @param alreadyNotified whether it has deliveries. Those that this transaction has not flushed do not count.
+    record Recipient(long preferencesVersion, boolean erasedSince, boolean alreadyNotified) {}
 }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Both providers fail in every way they can while events keep coming, and recover.
 @Tag("full")
 class ProviderFaultsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int USERS = 8;
     private static final int EVENTS_EACH = 5;
     private static final AtomicInteger NUMBERS = new AtomicInteger();
@@ -81,15 +81,15 @@ class ProviderFaultsIT {
                 .forEach(i -> users.forEach(user ->
                         processes.announce(new OrderConfirmed(user.orders().get(i), user.id(), 100, Instant.now()))));
 
-        await().atMost(PATIENCE).until(() -> deliveries(users).size() == 2 * USERS * EVENTS_EACH);
-        await().atMost(PATIENCE).until(() -> processes.health().contains("CIRCUIT_OPEN"));
-        await().atMost(PATIENCE).until(() -> processes.lag() == 0);
+        await().atMost(TIMEOUT).until(() -> deliveries(users).size() == 2 * USERS * EVENTS_EACH);
+        await().atMost(TIMEOUT).until(() -> processes.health().contains("CIRCUIT_OPEN"));
+        await().atMost(TIMEOUT).until(() -> processes.lag() == 0);
         providers.become(Mood.WELL);
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(deliveries(users))
                         .allSatisfy(delivery -> assertThat(delivery).matches("SENT.*|PARKED .+")));
-        await().atMost(PATIENCE).until(() -> processes.health().stream().allMatch("UP"::equals));
+        await().atMost(TIMEOUT).until(() -> processes.health().stream().allMatch("UP"::equals));
         users.forEach(this::assertToldInOrder);
     }
 
@@ -103,7 +103,7 @@ class ProviderFaultsIT {
                 .param("user", user.id())
                 .update();
         processes.announce(new OrderConfirmed(user.orders().getFirst(), user.id(), 100, Instant.now()));
-        await().atMost(PATIENCE).until(() -> orders(user, user.number()).size() == 1);
+        await().atMost(TIMEOUT).until(() -> orders(user, user.number()).size() == 1);
         var sms = providers.taken().stream()
                 .filter(message -> message.address().equals(user.number()))
                 .findFirst()
@@ -112,7 +112,7 @@ class ProviderFaultsIT {
         assertThat(report(sms, "not Twilio's")).isEqualTo(403);
         assertThat(report(sms, "secret")).isEqualTo(204);
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(deliveries(List.of(user)))
                         .containsExactlyInAnyOrder("UNDELIVERABLE not delivered 30005", "SENT "));
         assertThat(orders(user, "device-" + user.number())).isNotEmpty();

@@ -69,15 +69,15 @@ public final class FakeProvider implements Provider {
                 : new LookupResult.NotFound();
     }
 
-    private Optional<FailureMode> failure(List<Fault> concerning, int attempt) {
+    private Optional<FailureMode> failure(List<ProviderFault> concerning, int attempt) {
         return concerning.stream()
                 .filter(fault -> fault.strikes(attempt, random) || faults.takeNext(fault))
-                .map(Fault::failure)
+                .map(ProviderFault::failure)
                 .findFirst();
     }
 
-    private static boolean pause(List<Fault> concerning) {
-        var delay = concerning.stream().map(Fault::delay).reduce(Duration.ZERO, Duration::plus);
+    private static boolean pause(List<ProviderFault> concerning) {
+        var delay = concerning.stream().map(ProviderFault::delay).reduce(Duration.ZERO, Duration::plus);
         if (delay.isZero()) {
             return true;
         }

@@ -17,23 +17,23 @@ public final class FaultRegistry {
     private static final Duration COPY_LIFE = Duration.ofSeconds(1);
 
     private final JdbcClient jdbc;
-    private final List<Fault> configured;
+    private final List<ProviderFault> configured;
     private final Clock clock;
-    private List<Fault> copy = List.of();
+    private List<ProviderFault> copy = List.of();
     private Instant copiedAt = Instant.EPOCH;
 
-    public FaultRegistry(JdbcClient jdbc, List<Fault> configured, Clock clock) {
+    public FaultRegistry(JdbcClient jdbc, List<ProviderFault> configured, Clock clock) {
         this.jdbc = jdbc;
         this.configured = List.copyOf(configured);
         this.clock = clock;
     }
 
-    List<Fault> of(Channel channel) {
+    List<ProviderFault> of(Channel channel) {
         return withConfigured(read(), channel);
     }
 
     /// The same, but what another process has changed may be missing for a second.
-    synchronized List<Fault> recent(Channel channel) {
+    synchronized List<ProviderFault> recent(Channel channel) {
         var now = clock.instant();
         if (Duration.between(copiedAt, now).abs().compareTo(COPY_LIFE) >= 0) {
             copy = read();
@@ -46,18 +46,18 @@ public final class FaultRegistry {
         copiedAt = Instant.EPOCH;
     }
 
-    private List<Fault> withConfigured(List<Fault> stored, Channel channel) {
+    private List<ProviderFault> withConfigured(List<ProviderFault> stored, Channel channel) {
         return Stream.concat(stored.stream(), configured.stream())
                 .filter(fault -> fault.channel() == channel)
                 .toList();
     }
 
-    private List<Fault> read() {
+    private List<ProviderFault> read() {
         return jdbc.sql("""
             SELECT channel, address, failure, fail_first_attempts, fail_next, fail_rate, delay_ms
             FROM stand_in_fault ORDER BY address\
             """)
-                .query((row, _) -> new Fault(
+                .query((row, _) -> new ProviderFault(
                         Channel.valueOf(row.getString("channel")),
                         row.getString("address"),
                         FailureMode.valueOf(row.getString("failure")),
@@ -69,7 +69,7 @@ public final class FaultRegistry {
     }
 
     /// Replaces the fault of the same channel and address.
-    void set(Fault fault) {
+    void set(ProviderFault fault) {
         jdbc.sql("""
             INSERT INTO stand_in_fault
                 (channel, address, failure, fail_first_attempts, fail_next, fail_rate, delay_ms)
@@ -109,7 +109,7 @@ public final class FaultRegistry {
     }
 
     /// Uses up one of `failNext`; false when there was none left.
-    boolean takeNext(Fault fault) {
+    boolean takeNext(ProviderFault fault) {
         return fault.failNext() > 0
                 && jdbc.sql("""
                     UPDATE stand_in_fault SET fail_next = fail_next - 1

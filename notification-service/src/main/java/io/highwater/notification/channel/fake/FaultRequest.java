@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
-/// Body of a fault; whatever is left out stays harmless. Meanings as in [Fault].
+/// Body of a fault; whatever is left out stays harmless. Meanings as in [ProviderFault].
 @ResponseStatus(HttpStatus.UNPROCESSABLE_CONTENT)
 record FaultRequest(
         @Text(max = MAX_RECIPIENT_CHARS) @Nullable String recipient,
@@ -38,10 +38,10 @@ record FaultRequest(
         }
     }
 
-    Fault toFault(Channel channel) {
-        return new Fault(
+    ProviderFault toFault(Channel channel) {
+        return new ProviderFault(
                 channel,
-                Objects.requireNonNullElse(recipient, Fault.ANY),
+                Objects.requireNonNullElse(recipient, ProviderFault.ANY),
                 Objects.requireNonNullElse(failure, FailureMode.UNAVAILABLE),
                 Objects.requireNonNullElse(failFirstAttempts, 0),
                 Objects.requireNonNullElse(failNext, 0),

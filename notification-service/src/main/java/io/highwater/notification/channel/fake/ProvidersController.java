@@ -77,10 +77,10 @@ class ProvidersController {
     /// @param recipient masked unless `*`
     record FaultResource(
             String recipient, FailureMode failure, int failFirstAttempts, int failNext, double failRate, long delayMs) {
-        static FaultResource of(Fault fault) {
-            var any = fault.address().equals(Fault.ANY);
+        static FaultResource of(ProviderFault fault) {
+            var any = fault.address().equals(ProviderFault.ANY);
             return new FaultResource(
-                    any ? Fault.ANY : AddressMasker.address(fault.channel(), fault.address()),
+                    any ? ProviderFault.ANY : AddressMasker.address(fault.channel(), fault.address()),
                     fault.failure(),
                     fault.failFirstAttempts(),
                     fault.failNext(),

@@ -1,6 +1,6 @@
 package io.highwater.notification.channel.wiring;
 
-import io.highwater.notification.channel.fake.Fault;
+import io.highwater.notification.channel.fake.ProviderFault;
 import io.highwater.notification.channel.fcm.FcmSettings;
 import io.highwater.notification.channel.twilio.TwilioSettings;
 import java.util.List;
@@ -19,4 +19,4 @@ public record ChannelSettings(
         @Nullable TwilioSettings twilio,
         @Nullable FcmSettings fcm,
         @DefaultValue("shop@highwater.example") String emailFrom,
-        @DefaultValue List<Fault> faults) {}
+        @DefaultValue List<ProviderFault> faults) {}

@@ -41,10 +41,10 @@ class BlockedDeliveryJob {
             if (!due.exist(DeliveryStatus.PENDING, now.minus(USUAL_WAIT))) {
                 return;
             }
-            int putOff;
+            int postponed;
             do {
-                putOff = deliveries.postponeBlocked(channels, now.minus(USUAL_WAIT), now, BATCH_SIZE);
-            } while (putOff >= BATCH_SIZE / 2);
+                postponed = deliveries.postponeBlocked(channels, now.minus(USUAL_WAIT), now, BATCH_SIZE);
+            } while (postponed >= BATCH_SIZE / 2);
         } catch (RuntimeException e) {
             if (Failure.of(e) != Failure.INFRASTRUCTURE) {
                 throw e;

@@ -53,7 +53,7 @@ class DeliveryCreator {
         var recipient = recipients.lock(user, envelope.id(), event.time());
         if (recipient.erasedSince()) {
             AfterCommit.run(() -> LOG.info("{} is not told of {}: erased since", user, envelope.type()));
-        } else if (!recipient.told()) {
+        } else if (!recipient.alreadyNotified()) {
             create(event, envelope, preferences.of(user, recipient.preferencesVersion()));
         }
     }

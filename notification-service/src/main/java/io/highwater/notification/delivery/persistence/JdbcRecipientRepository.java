@@ -19,12 +19,12 @@ class JdbcRecipientRepository implements RecipientRepository {
     public Recipient lock(String userId, String eventId, Instant happenedAt) {
         return jdbc.sql("""
             SELECT coalesce(version, 0) AS version, (erased_at >= ?) IS TRUE AS erased_since,
-                EXISTS (SELECT 1 FROM delivery WHERE event_id = ?) AS told
+                EXISTS (SELECT 1 FROM delivery WHERE event_id = ?) AS already_notified
             FROM lock_preference(?)\
             """)
                 .params(happenedAt.atOffset(ZoneOffset.UTC), eventId, userId)
-                .query((row, _) ->
-                        new Recipient(row.getLong("version"), row.getBoolean("erased_since"), row.getBoolean("told")))
+                .query((row, _) -> new Recipient(
+                        row.getLong("version"), row.getBoolean("erased_since"), row.getBoolean("already_notified")))
                 .single();
     }
 }

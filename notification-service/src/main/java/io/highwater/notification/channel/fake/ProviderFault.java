@@ -14,7 +14,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param failNext           calls from now on that fail, for any recipient
 /// @param failRate           share of calls that fail, 0 to 1
 /// @param delay              how long every call takes
-public record Fault(
+public record ProviderFault(
         Channel channel,
         @DefaultValue(ANY) String address,
         @DefaultValue("UNAVAILABLE") FailureMode failure,
@@ -28,7 +28,7 @@ public record Fault(
     /// Width of the column.
     private static final int MAX_ADDRESS_CHARS = 4096;
 
-    public Fault {
+    public ProviderFault {
         if (address.length() > MAX_ADDRESS_CHARS) {
             throw new IllegalArgumentException("the recipient must not have more than 4096 characters");
         }
