@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 final class SecureKubernetesCommand extends PlatformCommand {
     private static final URI API_SERVER = URI.create("https://kubernetes.default.svc");
     private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     @Option(names = "--external", description = "Apache Kafka and PostgreSQL are your own, and have their users.")
     private boolean external;
@@ -28,7 +28,7 @@ final class SecureKubernetesCommand extends PlatformCommand {
         Secrets secrets = highwater().directory().secrets();
         new KubernetesSecrets(secrets, new KubernetesApi(API_SERVER, SERVICE_ACCOUNT)).ensure(!external);
         System.out.println("the Secrets are written");
-        return external ? 0 : new Retry(PATIENCE).ask(() -> createUsers(secrets));
+        return external ? 0 : new Retry(TIMEOUT).ask(() -> createUsers(secrets));
     }
 
     private static int createUsers(Secrets secrets) throws InterruptedException {

@@ -24,8 +24,8 @@ import java.util.Optional;
 
 /// Changes the number of a service's instances in a running platform, whose runner starts and stops them.
 ///
-/// @param patience for each instance to stop or to become healthy
-public record Scaling(RunDirectory directory, Duration patience, PrintStream out) {
+/// @param timeout for each instance to stop or to become healthy
+public record Scaling(RunDirectory directory, Duration timeout, PrintStream out) {
     private static final long POLL_MS = 250;
 
     /// Returns when the surplus instances have ended and the others are healthy. Those with the highest numbers go.
@@ -94,7 +94,7 @@ public record Scaling(RunDirectory directory, Duration patience, PrintStream out
         long begin = System.nanoTime();
         for (String complaint = wanted.complaint(); !complaint.isEmpty(); complaint = wanted.complaint()) {
             requireStarted();
-            if (System.nanoTime() - begin > patience.toNanos()) {
+            if (System.nanoTime() - begin > timeout.toNanos()) {
                 throw new PlatformException("%s %s. The runner keeps trying; see './highwater logs %s'"
                         .formatted(instance.name(), complaint, instance.name()));
             }

@@ -102,10 +102,10 @@ public final class ChaosExperiment {
                 .forEach((process, times) -> out.printf(
                         "%-34s %6s %9s %7s %17s%n",
                         process,
-                        times.getOrDefault(Fault.Kind.KILL, 0),
-                        times.getOrDefault(Fault.Kind.RESTART, 0),
-                        times.getOrDefault(Fault.Kind.PAUSE, 0),
-                        times.getOrDefault(Fault.Kind.OUTAGE, 0)));
+                        times.getOrDefault(ProcessFault.Kind.KILL, 0),
+                        times.getOrDefault(ProcessFault.Kind.RESTART, 0),
+                        times.getOrDefault(ProcessFault.Kind.PAUSE, 0),
+                        times.getOrDefault(ProcessFault.Kind.OUTAGE, 0)));
         out.printf(
                 "%n%s orders ended %s; %s requests had to be made again; %s messages may have arrived twice, and say"
                         + " so; %s deadlines fired%n",

@@ -1,7 +1,7 @@
 package io.highwater.runner.shop.chaos;
 
 import io.highwater.runner.directory.RunDirectory;
-import io.highwater.runner.shop.chaos.Fault.Kind;
+import io.highwater.runner.shop.chaos.ProcessFault.Kind;
 import io.highwater.runner.supervision.Signals;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +78,7 @@ final class FaultInjector {
     }
 
     /// A process that is down at the moment is waited for, so that a seed does the same on a slow machine.
-    private void inject(Fault fault) throws InterruptedException {
+    private void inject(ProcessFault fault) throws InterruptedException {
         var end = Instant.now().plus(TIMEOUT);
         var handle = directory.handle(fault.process());
         while (handle.isEmpty() && Instant.now().isBefore(end)) {

@@ -1,6 +1,6 @@
 package io.highwater.runner.shop.chaos;
 
-import io.highwater.runner.shop.chaos.Fault.Kind;
+import io.highwater.runner.shop.chaos.ProcessFault.Kind;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class FaultSchedule {
     }
 
     /// Each has a random moment in an interval of its own.
-    Fault next() {
+    ProcessFault next() {
         if (round.isEmpty()) {
             fillRound();
             interval += REST;
@@ -55,7 +55,8 @@ final class FaultSchedule {
         if (target.kind() == Kind.OUTAGE) {
             interval += REST;
         }
-        return new Fault(at, target.process(), target.kind(), target.kind() == Kind.PAUSE ? pause() : Duration.ZERO);
+        return new ProcessFault(
+                at, target.process(), target.kind(), target.kind() == Kind.PAUSE ? pause() : Duration.ZERO);
     }
 
     private void fillRound() {

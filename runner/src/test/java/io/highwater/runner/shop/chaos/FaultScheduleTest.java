@@ -2,7 +2,7 @@ package io.highwater.runner.shop.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.runner.shop.chaos.Fault.Kind;
+import io.highwater.runner.shop.chaos.ProcessFault.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,9 +28,12 @@ class FaultScheduleTest {
 
             assertThat(round)
                     .filteredOn(each -> each.kind() == Kind.KILL)
-                    .extracting(Fault::process)
+                    .extracting(ProcessFault::process)
                     .containsExactlyInAnyOrderElementsOf(PROCESSES);
-            assertThat(round).extracting(Fault::kind).startsWith(Kind.OUTAGE).contains(Kind.RESTART, Kind.PAUSE);
+            assertThat(round)
+                    .extracting(ProcessFault::kind)
+                    .startsWith(Kind.OUTAGE)
+                    .contains(Kind.RESTART, Kind.PAUSE);
             assertThat(round.getLast().at()).isLessThan(Duration.ofSeconds(seconds));
         }
     }
@@ -44,7 +47,7 @@ class FaultScheduleTest {
 
     @Test
     void theyComeOneAfterTheOther() {
-        assertThat(first(100, 7, 600)).extracting(Fault::at).isSorted();
+        assertThat(first(100, 7, 600)).extracting(ProcessFault::at).isSorted();
     }
 
     @Test
@@ -53,7 +56,7 @@ class FaultScheduleTest {
                 .allSatisfy(each -> assertThat(each.pause().isPositive()).isEqualTo(each.kind() == Kind.PAUSE));
     }
 
-    private static List<Fault> first(int count, long seed, int seconds) {
+    private static List<ProcessFault> first(int count, long seed, int seconds) {
         var schedule = new FaultSchedule(PROCESSES, List.of("order-service"), seed, Duration.ofSeconds(seconds));
         return Stream.generate(schedule::next).limit(count).toList();
     }

@@ -6,7 +6,7 @@ import java.time.Duration;
 ///
 /// @param at    since the first order
 /// @param pause how long the process stands still; nothing unless [Kind#PAUSE]
-record Fault(Duration at, String process, Kind kind, Duration pause) {
+record ProcessFault(Duration at, String process, Kind kind, Duration pause) {
     enum Kind {
         /// kill -9.
         KILL,
