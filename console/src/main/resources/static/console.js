@@ -2,7 +2,7 @@
 // Pages and forms also work without this script.
 import {HELD, LATE, morph} from './morph.js';
 
-const PATIENCE_MS = 15_000;
+const TIMEOUT_MS = 15_000;
 const TOAST_MS = 6_000;
 const COUNT_MS = 5_000;
 
@@ -35,7 +35,7 @@ function say(text) {
 async function load(url, options) {
   const number = ++loads;
   try {
-    const response = await fetch(url, {...options, signal: AbortSignal.timeout(PATIENCE_MS)});
+    const response = await fetch(url, {...options, signal: AbortSignal.timeout(TIMEOUT_MS)});
     if (response.status === 401) return location.reload();
     const page = parse(await response.text());
     if (!response.ok) return say((page.querySelector('.problem') ?? page.body).textContent);
@@ -62,7 +62,7 @@ async function keepUpToDate() {
 async function keepCounting() {
   for (;;) {
     try {
-      const response = isWatched() && await fetch('/attention/count', {signal: AbortSignal.timeout(PATIENCE_MS)});
+      const response = isWatched() && await fetch('/attention/count', {signal: AbortSignal.timeout(TIMEOUT_MS)});
       if (response.ok) count.textContent = parse(await response.text()).querySelector('#count').textContent;
     } catch {
       count.textContent = '?';

@@ -44,7 +44,7 @@ class OrderCommandsIT {
         TestBroker.useForServices();
     }
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Autowired
     private OrderService orderService;
@@ -136,7 +136,7 @@ class OrderCommandsIT {
         send(new ConfirmOrder(saga, id));
         send(new ConfirmOrder(saga, id));
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(events())
                         .containsExactly("OrderPlaced.v1", "OrderConfirmed.v1", "OrderConfirmed.v1"));
         assertThat(jdbc.sql("SELECT count(DISTINCT id) FROM outbox_event WHERE subject = :order")
@@ -158,7 +158,7 @@ class OrderCommandsIT {
     }
 
     private void awaitStatus(OrderStatus status) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(order().state().status()).isEqualTo(status));
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// only when it is named: `-Dit.test=ConnectTrials`.
 @ExtendWith(PlatformLifecycle.class)
 class ConnectTrials {
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final String COPY = "connect-orders_events";
 
     private final Platform platform = Platform.running().separated();
@@ -51,7 +51,7 @@ class ConnectTrials {
         }
 
         var shipped = platform.rows("orders", "SELECT order_id || '.json' FROM order_history WHERE status = 'SHIPPED'");
-        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> {
+        await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> {
             assertThat(files()).containsExactlyInAnyOrderElementsOf(shipped);
             var records = TopicRecords.in(platform.kafka());
             var copied = byKey(records, COPY);
@@ -69,9 +69,8 @@ class ConnectTrials {
                 .get()
                 .offset();
         for (Callable<Long> count : List.of(end, () -> (long) files().size())) {
-            var waiting = await().atMost(PATIENCE)
-                    .pollInterval(Duration.ofMillis(500))
-                    .ignoreExceptions();
+            var waiting =
+                    await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).ignoreExceptions();
             long before = waiting.until(count, _ -> true);
             waiting.until(count, now -> now > before + 5);
         }

@@ -27,7 +27,7 @@ final class ConsoleBrowser implements AutoCloseable {
 
     /// Rewrites the pictures in `docs/console`, and checks the dark colours too. This takes minutes.
     private static final boolean TAKES_SCREENSHOTS = Boolean.getBoolean("console.screenshots");
-    private static final double PATIENCE_MS = 120_000;
+    private static final double TIMEOUT_MS = 120_000;
     private static final int WIDTH = 1280;
     private static final int NARROW = 360;
     private static final int PHONE = 390;
@@ -62,7 +62,7 @@ final class ConsoleBrowser implements AutoCloseable {
                 .launch(new BrowserType.LaunchOptions()
                         .setExecutablePath(chromium)
                         .setArgs(List.of("--disable-gpu", "--disable-quic")));
-        PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MS);
+        PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MS);
     }
 
     /// With cookies of its own.
@@ -71,7 +71,7 @@ final class ConsoleBrowser implements AutoCloseable {
                 .setBaseURL(address)
                 .setTimezoneId(ZONE)
                 .setViewportSize(WIDTH, HEIGHT));
-        context.setDefaultTimeout(PATIENCE_MS);
+        context.setDefaultTimeout(TIMEOUT_MS);
         context.onWebError(error -> faults.add(error.error()));
         context.onConsoleMessage(message -> {
             if (message.text().contains("Content Security Policy")) {

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 /// The numbers of order-insights, held against the order database.
 record Insights(Platform platform) {
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final String SALES = """
         count(*) FILTER (WHERE h.status = 'PENDING'),
         coalesce(sum(total_cents) FILTER (WHERE h.status = 'PENDING'), 0),
@@ -27,7 +27,7 @@ record Insights(Platform platform) {
     /// For a platform that is less than an hour old.
     void assertAgreeWithTheOrderDatabase() {
         var shop = Shop.of(platform).client();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptionsInstanceOf(PlatformException.class)

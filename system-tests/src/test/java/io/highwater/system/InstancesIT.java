@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class InstancesIT {
     private static final int PORT_OFFSET = 5_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
     private final Platform platform = Platform.stopped(Platform.emptyFolder("instances"), PORT_OFFSET, Map.of());
 
@@ -40,7 +40,7 @@ class InstancesIT {
             try (var _ = new SteadyOrders(platform, 1)) {
                 run("scale", ShopServices.PAYMENT, "3");
                 awaitMembers(3);
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .until(() -> platform.log("payment-service-3").contains("captured"));
                 assertThat(run("scale", ShopServices.PAYMENT, "2")).contains("payment-service-3 has stopped");
             }
@@ -49,7 +49,7 @@ class InstancesIT {
             System.out.println(run("chaos", "--seconds", "30", "--seed", "1"));
 
             new Insights(platform).assertAgreeWithTheOrderDatabase();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() ->
                             assertThat(run("status")).contains("outbox-relay-2").doesNotContain("payment-service-3"));
         }
@@ -68,7 +68,7 @@ class InstancesIT {
 
     private void awaitMembers(int count) {
         try (var admin = Admin.create(platform.kafka())) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInterval(Duration.ofSeconds(1))
                     .ignoreExceptions()
                     .untilAsserted(() -> {
@@ -90,11 +90,11 @@ class InstancesIT {
         platform.ask(Ports.CONSOLE, "POST", "/relay/sources/orders/pause?reason=test");
         awaitOnMap(">paused<");
         platform.ask(Ports.CONSOLE, "POST", "/relay/sources/orders/resume?reason=test");
-        await().atMost(PATIENCE).untilAsserted(() -> run("status"));
+        await().atMost(TIMEOUT).untilAsserted(() -> run("status"));
     }
 
     private void awaitOnMap(String text) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(
                         () -> assertThat(platform.ask(Ports.CONSOLE, "GET", "/").body())
@@ -102,7 +102,7 @@ class InstancesIT {
     }
 
     private String run(String... arguments) {
-        Platform.Result result = platform.runner(PATIENCE, arguments);
+        Platform.Result result = platform.runner(TIMEOUT, arguments);
         assertThat(result.exitCode()).as(result.output()).isZero();
         return result.output();
     }

@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("full")
 class LightPlatformIT {
     private static final int PORT_OFFSET = 4_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final Path folder = Platform.emptyFolder("light");
 
@@ -47,11 +47,11 @@ class LightPlatformIT {
                             "--no-class-archives"))
                     .contains("payment-service is left out", "orders_events is kept for ever")
                     .containsPattern("courier +healthy");
-            assertThat(platform.runner(PATIENCE, "move", "--to", "localhost:1", "--dry-run")
+            assertThat(platform.runner(TIMEOUT, "move", "--to", "localhost:1", "--dry-run")
                             .output())
                     .contains("started without payment-service");
             for (String command : List.of("demo", "load", "chaos")) {
-                assertThat(platform.runner(PATIENCE, command).output()).contains("payment-service was left out");
+                assertThat(platform.runner(TIMEOUT, command).output()).contains("payment-service was left out");
             }
 
             var shop = Shop.of(platform);
@@ -61,7 +61,7 @@ class LightPlatformIT {
             JsonNode shipped;
             try {
                 await().alias("the service that was left out has joined")
-                        .atMost(PATIENCE)
+                        .atMost(TIMEOUT)
                         .pollInterval(Duration.ofSeconds(1))
                         .ignoreExceptions()
                         .until(() -> platform.ask(ShopServices.PAYMENT, "GET", "/actuator/health")
@@ -70,7 +70,7 @@ class LightPlatformIT {
                 first = shop.place("alice", "book", 1);
                 shipped = shop.awaitStatus(first, "SHIPPED");
                 String trace = shop.client().saga(first).path("traceId").asString();
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .pollInterval(Duration.ofSeconds(1))
                         .untilAsserted(() -> assertOneTrace(trace, zipkin.spans()));
             } finally {
@@ -81,12 +81,12 @@ class LightPlatformIT {
             var history = new TieredEvents(platform);
             List<String> events = history.of(first);
             history.moveToTheStore();
-            assertThat(platform.runner(PATIENCE, "rebuild").output()).contains("answers from now on");
+            assertThat(platform.runner(TIMEOUT, "rebuild").output()).contains("answers from now on");
             new Insights(platform).assertAgreeWithTheOrderDatabase();
 
             String second = shop.place("bob", "book", 1);
             killInTheConsole(platform);
-            platform.runner(PATIENCE, "down");
+            platform.runner(TIMEOUT, "down");
             assertThat(platform.log(ProcessLayout.HOST)).doesNotContain("cannot start");
 
             added.remove();
@@ -174,7 +174,7 @@ class LightPlatformIT {
         assertThat(platform.ask(Ports.CONSOLE, "POST", kill).statusCode()).isBetween(302, 303);
 
         await().alias("the console answers from a new process")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreExceptions()
                 .until(() -> !host.isAlive()

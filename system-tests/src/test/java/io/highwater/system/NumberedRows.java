@@ -31,7 +31,7 @@ import org.awaitility.Awaitility;
 final class NumberedRows implements AutoCloseable {
     private static final int KEYS = 17;
     private static final int PARTITIONS = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /// The same numbers make the same rows, so a commit without an answer can be repeated.
     private static final String INSERT = """
@@ -75,7 +75,7 @@ final class NumberedRows implements AutoCloseable {
     void write(int count) {
         var created = OffsetDateTime.now(ZoneOffset.UTC);
         if (!inserts(count, created)) {
-            Awaitility.await().atMost(PATIENCE).until(() -> inserts(count, created));
+            Awaitility.await().atMost(TIMEOUT).until(() -> inserts(count, created));
         }
         written += count;
     }
@@ -101,7 +101,7 @@ final class NumberedRows implements AutoCloseable {
     /// Reads until so many different rows have arrived.
     void readUntil(int count) {
         var different = new HashSet<>(read);
-        long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
+        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
         while (different.size() < count && System.nanoTime() < deadlineNs) {
             for (var record : consumer.poll(Duration.ofMillis(100))) {
                 read.add(Integer.valueOf(record.value()));

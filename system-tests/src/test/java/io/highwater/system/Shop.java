@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 /// Orders that are followed to their end.
 record Shop(ShopClient client) {
     /// For a machine that builds something else meanwhile.
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     static Shop of(Platform platform) {
         return new Shop(new ShopClient(Addresses.in(platform.directory())));
@@ -22,13 +22,13 @@ record Shop(ShopClient client) {
     /// Returns the id of the accepted order.
     String place(String user, String sku, int quantity) throws InterruptedException {
         var key = UUID.randomUUID();
-        return new Retry(PATIENCE).ask(() -> client.placeOrder(user, sku, quantity, key));
+        return new Retry(TIMEOUT).ask(() -> client.placeOrder(user, sku, quantity, key));
     }
 
     /// Returns the order once its status is `SHIPPED`, `REJECTED` or whatever is waited for.
     JsonNode awaitStatus(String order, String status) {
         return await().alias("order %s is %s".formatted(order, status))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(100))
                 .ignoreExceptionsInstanceOf(PlatformException.class)

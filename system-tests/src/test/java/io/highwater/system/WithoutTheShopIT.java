@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class WithoutTheShopIT {
     private static final int PORT_OFFSET = 4_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Pattern SHOP_WORDS = Pattern.compile(
             "(?i)shop|\\border|inventory|payment|orchestrator|notification|insights|provider|alice|customer");
 
@@ -49,10 +49,10 @@ class WithoutTheShopIT {
 
             var scaled = CompletableFuture.supplyAsync(
                     () -> platform.runner(Duration.ofMinutes(10), "scale", "pharmacy", "2", "--health-timeout=480"));
-            assertThat(platform.runner(PATIENCE, "demo").output())
+            assertThat(platform.runner(TIMEOUT, "demo").output())
                     .containsPattern(
                             "(?m)^highwater: 'demo' needs order-service, .* which services.yml does not list$");
-            assertThat(platform.runner(PATIENCE, "help").output())
+            assertThat(platform.runner(TIMEOUT, "help").output())
                     .contains("redrive")
                     .doesNotContain("chaos");
             sendUnreadableCommand(platform);
@@ -60,13 +60,13 @@ class WithoutTheShopIT {
                 useTheConsole(platform, browser);
             }
 
-            assertThat(platform.runner(PATIENCE, "redrive", "pharmacy_commands").output())
+            assertThat(platform.runner(TIMEOUT, "redrive", "pharmacy_commands").output())
                     .contains("BookPharmacy.v1");
             assertThat(scaled.get().exitCode()).as(scaled.get().output()).isZero();
-            assertThat(platform.runner(PATIENCE, "status").output())
+            assertThat(platform.runner(TIMEOUT, "status").output())
                     .containsPattern("meetings +healthy")
                     .containsPattern("pharmacy-2 +healthy");
-            assertThat(platform.runner(PATIENCE, "logs").output())
+            assertThat(platform.runner(TIMEOUT, "logs").output())
                     .containsPattern("meetings +completed after")
                     .containsPattern("venue .*refused a booking for 21")
                     .containsPattern("meetings +compensating announce")

@@ -36,7 +36,7 @@ final class Witnesses implements AutoCloseable {
             ShopServices.INSIGHTS);
 
     /// A service waits three seconds for its database before it says that it is down.
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final Pattern STOP = Pattern.compile("data-stop=\"(\\w+)\" data-stop-name=\"([^\"]*)\"");
 
@@ -115,7 +115,7 @@ final class Witnesses implements AutoCloseable {
         for (String process : processes) {
             asked.put(
                     process,
-                    http.sendAsync(request(url.apply(process)).timeout(PATIENCE).build(), BodyHandlers.ofString())
+                    http.sendAsync(request(url.apply(process)).timeout(TIMEOUT).build(), BodyHandlers.ofString())
                             .thenApply(HttpResponse::body)
                             .handle((body, _) -> Optional.ofNullable(body)));
         }

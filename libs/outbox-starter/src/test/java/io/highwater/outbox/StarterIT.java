@@ -41,7 +41,7 @@ class StarterIT {
         TestBroker.useForServices();
     }
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Autowired
     private ApplicationContext context;
@@ -69,7 +69,7 @@ class StarterIT {
             kafka.send(message).join();
         }
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(listening.handled).containsExactly("Note.v1", "Question.v1", "Question.v1"));
     }
@@ -78,7 +78,7 @@ class StarterIT {
     void aListenerOfBytesHasDeadLettersToo() {
         kafka.send("plain", "no good".getBytes(UTF_8)).join();
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(listening.dead).containsExactly("no good"));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(listening.dead).containsExactly("no good"));
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /// One record to the broker and back, in this JVM or, as a program, in a container's.
 public final class RoundTrip {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private RoundTrip() {}
 
@@ -30,13 +30,13 @@ public final class RoundTrip {
                 new StringDeserializer(),
                 new StringDeserializer())) {
             consumer.subscribe(List.of(topic));
-            long end = System.nanoTime() + PATIENCE.toNanos();
+            long end = System.nanoTime() + TIMEOUT.toNanos();
             while (System.nanoTime() - end < 0) {
                 for (var record : consumer.poll(Duration.ofMillis(500))) {
                     return record.value();
                 }
             }
         }
-        throw new IllegalStateException("nothing came back within " + PATIENCE);
+        throw new IllegalStateException("nothing came back within " + TIMEOUT);
     }
 }

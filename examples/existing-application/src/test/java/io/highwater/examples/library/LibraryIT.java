@@ -37,7 +37,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("full")
 class LibraryIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final RestTestClient http;
 
@@ -57,7 +57,7 @@ class LibraryIT {
         http.post().uri("/books/1/loans/ann").exchange().expectStatus().isOk();
 
         broker.published("loans").awaitMessages(new BookLent(1, "ann"));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> http.get()
                         .uri("/books/1/readers")
                         .exchange()
@@ -86,7 +86,7 @@ class LibraryIT {
     void aMessageThatCannotBeReadBecomesADeadLetterWithItsBytes(EmbeddedBroker broker) {
         broker.send("loans", "ann", "{", Map.of("ce_id", "1", "ce_type", "BookLent.v1"));
 
-        broker.published("loans-dlt").within(PATIENCE).awaitValues("{");
+        broker.published("loans-dlt").within(TIMEOUT).awaitValues("{");
     }
 
     @Test
@@ -105,7 +105,7 @@ class LibraryIT {
                 .expectStatus()
                 .isOk();
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> http.get().uri("/notice").exchange().expectBody().json("{\"text\": \"5\"}"));
     }

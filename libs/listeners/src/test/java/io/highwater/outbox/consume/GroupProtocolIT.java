@@ -34,7 +34,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 /// Instances of one listener, on brokers that have the consumer protocol and on those that do not.
 @Tag("full")
 class GroupProtocolIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String GROUP = "desk";
 
     private final DataSource database = new DriverManagerDataSource(
@@ -121,7 +121,7 @@ class GroupProtocolIT {
     }
 
     private static void awaitGroup(Admin admin, GroupType type, Integer... partitionsOfMembers) {
-        await().atMost(PATIENCE).ignoreException(ExecutionException.class).untilAsserted(() -> {
+        await().atMost(TIMEOUT).ignoreException(ExecutionException.class).untilAsserted(() -> {
             var group = admin.describeConsumerGroups(List.of(GROUP)).all().get().get(GROUP);
             assertThat(group.type()).isEqualTo(type);
             assertThat(group.members())

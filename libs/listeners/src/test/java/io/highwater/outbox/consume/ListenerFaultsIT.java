@@ -75,7 +75,7 @@ class ListenerFaultsIT {
         TestBroker.useForServices();
     }
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int PARTITIONS = 3;
     private static final int KEYS = 12;
     private static final int TASKS_A_ROUND = 50;
@@ -258,17 +258,17 @@ class ListenerFaultsIT {
         var paused = meters.get("highwater.consumer.paused").tag("group", group).gauge();
         try (var _ = DatabaseOutage.readOnly(database)) {
             send(List.of(new Task(0, 0, Kind.GOOD)));
-            await().atMost(PATIENCE).until(() -> paused.value() == 1);
+            await().atMost(TIMEOUT).until(() -> paused.value() == 1);
             protocol = Map.of("group.instance.id", "a", "heartbeat.interval.ms", "300");
             startInstance();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> instances
                             .getLast()
                             .getAssignedPartitions()
                             .contains(new TopicPartition(topics.getFirst(), 0)));
         }
 
-        await().atMost(PATIENCE).until(() -> paused.value() == 0);
+        await().atMost(TIMEOUT).until(() -> paused.value() == 0);
         awaitAllCommitted();
     }
 
@@ -306,7 +306,7 @@ class ListenerFaultsIT {
             case REBALANCE_WHILE_RECORDS_RUN -> {
                 whileRecordsRun(round, () -> {
                     startInstance();
-                    await().atMost(PATIENCE)
+                    await().atMost(TIMEOUT)
                             .until(() ->
                                     !instances.getLast().getAssignedPartitions().isEmpty());
                 });
@@ -352,7 +352,7 @@ class ListenerFaultsIT {
             }
         };
         startInstance();
-        await().atMost(PATIENCE).untilTrue(stopped);
+        await().atMost(TIMEOUT).untilTrue(stopped);
         assertThat(callsLeft).as("no worker takes a further record").hasValueBetween(1 - concurrentKeys, 0);
         instances.clear();
     }
@@ -387,7 +387,7 @@ class ListenerFaultsIT {
         startMissing();
         send(before);
         awaitOtherKeys(before);
-        await().atMost(PATIENCE).until(() -> unfinished.stream().anyMatch(this::isReached));
+        await().atMost(TIMEOUT).until(() -> unfinished.stream().anyMatch(this::isReached));
 
         disturbance.run();
         send(after);
@@ -411,7 +411,7 @@ class ListenerFaultsIT {
                 .filter(task -> task.kind().takesEffect && task.key() >= KEYS / 2)
                 .map(Task::number)
                 .toList();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(DataAccessException.class) // The pool may still recover from an outage.
                 .until(() -> jdbc.queryForList("SELECT number FROM effect", Integer.class)
                         .containsAll(others));
@@ -430,7 +430,7 @@ class ListenerFaultsIT {
         beforeHandler.run();
         var first = seen.add(task);
         if (running.contains(task)) {
-            await().atMost(PATIENCE).until(() -> !running.contains(task) || isKilled.get());
+            await().atMost(TIMEOUT).until(() -> !running.contains(task) || isKilled.get());
         }
         if (held.contains(task) || running.contains(task)) {
             throw new NoSuchElementException("not yet");
@@ -523,13 +523,13 @@ class ListenerFaultsIT {
 
     private void awaitFailures() {
         var before = failures.get();
-        await().atMost(PATIENCE).until(() -> failures.get() >= before + 2 * ATTEMPTS);
+        await().atMost(TIMEOUT).until(() -> failures.get() >= before + 2 * ATTEMPTS);
     }
 
     private void sendAndAwaitAny(List<Task> some) {
         startMissing();
         send(some);
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(2)).until(() -> !Collections.disjoint(seen, some));
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(2)).until(() -> !Collections.disjoint(seen, some));
     }
 
     private void send(List<Task> some) {
@@ -561,7 +561,7 @@ class ListenerFaultsIT {
 
     private void awaitAllCommitted() {
         try (var admin = Admin.create(clients.admin())) {
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(TIMEOUT).untilAsserted(() -> {
                 var committed = admin.listConsumerGroupOffsets(group)
                         .partitionsToOffsetAndMetadata()
                         .get()

@@ -61,7 +61,7 @@ class ListeningIT {
 
     private static final String TOPIC = "listening-" + UUID.randomUUID();
     private static final String METHODS = "methods";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @Autowired
     private KafkaTemplate<byte[], byte[]> kafka;
@@ -134,7 +134,7 @@ class ListeningIT {
 
         awaitHandled("hello");
         // The handler has returned, but its transaction may still be open.
-        var row = await().atMost(PATIENCE)
+        var row = await().atMost(TIMEOUT)
                 .until(
                         () -> jdbc.sql("SELECT * FROM outbox_event WHERE causation_id = :id")
                                 .param("id", id)
@@ -217,7 +217,7 @@ class ListeningIT {
             send(id, "Note.v1", "{\"text\": \"hello\"}");
             sendLast();
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(health.health().toString())
                             .contains("WAITING", "jdbc:postgresql:", "read-only"));
         }
@@ -233,13 +233,13 @@ class ListeningIT {
 
         send(id, "Note.v1", "{\"text\": \"hello\"}");
 
-        var down = await().atMost(PATIENCE)
+        var down = await().atMost(TIMEOUT)
                 .until(health::health, seen -> seen.getStatus().equals(Status.DOWN));
         handlers.errors.set(0);
         assertThat(down.getDetails().get("stopped")).asString().contains("listening-");
         awaitHandled("hello");
-        await().atMost(PATIENCE).until(() -> health.health().getStatus().equals(Status.UP));
-        await().atMost(PATIENCE).until(() -> subscriptions.listeningSince().isPresent());
+        await().atMost(TIMEOUT).until(() -> health.health().getStatus().equals(Status.UP));
+        await().atMost(TIMEOUT).until(() -> subscriptions.listeningSince().isPresent());
     }
 
     @Test
@@ -281,8 +281,7 @@ class ListeningIT {
     }
 
     private void awaitHandled(String... texts) {
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(handlers.handled).containsExactly(texts));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(handlers.handled).containsExactly(texts));
     }
 
     private void sendLast() {
@@ -310,7 +309,7 @@ class ListeningIT {
 
     private ConsumerRecord<byte[], byte[]> deadLetter(String id) {
         var found = new ArrayList<ConsumerRecord<byte[], byte[]>>();
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             deadLetters().stream()
                     .filter(dead -> header(dead, "ce_id").equals(id))
                     .forEach(found::add);

@@ -55,7 +55,7 @@ class ProblemsTest {
             .build();
 
     @Test
-    void anAbsentDatabaseIsNotTheCallersFaultNorADefect() throws Exception {
+    void reportsAnUnavailableDatabaseAsTemporary() throws Exception {
         var response = get("/outage");
 
         assertThat(problem(response, 503).get("detail").asString()).contains("try again");
@@ -63,7 +63,7 @@ class ProblemsTest {
     }
 
     @Test
-    void aDefectShowsNothingOfTheInside() throws Exception {
+    void hidesTheDetailsOfAnUnexpectedException() throws Exception {
         assertThat(problem(get("/defect"), 500).toString()).doesNotContain("secret");
     }
 
@@ -76,7 +76,7 @@ class ProblemsTest {
 
     @Test
     void theViolationsOfABodyHaveItsOrderAndItsStatusInAnyLocale() throws Exception {
-        var request = MockMvcRequestBuilders.post("/wishes")
+        var request = MockMvcRequestBuilders.post("/requests")
                 .locale(Locale.GERMANY)
                 .contentType(MediaType.APPLICATION_JSON)
                 .content("""
@@ -95,12 +95,12 @@ class ProblemsTest {
 
     @Test
     void theFirstParameterAtFaultIsNamedAsByTheChecksInCode() throws Exception {
-        assertThat(problem(get("/wishes/a%20b?limit=0"), 400).get("violations"))
+        assertThat(problem(get("/requests/a%20b?limit=0"), 400).get("violations"))
                 .isEqualTo(problem(get("/users/a%20b"), 400).get("violations"));
     }
 
     @Test
-    void aPathThatNobodyServesIsNoMissingFile() throws Exception {
+    void reportsAnUnknownPathWithoutMentioningStaticResources() throws Exception {
         assertThat(problem(get("/nowhere"), 404).get("detail").asString()).isEqualTo("There is nothing at this path");
     }
 
@@ -118,7 +118,7 @@ class ProblemsTest {
         /things?id=%s&colors=PINK   | colors must be one of RED, BLUE
         /things?id=%s&age=old       | age must be a duration such as 5m or PT5M
         """)
-    void aParameterOfTheWrongKindIsToldWhatItShouldBe(String path, String violation) throws Exception {
+    void namesTheExpectedTypeOfAParameter(String path, String violation) throws Exception {
         assertThat(violation(get(path.replace("%s", UUID.randomUUID().toString())), 400))
                 .isEqualTo(violation);
     }
@@ -136,13 +136,13 @@ class ProblemsTest {
         {"parts": [{"name": []}]}  | parts[0].name must be text
         {"parts": ["x"]}           | parts[0] must be an object
         """)
-    void aFieldOfTheWrongKindIsToldWhatItShouldBe(String body, String violation) throws Exception {
+    void namesTheExpectedTypeOfAField(String body, String violation) throws Exception {
         assertThat(violation(post(body, MediaType.APPLICATION_JSON), 400)).isEqualTo(violation);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2", "2.0", "2.000", "2e0", "0.2E1", "200e-2"})
-    void aWholeNumberMayHaveAPoint(String two) throws Exception {
+    void acceptsAnIntegerWrittenWithADecimalPoint(String two) throws Exception {
         assertThat(post("{\"count\": %s}".formatted(two), MediaType.APPLICATION_JSON)
                         .getContentAsString())
                 .contains("count=2,");
@@ -154,7 +154,7 @@ class ProblemsTest {
         {"count": 1   | The body is not JSON: line 1, column 12
         []            | The body must be an object
         """)
-    void whatIsNoBodyIsToldSo(String body, String detail) throws Exception {
+    void rejectsMalformedBody(String body, String detail) throws Exception {
         assertThat(problem(post(body, MediaType.APPLICATION_JSON), 400)
                         .get("detail")
                         .asString())
@@ -162,7 +162,7 @@ class ProblemsTest {
     }
 
     @Test
-    void anotherKindOfContentIsAProblemToo() throws Exception {
+    void rejectsUnsupportedContentType() throws Exception {
         problem(post("count=1", MediaType.APPLICATION_FORM_URLENCODED), 415);
     }
 
@@ -205,7 +205,7 @@ class ProblemsTest {
     record Note(@Text(max = 5) String text) {}
 
     @ResponseStatus(HttpStatus.UNPROCESSABLE_CONTENT)
-    record Wish(
+    record Request(
             @Between(min = 0, max = 9, payload = Unquoted.class)
             int pin,
 
@@ -226,11 +226,11 @@ class ProblemsTest {
             throw new SoldOutException();
         }
 
-        @PostMapping("/wishes")
-        void wish(@Valid @RequestBody Wish wish) {}
+        @PostMapping("/requests")
+        void create(@Valid @RequestBody Request request) {}
 
-        @GetMapping("/wishes/{userId}")
-        void wishes(@PathVariable @UserId String userId, @RequestParam @Between(min = 1, max = 9) int limit) {}
+        @GetMapping("/requests/{userId}")
+        void list(@PathVariable @UserId String userId, @RequestParam @Between(min = 1, max = 9) int limit) {}
 
         @GetMapping("/outage")
         String outage() {
