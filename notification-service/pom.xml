@@ -65,7 +65,7 @@
       <groupId>org.eclipse.angus</groupId>
       <artifactId>angus-mail</artifactId>
     </dependency>
-    <!-- What people write: phone numbers, domains with umlauts, languages. -->
+    <!-- Libraries that normalize user input: phone numbers, international domains and language tags. -->
     <dependency>
       <groupId>com.googlecode.libphonenumber</groupId>
       <artifactId>libphonenumber</artifactId>
@@ -89,12 +89,12 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Normally a dependency of the parts that are excluded above. The SDK loads it even if another one is configured. -->
+    <!-- Normally pulled in by the excluded parts. The SDK loads this JSON factory even if another is configured. -->
     <dependency>
       <groupId>com.google.http-client</groupId>
       <artifactId>google-http-client-jackson2</artifactId>
     </dependency>
-    <!-- Without the XML library of the SDK: with it, Spring MVC would offer XML too. -->
+    <!-- Excludes the SDK's XML library, which would make Spring MVC offer XML too. -->
     <dependency>
       <groupId>com.twilio.sdk</groupId>
       <artifactId>twilio</artifactId>

@@ -8,7 +8,7 @@ highwater:
     metrics: true
   rest:
     customer-routes: GET /notifications, /users/*/preferences
-    # Twilio signs its reports, and the controller checks that.
+    # The status callback needs no token, because the controller verifies Twilio's signature.
     public-routes: POST /providers/sms/reports
   notification:
     # worker: reads orders, makes first attempts, serves REST. dead-letter-worker: retries.
@@ -29,16 +29,16 @@ spring:
     name: ${highwater.notification.modes.${highwater.notification.mode}.name}
   jpa:
     properties:
-      # The validator is for requests. Entities keep their own rules.
+      # Bean Validation applies only to requests. Entities enforce their own invariants.
       jakarta.persistence.validation.mode: none
-      # The driver sends a query with an untyped time by itself, and not with the writes before it.
+      # With an untyped timestamp parameter, the driver sends a query separately from the preceding writes.
       hibernate.type.preferred_instant_jdbc_type: TIMESTAMP_WITH_TIMEZONE
-  # A frozen broker closes no connection. A consumer waits for it so long, and then asks the others.
+  # A frozen broker keeps its connections open. After this timeout, a consumer tries the other brokers.
   kafka.consumer.properties.request.timeout.ms: ${spring.kafka.properties.request.timeout.ms:10000}
   datasource:
     hikari:
       # PostgreSQL takes longer to plan the query for due deliveries than to run it, so it plans once per connection.
-      # This is a statement, because connection poolers refuse it as a login option.
+      # It is set with a statement, because connection poolers reject it as a startup option.
       connection-init-sql: SET plan_cache_mode = force_generic_plan
       data-source-properties:
         # Otherwise the error of a batch quotes its rows, addresses included, in the log and in the dead letter.
@@ -50,14 +50,14 @@ spring:
     redis:
       host: ${highwater.redis.host:localhost}
       port: ${highwater.redis.port:16379}
-      # On a busy machine everything is slow. Without the cache, all would ask the database, and make it slower still.
+      # The timeouts allow for a busy machine, where bypassing the cache would add even more database load.
       connect-timeout: 500ms
       timeout: 1s
       repositories:
         enabled: false
   mail:
-    # spring.mail.host activates real e-mail. A server may take five minutes for each answer and ten after the message
-    # (RFC 5321, 4.5.3.2). If it is given up earlier, it delivers the mail all the same, and the next attempt is a copy.
+    # spring.mail.host activates real e-mail. A server may take five minutes for each reply and ten after the message
+    # (RFC 5321, 4.5.3.2). After an earlier timeout it may still deliver the mail, and the retry would be a duplicate.
     properties:
       mail.smtp.connectiontimeout: 10000
       mail.smtp.timeout: 600000
@@ -73,7 +73,7 @@ server:
 
 management:
   health:
-    # The service works without both.
+    # The service stays healthy without Redis or the mail server.
     redis:
       enabled: false
     mail:

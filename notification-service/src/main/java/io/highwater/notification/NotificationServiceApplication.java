@@ -3,7 +3,7 @@ package io.highwater.notification;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/// One jar, two processes: `--highwater.notification.mode=worker` (the default) or `dead-letter-worker`.
+/// Starts the service as `--highwater.notification.mode=worker` (the default) or `dead-letter-worker`.
 @SpringBootApplication
 public class NotificationServiceApplication {
     public static void main(String[] args) {

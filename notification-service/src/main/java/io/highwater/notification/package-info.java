@@ -1,7 +1,7 @@
-/// Tells customers about their orders, on the channels that they chose.
+/// Notifies customers about their orders, on the channels that they have chosen.
 ///
-/// Four modules: `channel` reaches the outside world, `preferences` knows the channels and addresses of each user,
-/// `delivery` owns each message from the order event to its end, `mode` tells apart the two processes made of one jar.
+/// `channel` calls the providers, `preferences` stores each user's channels and addresses, `template` renders the
+/// texts, `delivery` manages each message's life cycle, and `mode` selects the beans of the jar's two processes.
 @NullMarked
 package io.highwater.notification;
 

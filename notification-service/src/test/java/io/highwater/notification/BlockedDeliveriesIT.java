@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Users have three messages each. The first is due tomorrow, and the others wait behind it.
+/// Tests blocked deliveries. Each user has three: the first is due tomorrow and blocks the other two.
 @Tag("full")
 class BlockedDeliveriesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -33,7 +33,7 @@ class BlockedDeliveriesIT {
     void whatWaitsIsNotRead(String statusOfFirst) {
         processes.inTransaction(() -> {
             insert(1_000, "SENT", "SENT");
-            sql("ANALYZE delivery").update(); // as on a usual day, when next to nothing is open
+            sql("ANALYZE delivery").update(); // typical statistics: almost no delivery is open
             insert(500, statusOfFirst, "PENDING");
 
             assertThat(rowsReadBy(this::postpone)).isLessThan(20_000);
@@ -98,7 +98,7 @@ class BlockedDeliveriesIT {
                 .update();
     }
 
-    /// Of the last user.
+    /// Updates the first delivery of the last user.
     private void changeFirst(String change) {
         sql("UPDATE delivery SET " + change + " WHERE user_id = :user AND subject = '1'")
                 .param("user", order + "PENDING0")

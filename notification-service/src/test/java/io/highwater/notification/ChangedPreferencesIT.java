@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A user changes the preferences while a message waits.
+/// Tests changes of preferences while a delivery is waiting.
 @Tag("full")
 class ChangedPreferencesIT {
     private static final String SWITCHED_OFF = "SMS UNDELIVERABLE dropped: the user has switched off SMS";
@@ -132,7 +132,7 @@ class ChangedPreferencesIT {
         user.awaitDeliveries("SMS SENT");
     }
 
-    /// An earlier look-up would miss it, and it would be sent twice.
+    /// An earlier lookup would miss the SMS, which would then be sent twice.
     @Test
     void anSmsThatWasCutOffStillWaitsUntilTheProviderCanTell() {
         during(Wait.QUIET_HOURS, () -> {
@@ -169,7 +169,7 @@ class ChangedPreferencesIT {
         user.assertReceivedAt(user.newNumber);
     }
 
-    /// The call waits for the row of the fault until the correction is committed.
+    /// The provider call blocks on the fault's row lock until the corrected number is committed.
     @Test
     void aRefusalIsNotFinalWhenTheNumberWasCorrectedDuringTheCall() {
         user.chooses(channels(user.number));

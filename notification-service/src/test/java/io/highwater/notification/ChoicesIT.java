@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What users can choose beside channels, over REST and with real deliveries.
+/// Tests the preferences other than addresses, over REST and with real deliveries.
 @Tag("full")
 class ChoicesIT {
     private static final AtomicLong NUMBERS = new AtomicLong(15_553_000_000L);
@@ -108,7 +108,7 @@ class ChoicesIT {
                 .contains("{\"from\":\"22:00\",\"until\":\"07:30\",\"timeZone\":\"Europe/Berlin\"}")
                 .contains("\"language\":\"de\"");
         var cache = processes.cache();
-        // Reading puts a copy into the cache, which may be slow for a moment.
+        // A read populates the cache, which may be slow for a moment.
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(cache.find(user)).hasValueSatisfying(copy -> {
                     assertThat(copy.choices().channelOrder()).containsExactly(Channel.SMS, Channel.EMAIL);
@@ -209,7 +209,7 @@ class ChoicesIT {
                 .hasSizeLessThan(1_000);
     }
 
-    /// More than there are connections to the database: none may need a second one to be answered.
+    /// The requests outnumber the pool's connections, so none of them may need a second connection.
     @Test
     void manyChangesAtOnceAllSucceed() throws Exception {
         try (var users = TestDatabase.rivals()) {

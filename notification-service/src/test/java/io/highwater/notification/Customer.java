@@ -34,7 +34,7 @@ final class Customer {
 
     private final Processes processes = Processes.RUNNING;
 
-    /// The field `channels` with these numbers or mailboxes.
+    /// Returns the JSON field `channels` with these phone numbers or e-mail addresses.
     static String channels(String... addresses) {
         return Stream.of(addresses)
                 .map(address ->
@@ -70,12 +70,12 @@ final class Customer {
         return event;
     }
 
-    /// @param statement names the user as `:user`
+    /// @param statement SQL in which `:user` is bound to the user id
     JdbcClient.StatementSpec sql(String statement) {
         return processes.jdbc().sql(statement).param("user", id);
     }
 
-    /// Channel, status and last cause of each, as REST shows them.
+    /// Returns the channel, status and last cause of each delivery, from the REST API.
     List<String> deliveries() {
         return processes.deliveries(order).stream()
                 .map(delivery -> {
@@ -100,7 +100,7 @@ final class Customer {
                 .single());
     }
 
-    /// A column of the fake provider's messages, once for each copy.
+    /// Returns a column of the fake provider's messages, repeated for each copy.
     List<String> received(String column) {
         return sql("SELECT m." + column
                         + " FROM stand_in_message m JOIN delivery d ON d.id = m.delivery_id, generate_series(1, copies) WHERE user_id = :user")

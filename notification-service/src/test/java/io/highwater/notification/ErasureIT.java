@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/// An erasure meets each step of a delivery. The system tests' `PersonalDataIT` searches the whole platform.
+/// Tests an erasure at each step of a delivery. The system test `PersonalDataIT` searches the whole platform.
 @ExtendWith(OutputCaptureExtension.class)
 class ErasureIT {
     private final Processes processes = Processes.RUNNING;
@@ -144,7 +144,7 @@ class ErasureIT {
         assertThat(tablesWithData()).isEmpty();
     }
 
-    /// The calls wait for the faults' rows, which the erasure has locked.
+    /// The provider calls block on the faults' rows, which the erasure has locked.
     @Test
     void callsThatAreUnderWayLeaveNothing(CapturedOutput log) {
         user.chooses(channels(user.number, user.mailbox));
@@ -189,7 +189,7 @@ class ErasureIT {
         assertThat(tablesWithData()).containsExactly("contact");
     }
 
-    /// A real deadlock would choose its victim by the clock. The sequence counts beyond the rollback.
+    /// Simulates the deadlock, since a real one's victim depends on timing. The sequence survives the rollback.
     @Test
     void itIsRepeatedAfterADeadlock() {
         user.orders();
@@ -228,7 +228,7 @@ class ErasureIT {
         assertThat(processes.get("/dlq/redrives").findValuesAsString("userId")).contains(user.id);
     }
 
-    /// The listener writes this error to the log and into a header of the dead letter.
+    /// The listener container logs this error and copies it into a header of the dead letter.
     @Test
     void aDeliveryThatTheDatabaseRefusesIsNotQuoted(CapturedOutput log) {
         user.chooses(channels(user.number, user.mailbox));
@@ -245,7 +245,7 @@ class ErasureIT {
         assertThat(processes.delete(user.preferences).statusCode()).isEqualTo(204);
     }
 
-    /// Those that have an address or a text of the user.
+    /// Returns the tables that contain an address or a message text of the user.
     private List<String> tablesWithData() {
         var patterns = Stream.of(user.number, user.mailbox, "Order " + user.order)
                 .map(text -> "%" + text + "%")

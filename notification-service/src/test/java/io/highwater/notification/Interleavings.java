@@ -8,11 +8,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Puts steps into an order by the locks of the database.
+/// Forces the order of concurrent steps with database locks.
 final class Interleavings {
     private Interleavings() {}
 
-    /// Commits, and then waits for what the transaction has started.
+    /// Runs and commits the transaction, and then waits for the future that it returns.
     static void inTransactionBeside(Supplier<CompletableFuture<Void>> transaction) {
         assertThat(Processes.RUNNING
                         .ofWorker(TransactionTemplate.class)
@@ -20,7 +20,7 @@ final class Interleavings {
                 .succeedsWithin(Duration.ofSeconds(30));
     }
 
-    /// Runs `work` beside the current transaction, and returns when something waits for a lock of that.
+    /// Runs `work` on another thread, and returns once a session is blocked by a lock of the current transaction.
     static CompletableFuture<Void> blocked(Runnable work) {
         var jdbc = Processes.RUNNING.jdbc();
         int holder = jdbc.sql("SELECT pg_backend_pid()").query(Integer.class).single();

@@ -35,7 +35,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
 
-/// Every test has users, numbers and orders of its own; all share the two processes.
+/// Tests deliveries end to end. The tests share the two processes, but each has its own users, numbers and orders.
 @ExtendWith(OutputCaptureExtension.class)
 class NotificationsIT {
     private static final AtomicLong NUMBERS = new AtomicLong(15_551_000_000L);
@@ -135,7 +135,7 @@ class NotificationsIT {
         await().atMost(TIMEOUT).until(() -> status(order).equals("SENT"));
     }
 
-    /// And plans are made once, not for each search.
+    /// Also checks that query plans are cached instead of created for each poll.
     @Test
     void lookingForWorkReadsNothingThatIsDone() {
         processes.inTransaction(() -> {
@@ -206,13 +206,13 @@ class NotificationsIT {
         });
     }
 
-    /// As PostgreSQL knows the table on a usual day: next to nothing in it is open.
+    /// Gives the table typical planner statistics, in which almost no delivery is open.
     private void insertSentDeliveries() {
         insertDeliveries(5000, "SENT");
         processes.jdbc().sql("ANALYZE delivery").update();
     }
 
-    /// One each for many users, due tomorrow.
+    /// Inserts one delivery for each of `count` users, due tomorrow.
     private void insertDeliveries(int count, String status) {
         processes
                 .jdbc()
@@ -256,7 +256,7 @@ class NotificationsIT {
                 .hasSize(1);
     }
 
-    /// The messages of an event share them. The listener adds two round trips: the inbox, and the commit check.
+    /// An event's deliveries share both transactions. The listener adds two round trips: inbox, commit check.
     @Test
     void anEventTakesTwoTransactions() {
         processes.assumeRedis();
@@ -270,7 +270,7 @@ class NotificationsIT {
             await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> sent.getAsDouble() >= before + 2);
         };
 
-        // Earlier deliveries, what is due, commit; the leases, what is due, commit; and six writes.
+        // Recipient query, due query, commit; lease check, due query, commit; and six writes.
         new Trips(12, 2).assertTakenBy(meters, notify);
     }
 
@@ -362,7 +362,7 @@ class NotificationsIT {
         assertThat(sentInOrder(user)).isEqualTo(orders);
     }
 
-    /// The driver inserts them with statements of several rows, and PostgreSQL must number those in their order.
+    /// The driver uses multi-row inserts, whose rows PostgreSQL must number in order.
     @Test
     void theMessagesOfOneBatchAlsoLeaveInOrder() {
         prefers("{\"PUSH\": {\"enabled\": true, \"address\": \"device-%s\"}}".formatted(user));
@@ -419,7 +419,7 @@ class NotificationsIT {
         assertThat(copies(processes.deliveries(order).getFirst())).isEqualTo(1);
     }
 
-    /// As if a process had claimed the delivery and died: its lease ran out, and the result of the call is unknown.
+    /// Simulates a process that leased the delivery and died: the lease has expired, and the outcome is unknown.
     private void hearAndCutOff() {
         processes.hear(confirmed(user));
         processes.flush();

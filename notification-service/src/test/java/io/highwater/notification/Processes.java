@@ -46,12 +46,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Both processes of the service in one JVM, without a broker: events are handed to the worker directly, and
-/// [#relay] carries dead letters from the outbox to the dead letter worker. That one starts without a Redis.
+/// Runs both processes of the service in one JVM, without a broker. Events are passed to the worker directly, and
+/// [#relay] passes dead letters from the outbox to the dead letter worker, which runs without Redis.
 final class Processes implements AutoCloseable {
     static {
-        // Seconds. The service closes a connection that idled for five, and a request that meets that moment gets no
-        // answer.
+        // In seconds. The service closes idle connections after five, which would fail a request sent just then.
         System.setProperty("jdk.httpclient.keepalive.timeout", "3");
     }
 
@@ -84,13 +83,13 @@ final class Processes implements AutoCloseable {
                         "--highwater.reviews.enabled=true",
                         "--highwater.notification.delivery.backoff-base=50ms",
                         "--highwater.notification.delivery.backoff-max=200ms",
-                        // The worker keeps its own pace, so that its looks fall between the events that a test counts.
+                        // The worker polls slowly, so that few polls distort the counted round trips.
                         "--highwater.notification.delivery.poll=" + (mode.equals("worker") ? "500ms" : "50ms"),
                         "--highwater.notification.delivery.lost-scan=100ms",
                         "--highwater.notification.guard.time-limit=2s",
                         "--highwater.notification.guard.minimum-calls=1000",
                         "--highwater.notification.preference-cache.open-for=200ms",
-                        // A busy machine makes Redis slow, not useless.
+                        // A busy machine slows Redis down, which must not open the circuit.
                         "--highwater.notification.preference-cache.slow=5s",
                         "--spring.data.redis.timeout=5s",
                         "--spring.data.redis.connect-timeout=5s",
@@ -98,7 +97,7 @@ final class Processes implements AutoCloseable {
                         "--server.port=0");
     }
 
-    /// Hands an event to the worker as its listener would; the id of the event decides whether it is new.
+    /// Passes an event to the worker as its listener would. A repeated `eventId` makes it a duplicate.
     void hear(OrderEvent event, String eventId) {
         hear(event, eventId, "");
     }
@@ -141,7 +140,7 @@ final class Processes implements AutoCloseable {
         worker.getBean(ReviewRequestListener.class).handle(request, envelope);
     }
 
-    /// Lets the SQL of a test see what its transaction has done, and the transaction what that SQL does.
+    /// Flushes and clears the persistence context, so that JPA and the test's SQL see each other's changes.
     void flush() {
         worker.getBean(EntityManager.class).flush();
         worker.getBean(EntityManager.class).clear();
@@ -156,7 +155,7 @@ final class Processes implements AutoCloseable {
         hear(event, UUID.randomUUID().toString());
     }
 
-    /// Carries the dead letters that are new in the outbox to the dead letter worker.
+    /// Passes the new dead letters from the outbox to the dead letter worker.
     void relay() {
         jdbc().sql("SELECT id, payload FROM outbox_event WHERE topic = :topic ORDER BY created_at")
                 .param("topic", Topics.NOTIFICATIONS_DLQ)
@@ -187,7 +186,7 @@ final class Processes implements AutoCloseable {
         return worker.getBean(type);
     }
 
-    /// Without a Redis, so that the cache misses what is changed through it.
+    /// Returns a service without Redis, so that changes through it leave the cache stale.
     PreferenceService preferencesOfOtherInstance() {
         return deadLetterWorker.getBean(PreferenceService.class);
     }
@@ -257,7 +256,7 @@ final class Processes implements AutoCloseable {
         return send(HttpRequest.newBuilder(uri(path)).GET());
     }
 
-    /// @param headers names, each followed by its value
+    /// @param headers alternating header names and values
     HttpResponse<String> put(String path, String body, String... headers) {
         return send(HttpRequest.newBuilder(uri(path))
                 .headers(Stream.concat(Stream.of("Content-Type", "application/json"), Stream.of(headers))

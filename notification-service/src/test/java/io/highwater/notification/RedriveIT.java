@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/// An operator and the dead letters, over REST.
+/// Tests listing and redriving dead letters over REST.
 @Tag("full")
 class RedriveIT {
     private static final AtomicLong NUMBERS = new AtomicLong(15_554_000_000L);
@@ -34,7 +34,7 @@ class RedriveIT {
                 "{\"channels\": {\"SMS\": {\"enabled\": true, \"address\": \"%s\"}}}".formatted(number));
     }
 
-    /// As it happens: the relay reads a commit from the log before others see it.
+    /// The relay can read a commit from the WAL before other sessions see it.
     @Test
     void aDeadLetterThatIsFasterThanItsCommitIsTakenUp() {
         processes.put("/providers/SMS/faults", "{\"recipient\": \"%s\", \"failNext\": 1}".formatted(number));

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// A request for a review is delivered as an event of an order is.
+/// Tests that a review request is delivered like an order event.
 class ReviewRequestIT {
     private final Processes processes = Processes.RUNNING;
     private final Customer user = new Customer();

@@ -1,6 +1,6 @@
 package io.highwater.notification.channel;
 
-/// Masks an address for display: enough to recognise, too little to use.
+/// Masks an address for display, so that it can be recognised but not used.
 public final class AddressMasker {
     private static final int SHOWN = 4;
 

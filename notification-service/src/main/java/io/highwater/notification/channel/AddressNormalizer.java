@@ -5,14 +5,14 @@ import com.google.i18n.phonenumbers.PhoneNumberUtil;
 import com.google.i18n.phonenumbers.PhoneNumberUtil.PhoneNumberFormat;
 import java.util.regex.Pattern;
 
-/// Normalizes addresses as people write and copy them.
+/// Normalizes addresses that users have typed or pasted.
 final class AddressNormalizer {
-    /// Space, and invisible marks, such as those for the direction of a text.
+    /// Whitespace and invisible format characters, such as text direction marks.
     private static final String UNSEEN = "[\\p{Z}\\p{Cf}\\s]";
 
     private static final Pattern AT_ENDS = Pattern.compile("^" + UNSEEN + "+|" + UNSEEN + "+$");
     private static final Pattern ANYWHERE = Pattern.compile(UNSEEN + "+");
-    /// Digits of any script between signs that group them.
+    /// A plus sign followed by digits of any script and grouping punctuation.
     private static final Pattern PHONE_NUMBER = Pattern.compile("[+\uff0b][\\p{Nd}\\p{Pd}().\\[\\]/\u2212]{7,40}");
 
     private AddressNormalizer() {}
@@ -21,7 +21,7 @@ final class AddressNormalizer {
         return AT_ENDS.matcher(address).replaceAll("");
     }
 
-    /// In E.164. A number without its country stays as it is: it could be anybody's.
+    /// Returns the number in E.164, or unchanged if it is malformed or lacks a country code.
     static String phoneNumber(String written) {
         var number = ANYWHERE.matcher(written).replaceAll("");
         if (!PHONE_NUMBER.matcher(number).matches()) {

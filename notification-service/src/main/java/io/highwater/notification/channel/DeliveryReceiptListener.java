@@ -2,14 +2,14 @@ package io.highwater.notification.channel;
 
 import java.util.UUID;
 
-/// Takes the delivery receipts of providers: what became of a message that they had accepted.
+/// Receives delivery receipts, in which a provider reports the outcome of a message that it had accepted.
 public interface DeliveryReceiptListener {
-    /// For a report that does not say which attempt it is about.
+    /// The attempt number for a receipt that does not identify its attempt.
     int LATEST_ATTEMPT = 0;
 
-    /// Does nothing when the delivery is not known, or the report says nothing new.
+    /// Applies a receipt. Does nothing if the delivery is unknown or the receipt adds no information.
     ///
-    /// @param attempt the one that sent the message, as in [OutboundMessage], or [#LATEST_ATTEMPT]
-    /// @param result  [SendResult.Sent] when it has arrived; never [SendResult.Unknown]
+    /// @param attempt the number of the attempt, as in [OutboundMessage], or [#LATEST_ATTEMPT]
+    /// @param result [SendResult.Sent] if the message has arrived; never [SendResult.Unknown]
     void onReceipt(UUID deliveryId, int attempt, SendResult result);
 }

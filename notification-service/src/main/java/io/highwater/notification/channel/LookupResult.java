@@ -1,18 +1,18 @@
 package io.highwater.notification.channel;
 
-/// A provider's answer to "did that message go out?".
+/// The result of querying a provider whether an earlier attempt sent a message.
 public sealed interface LookupResult {
-    /// It did; `reference` is the provider's own name for it.
+    /// The message was sent; `reference` is the provider's id for it.
     record Found(String reference) implements LookupResult {}
 
-    /// The provider took it, and could not deliver it.
+    /// The provider accepted the message but could not deliver it.
     ///
-    /// @param result what that means; neither [SendResult.Sent] nor [SendResult.Unknown]
+    /// @param result the classified failure; neither [SendResult.Sent] nor [SendResult.Unknown]
     record Failed(SendResult result) implements LookupResult {}
 
-    /// The provider has not got it.
+    /// The provider has no record of the message.
     record NotFound() implements LookupResult {}
 
-    /// The provider cannot say now.
+    /// The lookup failed, or the provider does not support lookups.
     record CannotTell(String cause) implements LookupResult {}
 }

@@ -3,40 +3,39 @@ package io.highwater.notification.channel;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Delivers the messages of one channel. Calls block, and may be interrupted when they take too long. Failures are
-/// results, not exceptions; what an adapter throws all the same counts as [SendResult.Unknown].
+/// Delivers the messages of one channel. Calls block, and may be interrupted on timeout. Failures are returned as
+/// results; an exception that is thrown nevertheless counts as [SendResult.Unknown].
 ///
 /// Thread-safety: required.
 public interface Provider {
-    /// The channel served here.
     Channel channel();
 
-    /// Its name, for users and metrics: `twilio`, `stand-in`.
+    /// Returns the provider's name for display and metrics, such as `twilio` or `stand-in`.
     String name();
 
-    /// Hands the message over, with its delivery id as idempotency key where the provider takes one.
+    /// Sends the message, with its delivery id as idempotency key if the provider supports one.
     SendResult send(OutboundMessage message);
 
-    /// Asks whether an earlier attempt of this message went out.
+    /// Queries the provider whether an earlier attempt sent this message.
     LookupResult lookUp(OutboundMessage message);
 
-    /// Why no message can reach an address that has the form of the channel, for the user who enters it. Empty when one
-    /// can, or when that is not known now.
+    /// Returns why a well-formed address is unreachable, worded for the user who enters it. Returns empty if it is
+    /// reachable, or if that cannot be determined now.
     default Optional<String> validationError(String address) {
         return Optional.empty();
     }
 
-    /// How long after an attempt [#lookUp] may still miss what went out.
+    /// Returns how long after an attempt [#lookUp] may still miss a message that was sent.
     default Duration settledAfter() {
         return Duration.ZERO;
     }
 
-    /// Whether it takes only so many calls a second.
+    /// Whether the provider limits the number of calls per second.
     default boolean hasRateLimit() {
         return true;
     }
 
-    /// How long a call may take, where the provider's rules allow more than the usual time limit.
+    /// Returns the timeout that the provider's protocol requires; it applies if it exceeds the configured one.
     default Duration longestCall() {
         return Duration.ZERO;
     }

@@ -3,34 +3,34 @@ package io.highwater.notification.channel;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Calls the provider of a channel, so that a slow or broken one does not affect the others.
+/// Calls each channel's provider in isolation, so that a slow or failing one does not affect the others.
 public interface ProviderGateway {
-    /// How many calls may be under way right now: 0 while the circuit is open or the rate is used up.
+    /// Returns how many concurrent calls are allowed now: 0 while the circuit is open or the rate limit is reached.
     int capacity(Channel channel);
 
-    /// Hands the message over; when `inDoubt`, an earlier attempt may have gone out, and is asked for first wherever
-    /// the channel is not simply sent again.
+    /// Sends the message. If `inDoubt`, an earlier attempt may have sent it, so it is looked up first unless the
+    /// channel is [Channel#resentInDoubt].
     Call send(Channel channel, OutboundMessage message, boolean inDoubt);
 
-    /// Only asks what became of an earlier attempt: [SendResult.Unknown] if the provider cannot tell, and
-    /// [SendResult.Permanent] also if it has not got the message.
+    /// Looks up an earlier attempt without sending. The result is [SendResult.Unknown] if the lookup is
+    /// inconclusive, and [SendResult.Permanent] also if the provider has no record of the message.
     Call lookUp(Channel channel, OutboundMessage message);
 
-    /// As [Provider#validationError].
+    /// Delegates to [Provider#validationError] of the channel's provider.
     Optional<String> validationError(Channel channel, String address);
 
-    /// How long after an attempt that was cut off the provider can tell whether the message went out.
+    /// Returns how long after an attempt a lookup may still miss a message that was sent.
     Duration settledAfter(Channel channel);
 
-    /// The time limit of a guarded call.
+    /// Returns the timeout of a call to the channel's provider.
     Duration timeLimit(Channel channel);
 
-    /// What came of a guarded call.
+    /// The result of a call through the gateway.
     sealed interface Call {
         /// The provider was called.
         record Answered(SendResult result) implements Call {}
 
-        /// The provider was not called, for our own reason: the attempt does not count.
+        /// The bulkhead, rate limiter or circuit breaker rejected the call, which does not count as an attempt.
         record NotPermitted(String cause) implements Call {}
     }
 }

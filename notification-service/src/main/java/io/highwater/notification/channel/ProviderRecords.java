@@ -1,15 +1,16 @@
 package io.highwater.notification.channel;
 
 import java.util.Set;
-/// Stores and erases what providers inside this process have noted about their calls and recipients.
+/// Stores and erases the data that in-process (fake) providers record about their calls and recipients.
 
 public interface ProviderRecords {
-    /// Stores what is new with the current transaction, which is the one that stores the outcomes of these calls. For
-    /// one thread at a time.
+    /// Stores the buffered records in the current transaction, which also stores the outcomes of these calls. Must
+    /// not be called concurrently.
     void store();
 
-    /// Deletes what names an address of the user, with the current transaction. A message is deleted with its delivery.
+    /// Deletes the records that contain an address of the user, in the current transaction. Messages are deleted
+    /// with their deliveries instead.
     ///
-    /// @param addresses those of the user's deliveries
+    /// @param addresses the addresses of the user's deliveries
     void forget(String userId, Set<String> addresses);
 }

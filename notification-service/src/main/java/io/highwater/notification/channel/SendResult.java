@@ -3,23 +3,23 @@ package io.highwater.notification.channel;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The result of handing a message to a provider. `cause` is for people and names neither addresses nor credentials.
+/// The result of sending a message to a provider. A `cause` is human-readable and contains no address or credential.
 ///
-/// Which refusal means what is in one table for each provider; see the README.
+/// The README lists how each provider's error codes are classified.
 public sealed interface SendResult {
-    /// The provider took it; `reference` is the provider's own name for it.
+    /// The provider accepted the message; `reference` is the provider's id for it.
     record Sent(String reference) implements SendResult {}
 
-    /// About the recipient: refused now and always. No such number, no such device.
+    /// A permanent recipient error, such as an unknown number or device.
     record Permanent(String cause) implements SendResult {}
 
-    /// About our own set-up: refused until it is mended. A wrong key, a sender that is not verified.
+    /// A configuration error, such as a wrong key or an unverified sender. Retries fail until it is fixed.
     record Misconfigured(String cause) implements SendResult {}
 
-    /// For a while: it was certainly not sent, and may be later.
+    /// A temporary error: the message was certainly not sent, and a retry may succeed.
     ///
-    /// @param retryAfter how long the provider asks us to wait, if it does
-    /// @param worthwhile for how long after its making a message is tried, even if the usual attempts are used up
+    /// @param retryAfter the wait that the provider requests, if any
+    /// @param worthwhile how long after the delivery's creation retries continue, even beyond the maximum attempts
     record Retryable(String cause, Optional<Duration> retryAfter, Duration worthwhile) implements SendResult {
         public Retryable(String cause, Optional<Duration> retryAfter) {
             this(cause, retryAfter, Duration.ZERO);
@@ -30,9 +30,9 @@ public sealed interface SendResult {
         }
     }
 
-    /// It is unknown whether the message was sent: no answer came, or one that says nothing about it.
+    /// The message may or may not have been sent: the response was missing or inconclusive.
     ///
-    /// @param settledAfter how long until [Provider#lookUp] can tell
+    /// @param settledAfter how long to wait until [Provider#lookUp] is reliable
     record Unknown(String cause, Duration settledAfter) implements SendResult {
         public Unknown(String cause) {
             this(cause, Duration.ZERO);

@@ -1,5 +1,5 @@
-/// Ways to reach a person: the interface that every provider implements, and what may come of a call. Adapters live one
-/// level below: one per real provider, and the local fake provider used where no credentials are given.
+/// The channels, the provider interface and the results of provider calls. The adapters are in subpackages: one per
+/// real provider, and a fake provider for channels without credentials.
 @NullMarked
 package io.highwater.notification.channel;
 

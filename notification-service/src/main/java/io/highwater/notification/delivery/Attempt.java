@@ -6,11 +6,11 @@ import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import java.time.Instant;
 
-/// One attempt and what came of it.
+/// One delivery attempt and its outcome.
 ///
-/// @param number 1 for the first
-/// @param at     when its outcome was known
-/// @param cause  why it failed, for people; empty when it went out
+/// @param number the attempt number, starting at 1
+/// @param at the time at which the outcome was known
+/// @param cause the human-readable reason for the failure; empty if the message was sent
 @Embeddable
 public record Attempt(
         @Column(nullable = false) int number,
@@ -20,7 +20,7 @@ public record Attempt(
         Outcome outcome,
 
         @Column(nullable = false) String cause) {
-    /// Begins the cause of what the user did not want any more.
+    /// The cause prefix of a delivery that was dropped because the user opted out.
     static final String DROPPED = "dropped: ";
 
     /// Whether the user's preferences ended the delivery, and no provider was called.
@@ -28,7 +28,7 @@ public record Attempt(
         return cause.startsWith(DROPPED);
     }
 
-    /// What a [io.highwater.notification.channel.SendResult] comes down to.
+    /// The stored kind of a [io.highwater.notification.channel.SendResult].
     public enum Outcome {
         SENT,
         PERMANENT,

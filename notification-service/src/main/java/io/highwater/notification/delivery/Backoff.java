@@ -3,11 +3,11 @@ package io.highwater.notification.delivery;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/// Exponential backoff with full jitter: the wait is random between nothing and a limit that doubles with each attempt,
-/// so that deliveries that failed together do not come back together.
+/// Exponential backoff with full jitter. The wait is random between zero and a limit that doubles with each attempt, so
+/// that deliveries that failed together are not retried together.
 ///
-/// @param base limit after the first attempt
-/// @param max  limit that is never exceeded
+/// @param base the limit after the first attempt
+/// @param max the maximum limit
 public record Backoff(Duration base, Duration max) {
     public Backoff {
         if (!base.isPositive() || base.compareTo(max) > 0) {
@@ -16,7 +16,7 @@ public record Backoff(Duration base, Duration max) {
         }
     }
 
-    /// The wait after `attempt` attempts, at least 1.
+    /// Returns the wait after the given attempt, numbered from 1.
     public Duration after(int attempt, RandomGenerator random) {
         return Duration.ofNanos(random.nextLong(limitAfter(attempt).toNanos() + 1));
     }

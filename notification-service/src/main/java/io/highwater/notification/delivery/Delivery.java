@@ -27,7 +27,7 @@ import java.util.UUID;
 import org.hibernate.annotations.SQLOrder;
 import org.jspecify.annotations.Nullable;
 
-/// One message on one channel: decides what an attempt's result means. [DeliveryStatus] shows the states.
+/// One message on one channel. Applies the result of each attempt; [DeliveryStatus] shows the state machine.
 @Entity
 @Table(name = "delivery")
 @SqlResultSetMapping(
@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
         entities = @EntityResult(entityClass = Delivery.class),
         columns = @ColumnResult(name = "preferences_version", type = Long.class))
 public class Delivery extends Aggregate<UUID> {
-    /// Begins the cause of what waits for us, so that an operator can select all of it.
+    /// The cause prefix of configuration errors, by which an operator can select all affected deliveries.
     private static final String OUR_SET_UP = "our set-up: ";
 
-    /// Also the idempotency key towards the provider.
+    /// The delivery id, which is also the idempotency key for the provider.
     @Id
     private UUID id;
 
@@ -48,30 +48,29 @@ public class Delivery extends Aggregate<UUID> {
     @Enumerated(EnumType.STRING)
     private DeliveryStatus status;
 
-    /// How many were made.
     private int attempts;
 
-    /// Whether the last attempt may have gone out without our knowing.
+    /// Whether the outcome of the last attempt is unknown, so the message may have been sent.
     private boolean inDoubt;
 
-    /// Earliest time of the next attempt; without meaning once the delivery has ended.
+    /// The earliest time of the next attempt; meaningless once the delivery has ended.
     private Instant dueAt;
 
-    /// How many attempts it had when it was last put off.
+    /// The attempt count at the time the delivery was last postponed.
     @SuppressWarnings("UnusedVariable") // DeliveryRepository.endQuietHours reads the column.
     private int putOffAfter;
 
-    /// Attempts that do not count any more, because an operator redrove the delivery.
+    /// The number of attempts before the last redrive, which do not count towards the maximum.
     private int forgiven;
 
-    /// Held by the process that attempts it now; null when none does.
+    /// The lease of the process that is attempting the delivery; null if there is none.
     @Embedded
     private @Nullable Lease lease;
 
     @Transient
     private boolean cutOff;
 
-    /// The oldest first. A set, because only what is new in it is written.
+    /// The attempts, oldest first. It is a set so that Hibernate inserts only the new elements.
     @ElementCollection
     @CollectionTable(name = "delivery_attempt", joinColumns = @JoinColumn(name = "delivery_id"))
     @SQLOrder("number")
@@ -80,7 +79,7 @@ public class Delivery extends Aggregate<UUID> {
     /// For JPA.
     protected Delivery() {}
 
-    /// A delivery that is due at once.
+    /// Creates a pending delivery that is due immediately.
     public Delivery(UUID id, Notification notification) {
         this.id = id;
         this.notification = notification;
@@ -91,39 +90,38 @@ public class Delivery extends Aggregate<UUID> {
 
     // ---- attempts
 
-    /// Reserves it for one attempt.
+    /// Reserves the delivery for one attempt.
     public void lease(Lease next) {
         cutOff = lease != null;
         lease = next;
     }
 
-    /// Whether the lease before this one ran out without an outcome: its process ended, or lost the database for too
-    /// long.
+    /// Whether the previous lease expired without a stored outcome, after a crash or a long database outage.
     public boolean wasCutOff() {
         return cutOff;
     }
 
-    /// The attempt was not made, and does not count.
+    /// Releases the lease and moves the due time, without counting an attempt.
     public void postpone(Instant until) {
         dueAt = until;
         putOffAfter = attempts;
         lease = null;
     }
 
-    /// The user has another address or language by now. No attempt was made, and the delivery stays due.
+    /// Applies a changed address or language and releases the lease. The delivery stays due; no attempt is counted.
     public void update(Notification current) {
         notification = current;
         lease = null;
     }
 
-    /// The user does not want it any more.
+    /// Ends the delivery as undeliverable, because the user has opted out.
     public void drop(String reason, Instant now) {
         requireOpen();
         end(DeliveryStatus.UNDELIVERABLE, Outcome.PERMANENT, Attempt.DROPPED + reason, now);
     }
 
-    /// The provider was only asked about the attempt in doubt. A refusal says nothing about the user's new address, so
-    /// it just ends the doubt.
+    /// Applies the result of looking up the attempt in doubt. A permanent failure does not apply to the user's new
+    /// address, so it only resolves the doubt and makes the delivery due at once.
     public void onLookUp(SendResult result, Instant now, RetryPolicy retries) {
         requireOpen();
         if (result instanceof SendResult.Permanent(String cause)) {
@@ -134,9 +132,9 @@ public class Delivery extends Aggregate<UUID> {
         }
     }
 
-    /// The provider was called.
+    /// Records an attempt with the provider's result, and changes the status accordingly.
     ///
-    /// @throws IllegalStateException when no attempt was to be made in this state
+    /// @throws IllegalStateException if the status is neither `PENDING` nor `RETRYING`
     public void on(SendResult result, Instant now, RetryPolicy retries) {
         requireOpen();
         switch (result) {
@@ -151,11 +149,11 @@ public class Delivery extends Aggregate<UUID> {
         }
     }
 
-    /// The provider reports on a message that it had taken. A failure is no better than a refusal, and either result
-    /// ends a doubt. A report that overtakes the provider's answer ends the lease, so the answer is not stored.
+    /// Applies a delivery receipt, which resolves its attempt's doubt. A reported failure counts as a rejected
+    /// call. A receipt that overtakes the provider's response ends the lease, so the response is ignored.
     ///
-    /// @param attempt the one that sent the message, or [DeliveryReceiptListener#LATEST_ATTEMPT]
-    /// @return false when the report says nothing new, and the delivery stays as it is
+    /// @param attempt the number of the attempt that sent the message, or [DeliveryReceiptListener#LATEST_ATTEMPT]
+    /// @return false if the receipt adds no information, and the delivery is unchanged
     public boolean onReceipt(int attempt, SendResult result, Instant now, RetryPolicy retries) {
         var latest = lease == null ? attempts : attempts + 1;
         var reported = attempt == DeliveryReceiptListener.LATEST_ATTEMPT ? latest : attempt;
@@ -168,9 +166,9 @@ public class Delivery extends Aggregate<UUID> {
         }
         on(result, now, retries);
         if (before == DeliveryStatus.PARKED && !status.hasEnded()) {
-            status = DeliveryStatus.PARKED; // It is in the hands of an operator.
+            status = DeliveryStatus.PARKED; // Only an operator may resume a parked delivery.
         }
-        // A later attempt may have sent another copy, so the provider is asked before the next one.
+        // A later attempt may have sent another copy, so the delivery stays in doubt.
         inDoubt = reported < latest && status.isDeadLetter();
         return true;
     }
@@ -182,17 +180,17 @@ public class Delivery extends Aggregate<UUID> {
         return (status == DeliveryStatus.SENT || inDoubt || lease != null) && !hasFailedSince(attempt);
     }
 
-    /// Then the fate of that attempt's message is known, and what has gone out since is another message.
+    /// Whether this or a later attempt has definitely failed, which makes a failure receipt for it obsolete.
     private boolean hasFailedSince(int attempt) {
         return history.stream()
                 .filter(each -> each.number() >= attempt)
                 .anyMatch(each -> each.outcome() != Outcome.SENT && each.outcome() != Outcome.UNKNOWN);
     }
 
-    /// An attempt was cut off: its process ended before the outcome was stored. The next one is made in the
-    /// delivery's own turn, since nothing says that the provider fails.
+    /// Records an attempt whose process ended before the outcome was stored. The delivery is retried without being
+    /// dead-lettered, since nothing indicates a provider failure.
     ///
-    /// @param settledAfter how long until the provider can tell whether the message went out
+    /// @param settledAfter how long to wait until a lookup at the provider is reliable
     public void onCutOff(Instant now, Duration settledAfter, RetryPolicy retries) {
         requireOpen();
         addAttempt(Outcome.UNKNOWN, "cut off before the outcome was stored", now);
@@ -227,7 +225,7 @@ public class Delivery extends Aggregate<UUID> {
 
     private void addAttempt(Outcome outcome, String cause, Instant now) {
         if (attempts == 0) {
-            history = new LinkedHashSet<>(); // JPA would read the stored set, which is empty, before it adds to it.
+            history = new LinkedHashSet<>(); // Otherwise JPA would load the empty set before adding to it.
         }
         attempts++;
         inDoubt = outcome == Outcome.UNKNOWN;
@@ -243,9 +241,9 @@ public class Delivery extends Aggregate<UUID> {
 
     // ---- the dead letter worker
 
-    /// Hands the dead letter to the worker, which retries it when it is due.
+    /// Moves a dead-lettered delivery to `RETRYING`, so that the dead letter worker attempts it at `due`.
     ///
-    /// @return false when it is none any more, and stays as it is
+    /// @return false if the delivery has another status, and is unchanged
     public boolean scheduleRetry(Instant due) {
         if (status != DeliveryStatus.DEAD_LETTERED) {
             return false;
@@ -255,7 +253,7 @@ public class Delivery extends Aggregate<UUID> {
         return true;
     }
 
-    // ---- to read
+    // ---- accessors
 
     @Override
     public UUID getId() {
@@ -282,7 +280,7 @@ public class Delivery extends Aggregate<UUID> {
         return dueAt;
     }
 
-    /// The attempts so far, the oldest first.
+    /// Returns the attempts so far, oldest first.
     public List<Attempt> history() {
         return List.copyOf(history);
     }

@@ -1,4 +1,4 @@
 package io.highwater.notification.delivery;
 
-/// An application event: the current transaction has created a delivery.
+/// An application event that signals that the current transaction has created a delivery.
 public record DeliveryDueEvent() {}

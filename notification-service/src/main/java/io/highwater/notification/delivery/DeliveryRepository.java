@@ -10,33 +10,30 @@ import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Stores and finds deliveries. What is read for update stays locked until the end of the transaction.
+/// Stores and finds deliveries. Rows that are read for update stay locked until the transaction ends.
 public interface DeliveryRepository extends Repository<Delivery, UUID> {
     Delivery save(Delivery delivery);
 
-    /// The channels that have a delivery about an event.
+    /// Returns the channel and status of each delivery of an event.
     @Query("SELECT d.notification.channel, d.status FROM Delivery d WHERE d.notification.eventId = :eventId")
     List<ChannelStatus> findChannels(String eventId);
 
-    /// Where the delivery on a channel stands.
     record ChannelStatus(Channel channel, DeliveryStatus status) {}
 
-    /// The ids are an array, so that there is one statement to prepare however many they are.
+    /// Finds and locks deliveries. The ids are bound as an array, so that one prepared statement fits any count.
     @Query(nativeQuery = true, value = "SELECT * FROM delivery WHERE id = ANY (:ids) ORDER BY id FOR NO KEY UPDATE")
     List<Delivery> findForUpdate(UUID[] ids);
 
-    /// Due deliveries in this status. Of one user's deliveries on a channel only the oldest that has not ended,
-    /// whichever process handles it: so what comes after a dead letter waits until that has arrived or is parked.
-    /// Those that an operator redrove are late anyway: only others of their kind wait for them.
-    /// Passes over what others have leased.
+    /// Finds and locks the due deliveries in this status that are not leased. Per user and channel, only the oldest
+    /// open delivery qualifies, whichever process handles it, so later ones wait until a dead letter is sent or
+    /// parked. Redriven deliveries are late anyway, and block only other redriven ones.
     ///
-    /// The SQL function `if_open` leads PostgreSQL to the indexes of what has not ended. `OFFSET 0` keeps it from
-    /// joining all that is open with itself, which takes seconds when a thousand deliveries wait: it
-    /// looks each one's turn up instead.
+    /// The SQL function `if_open` makes PostgreSQL use the partial indexes of open deliveries. `OFFSET 0` forces an
+    /// index lookup per row instead of a self-join, which takes seconds with a thousand waiting deliveries.
     ///
-    /// @param status   [DeliveryStatus#PENDING] or [DeliveryStatus#RETRYING]
-    /// @param channels where there is room for more
-    /// @param rooms    for how many, by channel
+    /// @param status [DeliveryStatus#PENDING] or [DeliveryStatus#RETRYING]
+    /// @param channels the channels with free capacity
+    /// @param rooms the free capacity of each of these channels
     /// @return each delivery with the version of its user's preferences
     @NativeQuery(sqlResultSetMapping = "Delivery.due", value = """
         SELECT due.*, coalesce((SELECT version FROM preference WHERE user_id = due.user_id), 0) AS preferences_version
@@ -55,13 +52,13 @@ public interface DeliveryRepository extends Repository<Delivery, UUID> {
         """)
     List<Object[]> findDue(String status, String[] channels, Integer[] rooms, Instant now);
 
-    /// Puts off first attempts that wait behind another delivery of their user, so that [#findDue] does not read them:
-    /// until that one is due, and at least for as long as they have waited, up to an hour. When it ends,
-    /// the trigger `make_next_delivery_due` undoes this. It is locked here, so that it cannot end
-    /// without seeing the change.
+    /// Postpones first attempts that are blocked by an older delivery of their user, so that [#findDue] skips them.
+    /// They wait until the blocker is due, and at least as long as they have waited so far, up to an hour. When the
+    /// blocker ends, the trigger `make_next_delivery_due` undoes this. The blocker is locked here, so that it
+    /// cannot end without seeing the postponement.
     ///
-    /// @param limit how many deliveries of each channel are looked at, the longest due first
-    /// @return how many were put off
+    /// @param limit how many deliveries per channel are checked, the most overdue first
+    /// @return the number of postponed deliveries
     @Modifying
     @Transactional
     @Query(nativeQuery = true, value = """
@@ -87,10 +84,8 @@ public interface DeliveryRepository extends Repository<Delivery, UUID> {
         """)
     int postponeBlocked(String[] channels, Instant dueBefore, Instant now, int limit);
 
-    /// Schedules the retry of all that are [DeliveryStatus#DEAD_LETTERED] and were due before `dueBefore`; they are
-    /// due at `dueAt`.
-    ///
-    /// @return how many
+    /// Schedules a retry at `dueAt` for each [DeliveryStatus#DEAD_LETTERED] delivery that was due before
+    /// `dueBefore`, and returns their count.
     @Modifying
     @Transactional
     @Query("""
@@ -99,10 +94,10 @@ public interface DeliveryRepository extends Repository<Delivery, UUID> {
         """)
     int scheduleRetriesDueBefore(Instant dueBefore, Instant dueAt);
 
-    /// Makes the user's deliveries due that were put off, and those that are leased and may be put off just now. The
-    /// wait after an attempt stays: before its end, the provider may not know of a message in doubt.
+    /// Makes the user's postponed deliveries due, and also leased ones, which may be about to be postponed. The
+    /// backoff after an attempt is kept, because an earlier lookup could miss a message in doubt.
     ///
-    /// @return how many
+    /// @return the number of updated deliveries
     @Modifying
     @Transactional
     @Query(nativeQuery = true, value = """
@@ -113,10 +108,10 @@ public interface DeliveryRepository extends Repository<Delivery, UUID> {
         """)
     int endQuietHours(String userId, Instant dueAt);
 
-    /// Deletes the oldest deliveries that were created before then and have ended, delivered or not. The ids are an
-    /// array: for `IN`, PostgreSQL expects so many of them that it reads the whole table.
+    /// Deletes the oldest ended deliveries, sent or not, that were created before the given time. The ids form an
+    /// array, because with `IN` PostgreSQL overestimates their number and scans the whole table.
     ///
-    /// @return how many, `limit` at most
+    /// @return the number of deleted deliveries, at most `limit`
     @Modifying
     @Transactional
     @Query(nativeQuery = true, value = """
@@ -129,7 +124,7 @@ public interface DeliveryRepository extends Repository<Delivery, UUID> {
 
     /// Deletes the user's deliveries in any status, with their attempts and the fake provider's messages.
     ///
-    /// @return their addresses
+    /// @return the distinct addresses of the deleted deliveries
     @Query(nativeQuery = true, value = """
         WITH deleted AS (
             DELETE FROM delivery

@@ -7,16 +7,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Settings under `highwater.notification.delivery`.
 ///
-/// @param lease       how long a claim lasts; a channel whose calls may take longer has twice their time limit
-/// @param poll        how often to look for deliveries that no event signals: retries that fell due, expired leases
-/// @param hold        how long a delivery rests that the guard did not let through
-/// @param maxAttempts all attempts of one delivery, the first included
-/// @param backoffBase limit of the wait after the first attempt, doubled after each
-/// @param backoffMax  limit of every wait
+/// @param lease the lease duration; a channel uses twice its call timeout if that is longer
+/// @param poll the polling interval for deliveries that no event signals: due retries and expired leases
+/// @param hold how long a delivery is postponed if the bulkhead, rate limiter or circuit breaker rejects it
+/// @param maxAttempts the maximum attempts per delivery, including the first
+/// @param backoffBase the maximum wait after the first attempt, doubled after each further one
+/// @param backoffMax the upper limit of the backoff
 /// @param maxRedrives how often an operator may redrive the same delivery
-/// @param lostAfter   how long after its time a failed delivery is retried without its dead letter
-/// @param keep        how long a delivery that has ended stays stored, dead letters included; 0 is for ever. It must be
-///                    longer than the inbox remembers an event, or a repeated event would notify again
+/// @param lostAfter how long after its due time a failed delivery is retried if its dead letter has not arrived
+/// @param keep how long ended deliveries are stored, including dead letters; 0 is forever. It must exceed the inbox
+///     retention, or a redelivered event would notify the user again
 @ConfigurationProperties("highwater.notification.delivery")
 public record DeliverySettings(
         @DefaultValue("30s") Duration lease,

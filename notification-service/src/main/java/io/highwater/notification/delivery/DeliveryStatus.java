@@ -7,34 +7,34 @@ package io.highwater.notification.delivery;
 /// PENDING ───┼─ permanent ───────────────────────────────────────► UNDELIVERABLE
 ///            ├─ misconfigured ───────────────────────────────────► PARKED
 ///            └─ retryable, unknown ─► DEAD_LETTERED
-///                                          │ scheduled, by its dead letter or when that does not come
+///                                          │ dead letter consumed, or presumed lost
 ///            ┌─ sent ─► SENT               ▼
 ///            ├─ permanent ─► UNDELIVERABLE ◄── RETRYING ◄─┐
 ///            └─ misconfigured, last attempt ─► PARKED      └─ retryable, unknown
 /// ```
 ///
-/// The worker attempts `PENDING` once; the dead letter worker attempts `RETRYING` until the attempts are used up. An
-/// operator can bring any dead letter back to `RETRYING`, with all attempts before it.
+/// The worker attempts `PENDING` once; the dead letter worker attempts `RETRYING` up to the maximum attempts. An
+/// operator can redrive any dead letter to `RETRYING`, with a full set of new attempts.
 public enum DeliveryStatus {
-    /// Waits for its first attempt, or for one in place of an attempt that was cut off.
+    /// Waits for its first attempt, or for the repetition of one whose outcome was never stored.
     PENDING,
-    /// Failed and published on the dead letter topic.
+    /// Failed and was published to the dead letter topic.
     DEAD_LETTERED,
-    /// In the hands of the dead letter worker.
+    /// Is being retried by the dead letter worker.
     RETRYING,
-    /// The provider has it. Final, unless it reports later that it could not deliver it: that is a failed attempt.
+    /// Accepted by the provider. Final, unless a receipt reports a failure, which counts as a failed attempt.
     SENT,
-    /// The provider refuses it for good, or the user does not want it any more; final.
+    /// Rejected permanently by the provider, or dropped after an opt-out; final.
     UNDELIVERABLE,
-    /// Given up after the last attempt, or refused because of our own set-up; waits for an operator.
+    /// Failed its last attempt or hit a configuration error; waits for an operator.
     PARKED;
 
-    /// Whether nothing happens any more unless an operator wants it.
+    /// Whether no further attempt is scheduled.
     public boolean hasEnded() {
         return this == SENT || this == UNDELIVERABLE || this == PARKED;
     }
 
-    /// Whether it failed and has not ended well.
+    /// Whether the delivery has failed and can still be retried or redriven.
     public boolean isDeadLetter() {
         return this == DEAD_LETTERED || this == RETRYING || this == PARKED;
     }

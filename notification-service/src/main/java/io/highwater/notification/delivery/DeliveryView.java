@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/// A delivery as shown over REST.
+/// The REST representation of a delivery.
 ///
-/// @param seq               its number in order of arrival
-/// @param type              type of the event that caused it, `OrderShipped.v1`
-/// @param address           masked
-/// @param nextAttemptAt     absent once final
-/// @param redrives          how often an operator redrove it
-/// @param duplicatePossible whether an attempt of unknown outcome was followed by another: the user may have got two
+/// @param seq the sequence number, in order of creation
+/// @param type the type of the causing event, such as `OrderShipped.v1`
+/// @param address the masked address
+/// @param nextAttemptAt absent once the delivery has ended
+/// @param redrives how often an operator has redriven the delivery
+/// @param duplicatePossible whether the message was resent after an unknown outcome, so it may have arrived twice
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record DeliveryView(
         @JsonIgnore long seq,

@@ -10,21 +10,18 @@ import java.util.UUID;
 
 /// Finds and counts deliveries for REST and metrics.
 public interface DeliveryViewRepository {
-    /// The newest first.
+    /// Returns the matching deliveries, newest first.
     List<DeliveryView> find(Filter filter, int limit);
 
-    /// How many are in this status.
     long count(DeliveryStatus status);
 
-    /// What to look for; what is empty does not matter.
+    /// Search criteria for deliveries. Empty ones are ignored, and a set matches any of its elements.
     ///
-    /// @param statuses  any of these
-    /// @param ids       any of these
-    /// @param cause     part of the last attempt's cause, in any case
-    /// @param since     only what was created then or later
-    /// @param until     only what was created before
-    /// @param type      event type, with or without version
-    /// @param beforeSeq only deliveries older than the one of this number
+    /// @param cause a substring of the last attempt's cause, ignoring case
+    /// @param since the earliest creation time, inclusive
+    /// @param until the latest creation time, exclusive
+    /// @param type the event type, with or without version
+    /// @param beforeSeq the exclusive upper limit of the sequence number
     record Filter(
             Set<UUID> ids,
             Optional<String> userId,

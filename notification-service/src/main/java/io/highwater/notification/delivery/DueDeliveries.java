@@ -2,9 +2,9 @@ package io.highwater.notification.delivery;
 
 import java.time.Instant;
 
-/// Tells the jobs that poll whether they have anything to do, with one query and without a transaction.
+/// Lets polling jobs check for due deliveries with one query and without a transaction.
 public interface DueDeliveries {
-    /// Whether a delivery in this status is due at that time. It may be leased, or wait behind another.
+    /// Whether a delivery in this status is due at the given time, even if it is leased or blocked by an older one.
     ///
     /// Also true on a read-only server, such as a former primary that lacks the newer deliveries. The caller's
     /// write then fails, which makes the pool replace the connection.

@@ -4,9 +4,9 @@ import jakarta.persistence.Embeddable;
 import java.time.Instant;
 import java.util.UUID;
 
-/// The exclusive right to attempt a delivery for a while.
+/// The exclusive, time-limited right to attempt a delivery.
 ///
-/// @param leaseId    fences the outcome: it is stored only while the lease is still this one
-/// @param leaseUntil after it, others may attempt the delivery
+/// @param leaseId the fencing token: an outcome is stored only if the delivery still has this lease
+/// @param leaseUntil the expiry time, after which other processes may attempt the delivery
 @Embeddable
 public record Lease(UUID leaseId, Instant leaseUntil) {}

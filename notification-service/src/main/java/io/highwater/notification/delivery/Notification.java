@@ -11,13 +11,13 @@ import jakarta.persistence.Enumerated;
 import java.time.Instant;
 import java.util.UUID;
 
-/// The message and its recipient. Address and text follow the user's preferences; the rest never changes.
+/// A message and its recipient. Address and text follow the user's preferences; the other fields never change.
 ///
-/// @param eventId     `ce_id` of the event that caused it
-/// @param eventType   its type with version, `OrderShipped.v1`
-/// @param event       its JSON; empty when an earlier release made the delivery
-/// @param address     stored before the provider is called, so that a message in doubt can be looked up
-/// @param traceparent W3C trace context of the event's handling; empty when not traced
+/// @param eventId the `ce_id` of the causing event
+/// @param eventType the event's type with version, such as `OrderShipped.v1`
+/// @param event the event's JSON payload; empty if an earlier release created the delivery
+/// @param address stored before the provider is called, so that a message in doubt can be looked up
+/// @param traceparent the W3C trace context in which the event was handled; empty if it was not traced
 @Embeddable
 public record Notification(
         @Column(updatable = false) String eventId,
@@ -33,7 +33,7 @@ public record Notification(
         @Embedded MessageText text,
         @Column(updatable = false) String traceparent,
         @Column(updatable = false) Instant createdAt) {
-    /// The same notification on another channel.
+    /// Returns a copy for another channel and address, created at `now`.
     public Notification on(Channel other, String itsAddress, Instant now) {
         return new Notification(eventId, eventType, event, orderId, userId, other, itsAddress, text, traceparent, now);
     }
@@ -43,12 +43,12 @@ public record Notification(
                 eventId, eventType, event, orderId, userId, channel, newAddress, newText, traceparent, createdAt);
     }
 
-    /// The event's type without its version.
+    /// Returns the event type without its version.
     public String eventName() {
         return MessageTypes.nameOf(eventType);
     }
 
-    /// For the log: `e-mail to carol`.
+    /// Returns a description for log lines, such as `e-mail to carol`.
     public String describe() {
         var kind = switch (channel) {
             case PUSH -> "push";
@@ -58,7 +58,7 @@ public record Notification(
         return kind + " to " + userId;
     }
 
-    /// Without address and body, which must not reach a log.
+    /// Omits the address and body, which must not be logged.
     @Override
     public String toString() {
         return "Notification[%s %s %s]".formatted(eventId, eventType, channel);

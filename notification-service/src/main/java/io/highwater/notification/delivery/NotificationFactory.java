@@ -27,7 +27,7 @@ public class NotificationFactory {
         this.clock = clock;
     }
 
-    /// One for each channel on which the user wants to hear of the event first.
+    /// Creates a notification per enabled channel, or only the first of a channel order; none if opted out.
     public List<Notification> create(CustomerEvent event, Envelope envelope, Preferences userPreferences) {
         if (!userPreferences.wants(MessageTypes.nameOf(envelope.type()))) {
             return List.of();
@@ -50,7 +50,7 @@ public class NotificationFactory {
                 .toList();
     }
 
-    /// With the address and in the language that the user has now; an equal one when neither has changed.
+    /// Returns the notification with the user's current address and language; an equal one if neither has changed.
     public Notification updated(Notification notification, Preferences userPreferences) {
         return notification.with(
                 userPreferences.addressInPlaceOf(notification.address(), notification.channel()),

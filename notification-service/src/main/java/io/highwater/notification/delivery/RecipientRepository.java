@@ -2,14 +2,15 @@ package io.highwater.notification.delivery;
 
 import java.time.Instant;
 
-/// Reads what must be known of a user before an event becomes deliveries.
+/// Reads the state of a user that decides whether an event creates deliveries.
 public interface RecipientRepository {
-    /// Until the transaction ends, the user cannot be erased: the erasure would miss its deliveries.
+    /// Reads the recipient, and blocks an erasure until commit, because it would miss the new deliveries.
     Recipient lock(String userId, String eventId, Instant happenedAt);
 
-    /// The user of an event.
+    /// The state of the user that an event concerns.
     ///
-    /// @param erasedSince whether the user was erased after it had happened
-    /// @param alreadyNotified whether it has deliveries. Those that this transaction has not flushed do not count.
+    /// @param erasedSince whether the user was erased after the event occurred
+    /// @param alreadyNotified whether the event already has deliveries, not counting unflushed ones of this
+    ///     transaction
     record Recipient(long preferencesVersion, boolean erasedSince, boolean alreadyNotified) {}
 }

@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// How often and when to try again.
+/// The number and timing of a delivery's retries.
 ///
-/// @param maxAttempts all attempts of one delivery, the first included
-/// @param random      source of the jitter
+/// @param maxAttempts the maximum attempts per delivery, including the first
+/// @param random the source of the jitter
 public record RetryPolicy(int maxAttempts, Backoff backoff, RandomGenerator random) {
-    /// A provider that asks for more is asked again all the same.
+    /// The cap on the wait that a provider can request.
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofHours(1);
 
-    /// For what is worth more than the usual attempts: a greylist lets a message pass after minutes or hours.
+    /// The backoff beyond `maxAttempts`, for errors such as greylisting, which clears after minutes or hours.
     private static final Backoff SLOW_BACKOFF = new Backoff(Duration.ofMinutes(10), Duration.ofHours(2));
 
     public RetryPolicy {
@@ -25,7 +25,7 @@ public record RetryPolicy(int maxAttempts, Backoff backoff, RandomGenerator rand
         return attempt >= maxAttempts;
     }
 
-    /// The wait after `attempt` attempts: the backoff, or longer when the provider asked for it.
+    /// Returns the wait after the given attempt: the backoff, or the provider's `retryAfter` if that is longer.
     Duration waitAfter(int attempt, Optional<Duration> retryAfter) {
         var wait = isLast(attempt)
                 ? SLOW_BACKOFF.after(attempt - maxAttempts + 1, random)

@@ -1,7 +1,7 @@
-/// Each message on each channel, from the order event that causes it to its end: sent, undeliverable or parked.
+/// The life cycle of each message on each channel, from its order event until it is sent, undeliverable or parked.
 ///
 /// [io.highwater.notification.delivery.Delivery] holds the rules;
-/// [io.highwater.notification.delivery.dispatch.DeliveryDispatcher] claims what is due and hands it to the providers.
+/// [io.highwater.notification.delivery.dispatch.DeliveryDispatcher] leases and sends the due deliveries.
 @NullMarked
 package io.highwater.notification.delivery;
 

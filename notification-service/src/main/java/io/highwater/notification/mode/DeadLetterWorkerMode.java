@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 
-/// Present in the dead letter worker only: the slower process that takes failed deliveries from their topic and tries
-/// them again until they arrive or are parked.
+/// Registers a bean only in the dead letter worker: the slower process that consumes the dead letter topic and retries
+/// failed deliveries until they are sent or parked.
 @Documented
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 
-/// Present in the worker only: the process that listens to the orders' events, makes the first attempt of each delivery
-/// and answers REST.
+/// Registers a bean only in the worker: the process that consumes order events, makes the first attempt of each
+/// delivery and serves the REST API.
 @Documented
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,4 +1,4 @@
-/// The two processes made of this one jar, told apart by `highwater.notification.mode`.
+/// Bean conditions for the jar's two modes, which `highwater.notification.mode` selects.
 @NullMarked
 package io.highwater.notification.mode;
 

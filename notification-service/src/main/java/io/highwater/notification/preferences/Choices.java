@@ -10,11 +10,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a user can choose.
+/// The notification settings that a user can change.
 ///
-/// @param channelOrder one channel at a time, the next only when the one before cannot deliver; empty: all at once
-/// @param optOut       names of events the user does not want to hear of: `OrderPlaced`
-/// @param language     of the texts: `en`
+/// @param channelOrder the fallback order, in which one channel is used at a time; if empty, all are used at once
+/// @param optOut the names of the events that the user has opted out of, such as `OrderPlaced`
+/// @param language the language of the messages, such as `en`
 public record Choices(
         Map<Channel, Contact> contacts,
         List<Channel> channelOrder,
@@ -31,14 +31,14 @@ public record Choices(
         optOut = Collections.unmodifiableSet(new TreeSet<>(optOut));
     }
 
-    /// Only channels; everything else as for a user without preferences.
+    /// Creates choices with these contacts and defaults for everything else.
     public static Choices of(Map<Channel, Contact> contacts) {
         return new Choices(contacts, List.of(), Set.of(), null, DEFAULT_LANGUAGE);
     }
 
-    /// The channels that a notification takes: every one that is on, or the first of the user's order.
+    /// Returns the channels for a notification: all enabled ones, or only the first if there is a channel order.
     ///
-    /// @param failed those that could not deliver this notification
+    /// @param failed the channels to skip, because they could not deliver this notification
     public List<Channel> channelsExcept(Set<Channel> failed) {
         var usable = inOrder().filter(channel -> !failed.contains(channel));
         return (channelOrder.isEmpty() ? usable : usable.limit(1)).toList();

@@ -1,11 +1,11 @@
 package io.highwater.notification.preferences;
 
-/// One channel of one user.
+/// A user's settings for one channel.
 ///
-/// @param enabled whether the user wants messages there
-/// @param address in the channel's form; empty when none is known, which a disabled channel may
+/// @param enabled whether the user wants messages on this channel
+/// @param address the address in the channel's format; may be empty only if the channel is disabled
 public record Contact(boolean enabled, String address) {
-    /// Without the address, which must not reach a log.
+    /// Omits the address, which must not be logged.
     @Override
     public String toString() {
         return "Contact[enabled=" + enabled + "]";

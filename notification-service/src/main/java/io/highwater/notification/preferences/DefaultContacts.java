@@ -5,17 +5,17 @@ import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// How to reach users without preferences: by e-mail and push, under addresses made from the user id. Settings
-/// under `highwater.notification.default-contacts`; `{userId}` is replaced.
+/// Templates for the e-mail and push addresses of users without preferences, under
+/// `highwater.notification.default-contacts`. `{userId}` is replaced with the user id.
 ///
-/// @param email the mailbox; the default is in a domain that can never exist (RFC 2606)
-/// @param push  the registration token
+/// @param email the e-mail address; the default uses a reserved domain that can never exist (RFC 2606)
+/// @param push the registration token
 @ConfigurationProperties("highwater.notification.default-contacts")
 public record DefaultContacts(
         @DefaultValue("{userId}@customers.invalid") String email,
         @DefaultValue("device-of-{userId}") String push) {
     Map<Channel, Contact> of(String userId) {
-        // An id may have characters that cannot stand before the @ of an address.
+        // A user id may contain characters that are not allowed before the @ of an address.
         String mailbox = email.contains("@")
                 ? userId.replace("%", "%25").replace("@", "%40").replace(":", "%3A")
                 : userId;

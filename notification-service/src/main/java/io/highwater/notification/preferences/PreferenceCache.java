@@ -2,11 +2,11 @@ package io.highwater.notification.preferences;
 
 import java.util.Optional;
 
-/// Caches preferences. Never fails: what it cannot do it leaves undone.
+/// A best-effort cache of preferences. Its operations never throw; a failed one has no effect.
 public interface PreferenceCache {
-    /// The copy, or empty when there is none to be had in short time.
+    /// Returns the cached preferences, or empty if there are none or the cache is unavailable.
     Optional<Preferences> find(String userId);
 
-    /// Keeps a copy, unless a newer version is there already.
+    /// Caches the preferences, unless a newer version is already cached.
     void put(Preferences preferences);
 }

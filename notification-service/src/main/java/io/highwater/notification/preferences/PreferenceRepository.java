@@ -5,17 +5,15 @@ import java.util.Optional;
 
 /// Stores and finds preferences.
 public interface PreferenceRepository {
-    /// The stored preferences; empty when the user never set any.
+    /// Returns the stored preferences, or empty if the user never set any.
     Optional<Preferences> find(String userId);
 
-    /// Replaces the user's choices.
-    ///
-    /// @return what is stored now, with its new version
+    /// Replaces the user's choices, and returns the stored preferences with their new version.
     Preferences save(String userId, Choices choices);
 
-    /// Replaces the user's choices by none, and keeps the time. Waits for the transactions that make deliveries for
-    /// the user; new ones wait for the current transaction.
+    /// Clears the user's choices and records the erasure time. Waits for transactions that are creating deliveries
+    /// for the user, and blocks new ones until the current transaction ends.
     ///
-    /// @return what is stored now, with its new version
+    /// @return the cleared preferences with their new version
     Preferences erase(String userId, Instant now);
 }

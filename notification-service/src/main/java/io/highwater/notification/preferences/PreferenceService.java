@@ -11,13 +11,13 @@ import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Reads preferences through the cache, and writes them past it.
+/// Reads preferences through the cache, and writes them to the database first.
 ///
-/// A copy counts only if it has the stored version, which callers get with a query that they make anyway. So one that
-/// has missed a change does no harm. A reader cannot put an erased address back: the cache refuses lower versions.
+/// A cache entry is used only if it has the stored version, which callers read with a query that they run anyway, so
+/// stale entries are harmless. A reader cannot restore an erased address, because the cache rejects lower versions.
 @Service
 public class PreferenceService {
-    /// An erasure locks all that belongs to a user, and other transactions lock some of it in their own order.
+    /// Retries an erasure after a deadlock: it locks all rows of a user, which others lock in a different order.
     private static final RetryTemplate AFTER_DEADLOCK = new RetryTemplate(RetryPolicy.builder()
             .includes(PessimisticLockingFailureException.class)
             .delay(Duration.ofMillis(50))
@@ -45,9 +45,9 @@ public class PreferenceService {
         this.clock = clock;
     }
 
-    /// The user's preferences of this version, or later ones.
+    /// Returns the user's preferences in this version or a later one, from the cache if possible.
     ///
-    /// @param version as just read from the database
+    /// @param version the version that the caller has just read from the database
     public Preferences of(String userId, long version) {
         if (version == Preferences.DEFAULTS) {
             return defaultsOf(userId);
@@ -55,12 +55,12 @@ public class PreferenceService {
         return cache.find(userId).filter(copy -> copy.version() == version).orElseGet(() -> refresh(userId));
     }
 
-    /// The user's preferences as stored; the defaults when the user never set any.
+    /// Reads the user's preferences from the database; returns the defaults if the user never set any.
     public Preferences latest(String userId) {
         return repository.find(userId).orElseGet(() -> defaultsOf(userId));
     }
 
-    /// The same, and the cache gets a copy.
+    /// Reads the user's preferences from the database, and updates the cache.
     public Preferences refresh(String userId) {
         var latest = latest(userId);
         cache.put(latest);
@@ -71,12 +71,12 @@ public class PreferenceService {
         return new Preferences(userId, Preferences.DEFAULTS, Choices.of(defaults.of(userId)));
     }
 
-    /// Replaces the user's preferences, in a transaction of its own. The cache and the listeners of
-    /// [PreferencesChangedEvent] are told after it has given its connection back. So a request never holds two, and
-    /// requests cannot wait for each other's.
+    /// Replaces the user's preferences in a transaction of its own. The cache is updated and
+    /// [PreferencesChangedEvent] is published only after the connection is released, so a request never holds two
+    /// and cannot deadlock the pool.
     ///
-    /// @param expected whether preferences of this version may be replaced
-    /// @throws VersionConflictException when they may not
+    /// @param expected tests whether the current version may be replaced
+    /// @throws VersionConflictException if `expected` rejects the current version
     public Preferences change(String userId, Choices choices, LongPredicate expected) {
         var saved =
                 Objects.requireNonNull(transactions.execute(_ -> checked(repository.save(userId, choices), expected)));
@@ -85,11 +85,11 @@ public class PreferenceService {
         return saved;
     }
 
-    /// Erases the user's preferences, and in the same transaction what the listeners of [UserErasedEvent] hold. The
-    /// user then has no channels, not even the default ones. Harmless for an unknown or an erased user.
+    /// Erases the user's preferences and, in the same transaction, the data of the [UserErasedEvent] listeners. The
+    /// user then has no channels, not even the default ones. Also succeeds for an unknown or already erased user.
     ///
-    /// @param expected whether preferences of this version may be erased
-    /// @throws VersionConflictException when they may not
+    /// @param expected tests whether the current version may be erased
+    /// @throws VersionConflictException if `expected` rejects the current version
     public void erase(String userId, LongPredicate expected) {
         var none = AFTER_DEADLOCK.invoke(() -> transactions.execute(_ -> eraseStored(userId, expected)));
         cache.put(Objects.requireNonNull(none));
@@ -102,7 +102,7 @@ public class PreferenceService {
     }
 
     private static Preferences checked(Preferences saved, LongPredicate expected) {
-        // Only now no other transaction can change them any more.
+        // The version is checked after the write, whose row lock excludes concurrent changes.
         if (!expected.test(saved.version() - 1)) {
             throw new VersionConflictException();
         }

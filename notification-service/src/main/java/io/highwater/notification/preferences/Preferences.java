@@ -4,31 +4,31 @@ import io.highwater.notification.channel.Channel;
 import java.time.Instant;
 import java.util.Optional;
 
-/// What one user wants.
+/// The versioned notification preferences of one user.
 ///
-/// @param version 0 for defaults, else how often the user has changed them; a higher one is newer
+/// @param version 0 for the defaults; incremented with each change
 public record Preferences(String userId, long version, Choices choices) {
     static final long DEFAULTS = 0;
 
-    /// The address on a channel; empty when the user has none or switched the channel off.
+    /// Returns the address on a channel, or empty if the user has none or has disabled the channel.
     public Optional<String> address(Channel channel) {
         return Optional.ofNullable(choices.contacts().get(channel))
                 .filter(Contact::enabled)
                 .map(Contact::address);
     }
 
-    /// The address that the user has chosen on this channel, or else `former`. A default one replaces nothing: the
-    /// dead letter worker need not have the worker's setting for them.
+    /// Returns the user's address on this channel, or `former` if there is none. Default addresses never replace
+    /// `former`, because the dead letter worker's `default-contacts` may differ from the worker's.
     public String addressInPlaceOf(String former, Channel channel) {
         return version == DEFAULTS ? former : address(channel).orElse(former);
     }
 
-    /// @param event the event's name without its version
+    /// @param event the event type without its version
     public boolean wants(String event) {
         return !choices.optOut().contains(event);
     }
 
-    /// Why the user does not want to hear of this event on this channel; empty when it is welcome.
+    /// Returns why the user does not want this event on this channel, or empty if it may be sent.
     public Optional<String> optOutReason(String event, Channel channel) {
         if (!wants(event)) {
             return Optional.of("the user has opted out of " + event);
@@ -36,7 +36,7 @@ public record Preferences(String userId, long version, Choices choices) {
         return address(channel).isEmpty() ? Optional.of("the user has switched off " + channel) : Optional.empty();
     }
 
-    /// Until when to leave the user alone; empty when notifications are welcome now.
+    /// Returns the end of the current quiet hours, or empty outside of quiet hours.
     public Optional<Instant> quietUntil(Instant now) {
         return Optional.ofNullable(choices.quietHours()).flatMap(hours -> hours.endAfter(now));
     }

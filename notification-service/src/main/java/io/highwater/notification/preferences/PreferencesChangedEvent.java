@@ -1,5 +1,5 @@
 package io.highwater.notification.preferences;
 
-/// An application event: deliveries that wait for the end of the user's quiet hours may be due now. Published after the
-/// commit; the change stays, whatever a listener does.
+/// An application event that is published after a change of preferences has committed, so a listener cannot roll it
+/// back. Deliveries that were postponed for quiet hours may be due now.
 public record PreferencesChangedEvent(String userId) {}

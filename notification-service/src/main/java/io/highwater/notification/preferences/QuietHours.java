@@ -5,8 +5,8 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Optional;
 
-/// The part of each day in which a user wants to hear nothing, by the clocks of `zone`. Goes over midnight when `from`
-/// is later than `until`.
+/// The daily period in which a user receives no messages, in the local time of `zone`. It spans midnight if `from` is
+/// later than `until`.
 public record QuietHours(LocalTime from, LocalTime until, ZoneId zone) {
     public QuietHours {
         if (from.equals(until)) {
@@ -15,7 +15,7 @@ public record QuietHours(LocalTime from, LocalTime until, ZoneId zone) {
         }
     }
 
-    /// When the quiet that `now` falls into ends; empty when it is not quiet.
+    /// Returns the end of the quiet period that contains `now`, or empty if `now` is outside of quiet hours.
     public Optional<Instant> endAfter(Instant now) {
         var there = now.atZone(zone);
         var time = there.toLocalTime();
@@ -29,7 +29,7 @@ public record QuietHours(LocalTime from, LocalTime until, ZoneId zone) {
         var day =
                 time.isBefore(until) ? there.toLocalDate() : there.toLocalDate().plusDays(1);
         var end = day.atTime(until).atZone(zone);
-        // When clocks are set back, one time of the day comes twice.
+        // When daylight saving time ends, the same local time occurs twice.
         return Optional.of((end.toInstant().isAfter(now) ? end : end.withLaterOffsetAtOverlap()).toInstant());
     }
 }

@@ -1,4 +1,4 @@
 package io.highwater.notification.preferences;
 
-/// Another client has changed the preferences since they were read; nothing is changed.
+/// Thrown if another client has changed the preferences since they were read. The change is rolled back.
 public final class VersionConflictException extends RuntimeException {}

@@ -1,5 +1,4 @@
-/// The channels and addresses of each user. PostgreSQL holds the truth, Redis a copy in
-/// front of it that may be missing at any time.
+/// The channels and addresses of each user. PostgreSQL is the source of truth, and Redis an optional cache.
 @NullMarked
 package io.highwater.notification.preferences;
 

@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The languages in which there are texts.
+/// The languages for which there are templates.
 ///
-/// @param all as BCP 47 has them: `en`, `zh-Hant`
+/// @param all BCP 47 tags, such as `en` or `zh-Hant`
 public record Languages(Set<String> all) {
     public Languages {
         all = new TreeSet<>(all);
     }
 
-    /// The one that fits what a user wants best: the same language in the same script, if possible as in the same
-    /// country. `de-DE` is German, `zh-TW` is not written as `zh` is.
+    /// Returns the best match: the same language and script, and preferably the same country. For example, `de-DE`
+    /// matches `de`, but `zh-TW` does not match `zh`, which has another script.
     ///
-    /// @param wanted a language, or several as browsers send them: `de-DE,de;q=0.9,en;q=0.8`
+    /// @param wanted a language tag, or an `Accept-Language` list such as `de-DE,de;q=0.9,en;q=0.8`
     public Optional<String> bestFor(String wanted) {
         return all.contains(wanted)
                 ? Optional.of(wanted)
@@ -41,7 +41,7 @@ public record Languages(Set<String> all) {
                 && text.getScript().equals(reader.getScript());
     }
 
-    /// With the script and the country that go without saying.
+    /// Completes a language tag with its likely script and country.
     private static ULocale full(String language) {
         return ULocale.addLikelySubtags(ULocale.forLanguageTag(language));
     }

@@ -4,7 +4,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Reads the texts once, at the start.
+/// Loads the message templates once, at startup.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(TemplateSettings.class)
 class TemplateConfiguration {

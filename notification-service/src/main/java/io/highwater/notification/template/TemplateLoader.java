@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
-/// Reads the texts: those that come with the service, then the owner's over them.
+/// Loads the bundled message templates, and then the overrides from the configured directory.
 final class TemplateLoader {
     private static final String SUFFIX = ".properties";
 
     private TemplateLoader() {}
 
-    /// Texts by key, by language.
+    /// Returns the templates of each language.
     static Map<String, Properties> read(TemplateSettings settings) {
         var languages = new TreeMap<String, Properties>();
         try {
@@ -47,7 +47,7 @@ final class TemplateLoader {
         }
     }
 
-    /// The texts of the language that the name of the file says.
+    /// Returns the templates of the language that the file is named after, adding the language if it is new.
     private static Properties texts(Map<String, Properties> languages, String file) {
         return languages.computeIfAbsent(file.substring(0, file.length() - SUFFIX.length()), _ -> new Properties());
     }

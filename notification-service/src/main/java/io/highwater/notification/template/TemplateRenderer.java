@@ -18,12 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Renders the text of an event in a language. What a language lacks is said in English.
+/// Renders the message for an event in a language. Missing templates fall back to English.
 ///
-/// A text that names a field its event does not have is refused at the start, not when a customer is to read it. Bodies
-/// name order and event, so that no two of one customer are alike: an SMS in doubt is looked for by its text.
+/// A template that refers to an unknown event field fails at startup instead of at sending. Bodies name the order and
+/// the event, so that they are unique per customer: an SMS in doubt is looked up by its body.
 public final class TemplateRenderer {
-    /// The records that have texts.
+    /// The event classes that have templates.
     public static final List<Class<?>> TYPES = Stream.concat(
                     Stream.of(OrderEvent.class.getPermittedSubclasses()), Stream.<Class<?>>of(ReviewRequested.class))
             .toList();
@@ -36,7 +36,7 @@ public final class TemplateRenderer {
     private final Map<String, Properties> languages;
     private final Set<String> events;
 
-    /// @param languages texts by key, by language; English among them
+    /// @param languages the templates of each language, which must include English
     public TemplateRenderer(Map<String, Properties> languages) {
         this.languages = Map.copyOf(languages);
         this.events = of(ENGLISH).stringPropertyNames().stream()
@@ -50,12 +50,12 @@ public final class TemplateRenderer {
         return new Languages(languages.keySet());
     }
 
-    /// Names of the events that there are texts for: `OrderShipped`.
+    /// Returns the names of the events that have templates, such as `OrderShipped`.
     public Set<String> events() {
         return events;
     }
 
-    /// What to say about `event`, which is of one of the [#TYPES].
+    /// Renders the subject and body for `event`, which must be an instance of one of the [#TYPES].
     public MessageText render(Object event, String language) {
         var name = event.getClass().getSimpleName();
         var fields = fields(event, language);
@@ -69,7 +69,7 @@ public final class TemplateRenderer {
             var value = String.valueOf(RecordFields.valueOf(event, component));
             fields.put(fieldOf(component), component.getName().endsWith(CENTS) ? money(Long.parseLong(value)) : value);
         }
-        // The reason's detail is for operators: it may contain their own words.
+        // The detail is internal: it may contain an operator's own words.
         fields.remove("detail");
         fields.computeIfPresent("reason", (_, reason) -> words(reason, language));
         return fields;
@@ -115,7 +115,7 @@ public final class TemplateRenderer {
                         })));
     }
 
-    /// `totalCents` is read as `{total}`, in whole units of money.
+    /// Returns a field's placeholder name: `totalCents` becomes `{total}`, which is rendered as in `12.50`.
     private static String fieldOf(RecordComponent component) {
         var name = component.getName();
         return name.endsWith(CENTS) ? name.substring(0, name.length() - CENTS.length()) : name;

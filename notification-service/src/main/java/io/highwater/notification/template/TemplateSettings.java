@@ -6,6 +6,6 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /// Settings under `highwater.notification.texts`.
 ///
-/// @param directory own texts, `en.properties` and so on: each key there wins over ours, a new file is a new language
+/// @param directory a directory of files such as `en.properties`, which override bundled templates or add languages
 @ConfigurationProperties("highwater.notification.texts")
 record TemplateSettings(@Nullable Path directory) {}

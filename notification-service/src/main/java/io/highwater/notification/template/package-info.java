@@ -1,4 +1,4 @@
-/// What customers read, by event and language: `texts/*.properties`, and whatever the shop's owner puts over it.
+/// The message templates by event and language: `texts/*.properties`, and the overrides from a configured directory.
 @NullMarked
 package io.highwater.notification.template;
 

@@ -37,7 +37,7 @@ class ChannelTest {
         assertThat(Channel.SMS.oneForm(written)).isEqualTo("+15550000100");
     }
 
-    /// The zero in brackets is for calls within the country.
+    /// The zero in parentheses is the trunk prefix for domestic calls.
     @Test
     void theZeroForCallsAtHomeIsLeftOut() {
         assertThat(Channel.SMS.oneForm("+49 (0)151 1234-5678")).isEqualTo("+4915112345678");

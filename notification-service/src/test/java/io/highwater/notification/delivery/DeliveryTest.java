@@ -277,7 +277,7 @@ class DeliveryTest {
         return on(pending(), new SendResult.Sent("ref"));
     }
 
-    /// After so many failed attempts.
+    /// Returns a `RETRYING` delivery with this number of failed attempts.
     private Delivery retrying(int attempts) {
         var delivery = on(pending(), BUSY);
         delivery.scheduleRetry(NOW);

@@ -22,10 +22,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Twilio's Messages resource, Google's token endpoint and Firebase's `messages:send` on one port, in the mood they
-/// are told to be in. Remembers what was taken, as the real ones do.
+/// Emulates Twilio's Messages resource, Google's token endpoint and Firebase's `messages:send` on one port, with the
+/// behaviour of the current [Mood]. Records the accepted messages, as the real APIs do.
 final class LocalProviders implements AutoCloseable {
-    /// Longer than the service's time limit.
+    /// A delay that exceeds the service's call timeout.
     private static final Duration TOO_LATE = Duration.ofMillis(900);
 
     private final JsonMapper json = JsonMapper.builder().build();
@@ -34,8 +34,8 @@ final class LocalProviders implements AutoCloseable {
     private volatile Mood mood = Mood.WELL;
     private HttpServer server;
 
-    /// @param address number or token
-    /// @param report  where to tell what became of it
+    /// @param address the phone number or registration token
+    /// @param report the status callback URL
     record Taken(String id, String address, String text, String report) {}
 
     LocalProviders() {
@@ -56,7 +56,7 @@ final class LocalProviders implements AutoCloseable {
         }
     }
 
-    /// In the order in which they came.
+    /// Returns the accepted messages in order of arrival.
     List<Taken> taken() {
         return taken;
     }

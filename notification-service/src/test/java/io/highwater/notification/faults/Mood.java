@@ -1,15 +1,15 @@
 package io.highwater.notification.faults;
 
-/// How [LocalProviders] behave.
+/// The failure modes of [LocalProviders].
 enum Mood {
     WELL,
-    /// Takes the message, and answers too late.
+    /// Accepts the message, but responds after the timeout.
     SLOW,
-    /// `503`, nothing taken.
+    /// Rejects the message with `503`.
     FAILING,
-    /// Takes nothing and never answers.
+    /// Neither accepts the message nor responds.
     SILENT,
-    /// `429` with `Retry-After: 1`, nothing taken.
+    /// Rejects the message with `429` and `Retry-After: 1`.
     BUSY,
     /// The port is closed.
     GONE

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Both providers fail in every way they can while events keep coming, and recover.
+/// Tests that deliveries recover after both providers fail in each possible way while events keep arriving.
 @Tag("full")
 class ProviderFaultsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -57,7 +57,7 @@ class ProviderFaultsIT {
         providers.close();
     }
 
-    /// A user with a phone and a device, and their orders in the order in which they were confirmed.
+    /// A user with a phone number, a device, and orders in the sequence of their confirmation.
     private record User(String id, String number, List<UUID> orders) {
         static User next() {
             var id = "user-" + UUID.randomUUID();
@@ -118,7 +118,7 @@ class ProviderFaultsIT {
         assertThat(orders(user, "device-" + user.number())).isNotEmpty();
     }
 
-    /// An earlier release named no attempt in the address.
+    /// Callback URLs of earlier releases have no `attempt` parameter.
     @ParameterizedTest
     @ValueSource(strings = {"&attempt=1", ""})
     void aReportCountsWhileItsSmsIsInDoubt(String attempt) throws Exception {
@@ -136,7 +136,7 @@ class ProviderFaultsIT {
         assertThat(deliveries(List.of(user))).containsExactly("UNDELIVERABLE not delivered 30005");
     }
 
-    /// As Twilio reports it and signs that: the address and all fields in order.
+    /// Posts a status callback, signed as Twilio does: over the URL and all fields in sorted order.
     private static int report(Taken sms, String authToken) throws Exception {
         var mac = Mac.getInstance("HmacSHA1");
         mac.init(new SecretKeySpec(authToken.getBytes(UTF_8), "HmacSHA1"));
@@ -168,7 +168,7 @@ class ProviderFaultsIT {
                 .update();
     }
 
-    /// Status and last cause of each.
+    /// Returns the status and last cause of each delivery.
     private List<String> deliveries(List<User> users) {
         return processes
                 .jdbc()
@@ -182,7 +182,7 @@ class ProviderFaultsIT {
                 .list();
     }
 
-    /// A push may come twice, and then replaces its first copy; an SMS never does.
+    /// Asserts the message order. A push may be duplicated, since it replaces its first copy, but an SMS may not.
     private void assertToldInOrder(User user) {
         var sms = orders(user, user.number());
         var push = orders(user, "device-" + user.number());
@@ -191,7 +191,7 @@ class ProviderFaultsIT {
         assertThat(push).as("push to %s", user.id()).isSorted();
     }
 
-    /// The places of the orders that messages to this address speak of.
+    /// Returns, for each message to this address, the index of the order that it mentions.
     private static List<Integer> orders(User user, String address) {
         return providers.taken().stream()
                 .filter(message -> message.address().equals(address))

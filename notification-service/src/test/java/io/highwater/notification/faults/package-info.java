@@ -1,4 +1,4 @@
-/// The service against providers that misbehave: local servers that answer as the real APIs are documented.
+/// Tests the service against failing providers, emulated by local servers that follow the real APIs' documentation.
 @NullMarked
 package io.highwater.notification.faults;
 

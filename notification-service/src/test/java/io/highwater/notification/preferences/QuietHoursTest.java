@@ -20,9 +20,9 @@ class QuietHoursTest {
         "22:00, 07:00, 2026-01-11T06:00:00Z,",
         "13:00, 15:00, 2026-01-10T12:30:00Z, 2026-01-10T14:00:00Z",
         "13:00, 15:00, 2026-01-10T14:00:00Z,",
-        // Clocks jump from 02:00 to 03:00, so there is no 02:30 to end at.
+        // Clocks jump from 02:00 to 03:00, so 02:30 does not exist.
         "22:00, 02:30, 2026-03-29T00:30:00Z, 2026-03-29T01:30:00Z",
-        // Clocks go from 03:00 back to 02:00: 02:30 comes twice, and this is between them.
+        // Clocks go from 03:00 back to 02:00, so 02:30 occurs twice; `now` is between the two.
         "22:00, 02:30, 2026-10-25T01:10:00Z, 2026-10-25T01:30:00Z",
     })
     void theyEndByTheClocksOfTheUser(LocalTime from, LocalTime until, Instant now, @Nullable Instant end) {

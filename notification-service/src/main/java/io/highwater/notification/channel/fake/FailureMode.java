@@ -4,15 +4,15 @@ import io.highwater.notification.channel.SendResult;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The ways in which the fake provider can be told to fail.
+/// The failures that can be injected into the fake provider.
 public enum FailureMode {
-    /// Answers as with HTTP 503.
+    /// Simulates HTTP 503.
     UNAVAILABLE,
-    /// Answers as with HTTP 429 and `Retry-After: 1`.
+    /// Simulates HTTP 429 with `Retry-After: 1`.
     RATE_LIMITED,
-    /// Refuses for good.
+    /// Rejects the message permanently.
     REFUSED,
-    /// Sends, and then the answer is lost.
+    /// Sends the message but simulates a lost response.
     ANSWER_LOST;
 
     SendResult result() {

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Behaves as a provider does that honours idempotency keys, except that no message is delivered.
+/// Simulates a provider that honours idempotency keys. Messages are stored instead of delivered.
 public final class FakeProvider implements Provider {
     private static final Logger LOG = LoggerFactory.getLogger(FakeProvider.class);
 
@@ -46,7 +46,7 @@ public final class FakeProvider implements Provider {
 
     @Override
     public SendResult send(OutboundMessage message) {
-        // Retries are rare, and made by another process than the one that is told of faults.
+        // Retries bypass the cache: they are rare, and run in another process than the one that sets faults.
         var inForce = message.attempt() == 1 ? faults.recent(channel) : faults.of(channel);
         var concerning = inForce.stream()
                 .filter(fault -> fault.concerns(channel, message.address()))

@@ -4,7 +4,7 @@ import io.highwater.notification.channel.ProviderRecords;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/// Lets the transactions of deliveries store the fake provider's messages and erase its faults.
+/// Stores the fake provider's messages and erases its faults, in the caller's transaction.
 @Component
 class FakeProviderRecords implements ProviderRecords {
     private final SentMessageStore sent;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The faults in force: those of the configuration, for good, and those set over REST, until they are lifted.
+/// The active faults: configured ones, which are permanent, and those set over REST, until they are removed.
 ///
 /// Thread-safety: any thread.
 public final class FaultRegistry {
@@ -32,7 +32,7 @@ public final class FaultRegistry {
         return withConfigured(read(), channel);
     }
 
-    /// The same, but what another process has changed may be missing for a second.
+    /// Returns the channel's faults from a cache, which may miss another process's changes for a second.
     synchronized List<ProviderFault> recent(Channel channel) {
         var now = clock.instant();
         if (Duration.between(copiedAt, now).abs().compareTo(COPY_LIFE) >= 0) {
@@ -68,7 +68,7 @@ public final class FaultRegistry {
                 .list();
     }
 
-    /// Replaces the fault of the same channel and address.
+    /// Stores the fault, replacing any with the same channel and address.
     void set(ProviderFault fault) {
         jdbc.sql("""
             INSERT INTO stand_in_fault
@@ -90,7 +90,7 @@ public final class FaultRegistry {
         dropCopy();
     }
 
-    /// Lifts what was set over REST.
+    /// Removes the channel's faults that were set over REST.
     void lift(Channel channel) {
         jdbc.sql("DELETE FROM stand_in_fault WHERE channel = :channel")
                 .param("channel", channel.name())
@@ -98,8 +98,8 @@ public final class FaultRegistry {
         dropCopy();
     }
 
-    /// Lifts what was set over REST for one of these addresses, or for a deleted contact of the user: the trigger
-    /// `note_user_of_fault` marks those.
+    /// Removes the faults that were set over REST for one of these addresses, or for a deleted contact of the user.
+    /// The trigger `note_user_of_fault` marks the latter with the user id.
     void liftFor(String userId, Set<String> addresses) {
         jdbc.sql("DELETE FROM stand_in_fault WHERE address = ANY (:addresses) OR user_id = :userId")
                 .param("userId", userId)
@@ -108,7 +108,7 @@ public final class FaultRegistry {
         AfterCommit.run(this::dropCopy);
     }
 
-    /// Uses up one of `failNext`; false when there was none left.
+    /// Decrements the stored `failNext` counter; returns false if it is already 0.
     boolean takeNext(ProviderFault fault) {
         return fault.failNext() > 0
                 && jdbc.sql("""

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
-/// Body of a fault; whatever is left out stays harmless. Meanings as in [ProviderFault].
+/// The request body that sets a [ProviderFault]. Omitted counts, rate and delay default to 0.
 @ResponseStatus(HttpStatus.UNPROCESSABLE_CONTENT)
 record FaultRequest(
         @Text(max = MAX_RECIPIENT_CHARS) @Nullable String recipient,
@@ -32,7 +32,7 @@ record FaultRequest(
     private static final long MAX_DELAY_MS = 3_600_000;
 
     FaultRequest {
-        // The validator takes -0.0 for less than 0.
+        // The validator treats -0.0 as less than 0.
         if (failRate != null && failRate == 0) {
             failRate = 0.0;
         }
@@ -49,7 +49,7 @@ record FaultRequest(
                 Duration.ofMillis(Objects.requireNonNullElse(delayMs, 0L)));
     }
 
-    /// Without the recipient: at level DEBUG, Spring logs each body.
+    /// Omits the recipient, because Spring logs request bodies at DEBUG level.
     @Override
     public String toString() {
         return "FaultRequest[" + failure + "]";

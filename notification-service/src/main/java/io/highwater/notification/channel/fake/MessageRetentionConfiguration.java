@@ -10,12 +10,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Lets the hourly clean-up delete the fake provider's messages at the same age as deliveries.
+/// Registers the fake provider's messages with the hourly clean-up, with the same retention as deliveries.
 @Configuration(proxyBeanMethods = false)
 @DeadLetterWorkerMode
 @EnableConfigurationProperties(MessageRetentionConfiguration.Settings.class)
 class MessageRetentionConfiguration {
-    /// The setting of the deliveries, whose package depends on this one.
+    /// Binds the deliveries' retention a second time, because using `DeliverySettings` would be a package cycle.
     @ConfigurationProperties("highwater.notification.delivery")
     record Settings(@DefaultValue("365d") Duration keep) {}
 

@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// A failure or a delay that is injected into the fake provider. Its three triggers add up; a fault without any only
-/// delays.
+/// A failure or delay that is injected into the fake provider. A call fails if any of the three triggers applies; a
+/// fault without triggers only delays.
 ///
-/// @param address            the address it is for, or `*` for every one
-/// @param failure            how a struck call ends
-/// @param failFirstAttempts  attempts of each delivery that fail, counted from its first
-/// @param failNext           calls from now on that fail, for any recipient
-/// @param failRate           share of calls that fail, 0 to 1
-/// @param delay              how long every call takes
+/// @param address the affected address, or `*` for all
+/// @param failure the kind of failure
+/// @param failFirstAttempts how many initial attempts of each delivery fail
+/// @param failNext how many of the next matching calls fail, across deliveries
+/// @param failRate the fraction of calls that fail, 0 to 1
+/// @param delay the delay added to every matching call
 public record ProviderFault(
         Channel channel,
         @DefaultValue(ANY) String address,
@@ -22,10 +22,10 @@ public record ProviderFault(
         @DefaultValue("0") int failNext,
         @DefaultValue("0") double failRate,
         @DefaultValue("0s") Duration delay) {
-    /// Stands for every address.
+    /// The wildcard that matches every address.
     public static final String ANY = "*";
 
-    /// Width of the column.
+    /// The width of the column `stand_in_fault.address`.
     private static final int MAX_ADDRESS_CHARS = 4096;
 
     public ProviderFault {
@@ -44,7 +44,7 @@ public record ProviderFault(
         return this.channel == channel && (this.address.equals(ANY) || this.address.equals(address));
     }
 
-    /// Whether it strikes this attempt; [#failNext], which is counted down by its keeper, aside.
+    /// Whether this attempt fails. Ignores [#failNext], which [FaultRegistry] counts down.
     boolean strikes(int attempt, RandomGenerator random) {
         return attempt <= failFirstAttempts || (failRate > 0 && random.nextDouble() < failRate);
     }

@@ -74,7 +74,7 @@ class ProvidersController {
         return channel;
     }
 
-    /// @param recipient masked unless `*`
+    /// @param recipient the masked address, or `*`
     record FaultResource(
             String recipient, FailureMode failure, int failFirstAttempts, int failNext, double failRate, long delayMs) {
         static FaultResource of(ProviderFault fault) {

@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 ///
 /// Thread-safety: any thread.
 public final class SentMessageStore {
-    /// The user may have been erased during the call. With the lock, an erasure that comes later sees the new row.
+    /// Skips deliveries that were erased during the call. The row lock makes a later erasure see the new message.
     private static final String INSERT = """
         INSERT INTO stand_in_message (channel, delivery_id, address, subject, body, sent_at, copies)
         SELECT channel, id::uuid, address, subject, body, min(at::timestamptz), count(*)
@@ -40,10 +40,10 @@ public final class SentMessageStore {
         this.clock = clock;
     }
 
-    /// Notes a message under its idempotency key. The first attempt of a push or an e-mail has no earlier copy, and is
-    /// never looked up, so it is stored with its outcome. Anything else is stored at once.
+    /// Records a message under its idempotency key. The first attempt of a push or e-mail has no earlier copy and
+    /// is never looked up, so it is buffered until its outcome is stored. Other messages are stored at once.
     ///
-    /// @return false when it had been sent before and only the repetition was counted
+    /// @return false if the message had been sent before, and only its copy count was incremented
     boolean note(Channel channel, OutboundMessage message) {
         var note = new Note(channel, message, clock.instant());
         if (message.attempt() == 1 && channel.resentInDoubt()) {
@@ -57,7 +57,7 @@ public final class SentMessageStore {
                 == 1;
     }
 
-    /// As [ProviderRecords#store].
+    /// Stores the buffered messages; see [ProviderRecords#store].
     void store() {
         var notes = List.copyOf(unstored);
         if (!notes.isEmpty()) {
@@ -95,7 +95,7 @@ public final class SentMessageStore {
                 > 0;
     }
 
-    /// The newest first.
+    /// Returns the channel's messages, newest first.
     List<SentMessage> latest(Channel channel, int limit) {
         return jdbc.sql("""
             SELECT delivery_id, address, subject, body, sent_at, copies FROM stand_in_message
@@ -113,9 +113,7 @@ public final class SentMessageStore {
                 .list();
     }
 
-    /// Deletes the oldest of what was sent before then.
-    ///
-    /// @return how many messages went, `limit` at most
+    /// Deletes up to `limit` of the oldest messages sent before the given time, and returns their count.
     public int deleteBefore(Instant before, int limit) {
         var deleted = 0;
         for (var channel : Channel.values()) {
@@ -136,7 +134,7 @@ public final class SentMessageStore {
                 .update();
     }
 
-    /// @param address masked
-    /// @param copies  how often it was handed over; a provider that honours idempotency keys sends one all the same
+    /// @param address the masked address
+    /// @param copies how often the message was submitted; a provider that honours idempotency keys delivers it once
     record SentMessage(UUID deliveryId, String address, String subject, String body, Instant sentAt, int copies) {}
 }

@@ -1,6 +1,6 @@
-/// The provider used where no credentials are given: notes and logs what would have been sent, and fails on request.
+/// The fake provider for channels without credentials. It stores and logs messages, and supports fault injection.
 ///
-/// What it "sent" and how it is to fail live in the database, so that both processes see the same provider.
+/// Messages and faults are kept in the database, so that both processes share them.
 @NullMarked
 package io.highwater.notification.channel.fake;
 

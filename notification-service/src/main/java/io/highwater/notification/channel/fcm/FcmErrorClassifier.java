@@ -30,21 +30,20 @@ final class FcmErrorClassifier implements ProviderErrorClassifier {
         var code = code(error);
         var cause = refusal.cause(code);
         return switch (code) {
-            // The recipient: the app is gone from the device.
+            // Recipient error: the app was uninstalled.
             case "UNREGISTERED" -> new SendResult.Permanent(cause);
-            // The recipient if it is about the token, else our request.
+            // A recipient error if the token is invalid; otherwise the request is malformed.
             case "INVALID_ARGUMENT" ->
                 isAboutToken(error) ? new SendResult.Permanent(cause) : new SendResult.Misconfigured(cause);
 
-            // Our project: the key of another one, no permission to send, the API is not enabled, Apple refuses our
-            // key.
+            // Configuration errors: another project's key, no permission, API disabled, APNs key rejected.
             case "SENDER_ID_MISMATCH", "PERMISSION_DENIED", "UNAUTHENTICATED", "THIRD_PARTY_AUTH_ERROR" ->
                 new SendResult.Misconfigured(cause);
 
-            // For a while: too many messages, for which the next minute has room.
+            // Temporary error: the per-minute message quota is exhausted.
             case "QUOTA_EXCEEDED", "RESOURCE_EXHAUSTED" ->
                 new SendResult.Retryable(cause, Optional.of(refusal.retryAfter().orElse(A_MINUTE)));
-            // FCM failed. To try again is safe: a second copy replaces the first.
+            // FCM server error. A retry is safe, because a duplicate replaces the first copy.
             case "UNAVAILABLE", "INTERNAL" -> new SendResult.Retryable(cause, refusal.retryAfter());
             default -> HttpErrorClassifier.ofStatus(refusal, code);
         };
@@ -53,12 +52,12 @@ final class FcmErrorClassifier implements ProviderErrorClassifier {
     private JsonNode error(String body) {
         try {
             return json.readTree(body).path("error");
-        } catch (JacksonException _) { // the status says enough
+        } catch (JacksonException _) { // the HTTP status is enough to classify the error
             return MissingNode.getInstance();
         }
     }
 
-    /// FCM's own code if there is one, else Google's general status.
+    /// Returns the FCM error code if there is one, otherwise Google's generic status.
     private static String code(JsonNode error) {
         return details(error)
                 .map(detail -> detail.path("errorCode").asString(""))
@@ -67,7 +66,7 @@ final class FcmErrorClassifier implements ProviderErrorClassifier {
                 .orElse(error.path("status").asString(""));
     }
 
-    /// A wrong value somewhere else comes with the name of its field, in place of a code of FCM's own.
+    /// Whether the invalid argument is the token. Errors in other fields name the field and have no FCM error code.
     private static boolean isAboutToken(JsonNode error) {
         return details(error)
                 .anyMatch(detail -> !detail.path("errorCode").asString("").isEmpty()

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Makes each request of Firebase's SDK once: messages go to the configured address, requests for access tokens to the
-/// one that the account names.
+/// Executes the Firebase SDK's requests without retries. Messages go to the configured base URL, and access token
+/// requests to the URL in the service account.
 final class FcmHttpTransport extends HttpTransport {
     private static final String MESSAGES_HOST = "fcm.googleapis.com";
 
@@ -45,7 +45,7 @@ final class FcmHttpTransport extends HttpTransport {
             this.http = HttpRequest.newBuilder(uri);
         }
 
-        /// Length and connection are the client's own matter.
+        /// Skips `Content-Length` and `Connection`, which the JDK's HTTP client sets itself.
         @Override
         public void addHeader(String name, String value) {
             if (!name.equalsIgnoreCase("Content-Length") && !name.equalsIgnoreCase("Connection")) {

@@ -25,8 +25,8 @@ import java.nio.file.Files;
 import java.util.UUID;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Push through Firebase's SDK. The delivery id is tag and collapse id, so a message that is sent twice replaces its
-/// first copy on the device instead of showing again.
+/// Sends push messages through the Firebase SDK. The delivery id is the tag and collapse id, so a duplicate replaces
+/// the first copy on the device.
 public final class FcmProvider implements Provider {
     private final FirebaseMessaging messaging;
 
@@ -37,7 +37,7 @@ public final class FcmProvider implements Provider {
                 .setCredentials(credentials(settings, http))
                 .setHttpTransport(http)
                 .build();
-        // The SDK keeps its applications by name, for the whole process.
+        // The SDK registers applications by name for the whole JVM, so the name must be unique.
         this.messaging =
                 FirebaseMessaging.getInstance(FirebaseApp.initializeApp(options, "highwater-" + UUID.randomUUID()));
     }
@@ -71,7 +71,7 @@ public final class FcmProvider implements Provider {
         }
     }
 
-    /// Whatever kept Google from giving an access token, no message was sent.
+    /// Reclassifies a failed access token request: whatever its cause, the message was not sent.
     private static SendResult withoutToken(SendResult result) {
         return switch (result) {
             case SendResult.Misconfigured(String cause) -> new SendResult.Misconfigured("no access token: " + cause);
@@ -83,13 +83,13 @@ public final class FcmProvider implements Provider {
         };
     }
 
-    /// FCM keeps no list that could be asked; push is sent again instead.
+    /// FCM does not support lookups, so push messages in doubt are resent instead.
     @Override
     public LookupResult lookUp(OutboundMessage message) {
         return new LookupResult.CannotTell("FCM does not tell");
     }
 
-    @SuppressWarnings("deprecation") // Addresses are registration tokens, not yet installation ids.
+    @SuppressWarnings("deprecation") // Addresses are registration tokens, not installation ids.
     private static Message push(OutboundMessage message) {
         var id = message.deliveryId().toString();
         return Message.builder()

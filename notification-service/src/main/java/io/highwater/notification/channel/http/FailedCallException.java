@@ -3,8 +3,8 @@ package io.highwater.notification.channel.http;
 import io.highwater.notification.channel.SendResult;
 import java.net.URI;
 
-/// An HTTP call of a provider's SDK that did not succeed, already classified. Unchecked, so that it passes through the
-/// SDK, which would otherwise repeat some calls by itself.
+/// A failed HTTP call of a provider's SDK, with its classification. It is unchecked so that it propagates through the
+/// SDK, which would otherwise retry some calls itself.
 public final class FailedCallException extends RuntimeException {
     private final URI uri;
     private final transient SendResult result;
@@ -15,12 +15,10 @@ public final class FailedCallException extends RuntimeException {
         this.result = result;
     }
 
-    /// What was called.
     public URI uri() {
         return uri;
     }
 
-    /// What it means for the message.
     public SendResult result() {
         return result;
     }

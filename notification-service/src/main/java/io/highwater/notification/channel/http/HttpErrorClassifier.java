@@ -12,8 +12,8 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-/// Classifies failed HTTP calls. What matters is whether the provider may have acted: a refusal means no, silence after
-/// the request left means perhaps.
+/// Classifies failed HTTP calls by whether the provider may have sent the message. A rejection means that it has not; a
+/// missing response after the request was sent leaves the outcome unknown.
 public final class HttpErrorClassifier {
     private static final int FIRST_REFUSAL = 400;
     private static final int REQUEST_TIMEOUT = 408;
@@ -23,7 +23,7 @@ public final class HttpErrorClassifier {
 
     private final Clock clock;
 
-    /// @param clock to turn a `Retry-After` that is a date into a wait
+    /// @param clock converts a `Retry-After` date into a duration
     public HttpErrorClassifier(Clock clock) {
         this.clock = clock;
     }
@@ -32,7 +32,7 @@ public final class HttpErrorClassifier {
         return status >= FIRST_REFUSAL;
     }
 
-    /// What a refusal means of which the provider's documents say nothing: no more than HTTP does (RFC 9110, 15.5).
+    /// Classifies an error that the provider does not document by its HTTP status alone (RFC 9110, 15.5).
     public static SendResult ofStatus(ProviderErrorClassifier.ErrorResponse refusal, String code) {
         var cause = refusal.cause(code);
         return switch (refusal.status()) {
@@ -40,14 +40,14 @@ public final class HttpErrorClassifier {
             case REQUEST_TIMEOUT -> new SendResult.Unknown(cause);
             default ->
                 refusal.status() >= FIRST_SERVER_ERROR
-                        // A server that failed, or a gateway that lost its answer, may have sent the message before.
+                        // A failing server, or a gateway that lost the response, may already have sent the message.
                         ? new SendResult.Unknown(cause)
-                        // Whoever it is about, a parked message is not lost.
+                        // The cause is unclear, so the delivery is parked instead of lost.
                         : new SendResult.Misconfigured(cause);
         };
     }
 
-    /// The result of a call that ended without an answer.
+    /// Classifies a call that ended without a response.
     SendResult ofFailure(IOException failure) {
         return neverLeft(failure)
                 ? new SendResult.Retryable("cannot connect")
@@ -69,7 +69,7 @@ public final class HttpErrorClassifier {
         return false;
     }
 
-    /// Seconds or a date (RFC 9110, 10.2.3); what is neither is ignored.
+    /// Parses `Retry-After` as seconds or a date (RFC 9110, 10.2.3); returns empty for any other value.
     Optional<Duration> wait(String retryAfter) {
         var text = retryAfter.strip();
         return text.matches("[0-9]{1,9}") ? Optional.of(Duration.ofSeconds(Long.parseLong(text))) : untilDate(text);

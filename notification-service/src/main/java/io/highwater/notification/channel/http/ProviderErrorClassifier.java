@@ -4,17 +4,16 @@ import io.highwater.notification.channel.SendResult;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Classifies the error responses of one provider, by its own documents.
+/// Classifies the error responses of one provider according to its documentation.
 @FunctionalInterface
 public interface ProviderErrorClassifier {
-    /// What this one means for the message.
     SendResult of(ErrorResponse refusal);
 
-    /// An answer with a status of 400 or above.
+    /// A response with a status of 400 or above.
     ///
-    /// @param retryAfter how long the header `Retry-After` asks us to wait
+    /// @param retryAfter the wait that the `Retry-After` header requests
     record ErrorResponse(int status, String body, Optional<Duration> retryAfter) {
-        /// For people, with the provider's own code.
+        /// Returns a human-readable cause with the HTTP status and the provider's error code.
         public String cause(String code) {
             return "HTTP %s %s".formatted(status, code).strip();
         }

@@ -10,8 +10,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/// Sends the requests of providers' SDKs without retries: one request is one attempt. Left to themselves the SDKs
-/// repeat what failed, an SMS after a server's error included; when to try again is the dead letter worker's decision.
+/// Sends the requests of provider SDKs without retries, which are left to the dead letter worker. The SDKs' own clients
+/// would repeat failed requests, including an SMS after a server error.
 ///
 /// Thread-safety: any thread.
 public final class SingleAttemptHttpClient {
@@ -25,14 +25,13 @@ public final class SingleAttemptHttpClient {
     private final HttpErrorClassifier results;
     private final ProviderErrorClassifier classifier;
 
-    /// @param classifier the provider's table
     public SingleAttemptHttpClient(HttpErrorClassifier results, ProviderErrorClassifier classifier) {
         this.results = results;
         this.classifier = classifier;
     }
 
-    /// @return an answer with a status below 400
-    /// @throws FailedCallException for every other end
+    /// @return a response with a status below 400
+    /// @throws FailedCallException on any other status, an I/O error or an interrupt
     public HttpResponse<byte[]> send(HttpRequest.Builder builder) {
         var request = builder.timeout(ANSWER).build();
         try {
@@ -56,7 +55,7 @@ public final class SingleAttemptHttpClient {
                 response.headers().firstValue("Retry-After").flatMap(results::wait)));
     }
 
-    /// The same path and query elsewhere: SDKs know only their provider's own address.
+    /// Returns `uri`'s path and query under `base`, because the SDKs hard-code their provider's host.
     public static URI at(URI base, URI uri) {
         var query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
         return URI.create(base + uri.getRawPath() + query);

@@ -1,4 +1,4 @@
-/// How an HTTP answer, or its absence, becomes a result: the same for every provider that speaks HTTP.
+/// Classifies HTTP responses and connection failures, for all providers with an HTTP API.
 @NullMarked
 package io.highwater.notification.channel.http;
 

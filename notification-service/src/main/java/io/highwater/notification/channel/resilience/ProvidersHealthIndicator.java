@@ -5,8 +5,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.stereotype.Component;
 
-/// Component `providers` of `/actuator/health`: each channel's provider and its guards. `CIRCUIT_OPEN` while one
-/// fails; the service itself is well all the same, and its own status says so.
+/// The `providers` component of `/actuator/health`, with the resilience state of each channel's provider. It reports
+/// `CIRCUIT_OPEN` while a provider is failing, which does not affect the service's overall status.
 @Component("providersHealthIndicator")
 class ProvidersHealthIndicator implements HealthIndicator {
     private static final Status CIRCUIT_OPEN =

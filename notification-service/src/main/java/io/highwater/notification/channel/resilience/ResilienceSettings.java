@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Limits towards each provider, under `highwater.notification.guard`.
+/// Limits on the calls to each provider, under `highwater.notification.guard`.
 ///
-/// @param concurrentCalls     calls under way per provider
-/// @param callsPerSecond      new calls per provider and second, fake providers included
-/// @param defaultCallsPerSecond the same without that setting, for real providers only
-/// @param timeLimit           a call without an answer for so long has an unknown outcome
-/// @param failureRatePercent  share of failed calls at which the circuit opens
-/// @param minimumCalls        calls that are seen before the circuit may open
-/// @param openFor             how long an open circuit lets nothing through
+/// @param concurrentCalls the maximum concurrent calls per provider
+/// @param callsPerSecond the rate limit per provider, including fake providers
+/// @param defaultCallsPerSecond the rate limit of real providers if `callsPerSecond` is not set
+/// @param timeLimit the call timeout, after which the outcome is unknown
+/// @param failureRatePercent the percentage of failed calls at which the circuit opens
+/// @param minimumCalls the number of calls required before the circuit may open
+/// @param openFor how long an open circuit rejects all calls
 @ConfigurationProperties("highwater.notification.guard")
 public record ResilienceSettings(
         @DefaultValue("8") int concurrentCalls,
@@ -25,7 +25,7 @@ public record ResilienceSettings(
         @DefaultValue("60") int failureRatePercent,
         @DefaultValue("10") int minimumCalls,
         @DefaultValue("3s") Duration openFor) {
-    /// More than any process makes.
+    /// A rate that no process reaches, in calls per second.
     private static final int NO_LIMIT = 1_000_000;
 
     int callsPerSecondOf(Provider provider) {

@@ -20,11 +20,11 @@ import java.util.function.Supplier;
 import org.slf4j.MDC;
 
 /// Decorates one provider with, from the outside in, a bulkhead, a rate limiter, a circuit breaker and a time limiter.
-/// The breaker lies outside the time limiter, so that calls that hang count as failed.
+/// The breaker wraps the time limiter, so that timeouts count as failures.
 ///
-/// Thread-safety: any thread; the call itself runs on another one, so that it can be left behind.
+/// Thread-safety: any thread. The call itself runs on another thread, so that it can be abandoned on timeout.
 final class ResilientProvider {
-    /// Without calls for so long, nothing is known of a provider any more.
+    /// How long the last failed call keeps a half-open provider marked as failing.
     private static final Duration MEMORY = Duration.ofMinutes(5);
 
     private final Provider provider;
@@ -34,7 +34,7 @@ final class ResilientProvider {
     private final TimeLimiter timeLimiter;
     private final ExecutorService callers;
 
-    /// By the breaker's clock; empty unless the last call has failed.
+    /// The time of the last call, by the circuit breaker's clock, if that call failed; otherwise empty.
     private volatile OptionalLong failedAt = OptionalLong.empty();
 
     ResilientProvider(
@@ -52,11 +52,10 @@ final class ResilientProvider {
         this.callers = callers;
     }
 
-    /// How the guards stand, for people.
+    /// A snapshot of the circuit breaker, bulkhead and limiters, for the health endpoint.
     ///
-    /// @param circuitBreaker     `CLOSED`, `OPEN`, `HALF_OPEN`
-    /// @param failureRatePercent of the last calls; -1 while there are too few to tell
-    /// @param failing            see [ResilientProvider#isFailing]
+    /// @param failureRatePercent the failure rate of recent calls; -1 while there are too few calls
+    /// @param failing see [ResilientProvider#isFailing]
     record Guards(
             String provider,
             CircuitBreaker.State circuitBreaker,
@@ -67,8 +66,8 @@ final class ResilientProvider {
             long timeLimitMs,
             boolean failing) {}
 
-    /// An open circuit is half open after seconds, and stays so until there is a message to try. The provider counts
-    /// as failing until such a trial succeeds.
+    /// Whether the circuit is open, or half open after a recent failure. An open circuit becomes half open within
+    /// seconds and stays so until there is a message to try, so that state alone does not indicate recovery.
     boolean isFailing() {
         return switch (circuitBreaker.getState()) {
             case OPEN, FORCED_OPEN -> true;
@@ -152,7 +151,7 @@ final class ResilientProvider {
         return new Call.Answered(result);
     }
 
-    /// A refused address says nothing about the provider's health.
+    /// Whether the circuit breaker counts the result as a failure. Recipient and configuration errors do not count.
     static boolean isProvidersFault(Object result) {
         return result instanceof SendResult.Retryable || result instanceof SendResult.Unknown;
     }
@@ -182,12 +181,12 @@ final class ResilientProvider {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return withoutAnswer.apply("interrupted while waiting for the answer");
-        } catch (Exception e) { // whatever an adapter throws: nothing is known about the message
+        } catch (Exception e) { // after any exception from an adapter, the outcome is unknown
             return withoutAnswer.apply(e.getClass().getSimpleName());
         }
     }
 
-    /// The call's log lines belong to the same trace and order as ours.
+    /// Propagates the MDC to the call's thread, so that its log lines have the same trace and order ids.
     private static <T> Callable<T> withLogContext(Supplier<T> call) {
         var context = MDC.getCopyOfContextMap();
         return () -> {

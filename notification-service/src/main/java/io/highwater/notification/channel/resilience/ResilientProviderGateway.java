@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Gives each channel a [ResilientProvider] of its own, so that a failing provider does not affect the others. Their
-/// states are metrics named after resilience4j's, tagged with the channel.
+/// Gives each channel its own [ResilientProvider], so that a failing provider does not affect the others. Their states
+/// are published as resilience4j metrics, tagged with the channel.
 @Component
 class ResilientProviderGateway implements ProviderGateway, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ResilientProviderGateway.class);
@@ -96,7 +96,7 @@ class ResilientProviderGateway implements ProviderGateway, AutoCloseable {
         return of(channel).timeLimit();
     }
 
-    /// How the guards of each channel's provider stand.
+    /// Returns the resilience state of each channel's provider.
     Map<Channel, ResilientProvider.Guards> guards() {
         var guards = new EnumMap<Channel, ResilientProvider.Guards>(Channel.class);
         providers.forEach((channel, provider) -> guards.put(channel, provider.guards()));

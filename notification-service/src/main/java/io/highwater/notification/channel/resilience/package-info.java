@@ -1,4 +1,4 @@
-/// Protects us from a provider, and the provider from us: bulkhead, rate limit, circuit breaker and time limit.
+/// Wraps provider calls in a bulkhead, a rate limiter, a circuit breaker and a time limiter.
 @NullMarked
 package io.highwater.notification.channel.resilience;
 

@@ -6,15 +6,15 @@ import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.springframework.mail.javamail.JavaMailSender;
 import org.springframework.mail.javamail.JavaMailSenderImpl;
 
-/// Mail to addresses with other letters than ASCII before the `@`, for servers with SMTPUTF8 (RFC 6531). It has a
-/// sender of its own, because each server on the way of such a mail must know this extension.
+/// Supports addresses with non-ASCII characters before the `@`, which need SMTPUTF8 (RFC 6531). Such mail uses a
+/// separate mail sender, because every server that relays it must support the extension.
 final class InternationalMail {
-    /// A request waits for the answer to [#isPossible].
+    /// The timeout of [#isPossible], which is short because a REST request waits for it.
     private static final String A_MOMENT_MS = "3000";
 
     private final JavaMailSender usual;
 
-    /// @param usual for all other mail
+    /// @param usual the sender of all other mail, whose settings are copied
     InternationalMail(JavaMailSender usual) {
         this.usual = usual;
     }
@@ -23,7 +23,7 @@ final class InternationalMail {
         return usual instanceof JavaMailSenderImpl configured ? copy(configured) : usual;
     }
 
-    /// Whether the server takes such mail. Yes as long as it does not say: the first mail will show.
+    /// Whether the server supports SMTPUTF8. Returns true if the server cannot be queried.
     boolean isPossible() {
         if (!(usual instanceof JavaMailSenderImpl configured)) {
             return true;

@@ -3,12 +3,12 @@ package io.highwater.notification.channel.smtp;
 import com.ibm.icu.text.IDNA;
 import java.nio.charset.StandardCharsets;
 
-/// An e-mail address as mail servers take it: the domain in its form for the DNS, as in `xn--mller-kva.example`.
+/// An e-mail address with its domain in Punycode, as mail servers expect it: `xn--mller-kva.example`.
 ///
-/// @param local  what stands before the `@`; what is not ASCII needs a server with SMTPUTF8 (RFC 6531)
-/// @param domain in ASCII; as it was written if it is no domain, and then the server refuses it
+/// @param local the part before the `@`; non-ASCII characters need a server with SMTPUTF8 (RFC 6531)
+/// @param domain the domain in ASCII; an invalid one is left unchanged, for the server to reject
 record MailAddress(String local, String domain) {
-    /// As browsers do: `straße.example` is not `strasse.example`.
+    /// Non-transitional IDNA, as in browsers: `straße.example` is not mapped to `strasse.example`.
     private static final IDNA DOMAINS = IDNA.getUTS46Instance(
             IDNA.NONTRANSITIONAL_TO_ASCII | IDNA.CHECK_BIDI | IDNA.CHECK_CONTEXTJ | IDNA.USE_STD3_RULES);
 

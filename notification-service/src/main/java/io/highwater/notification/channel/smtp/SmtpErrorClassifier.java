@@ -18,18 +18,18 @@ import org.springframework.mail.MailSendException;
 
 /// Classifies the replies of mail servers.
 ///
-/// | reply | about |
+/// | reply | error class |
 /// |---|---|
-/// | 4xx | a state that passes: a greylist, a full mailbox, too many messages |
-/// | 5xx with the code 5.1.x or 5.2.x, but not 5.1.7 or 5.1.8 | the recipient: no such mailbox, or a closed one |
-/// | 5xx to the recipient's address without such a code, unless it speaks of relaying | the recipient |
-/// | any other 5xx: to the login, the sender's address or the message | our set-up |
+/// | 4xx | temporary: greylisting, a full mailbox, too many messages |
+/// | 5xx with the code 5.1.x or 5.2.x, but not 5.1.7 or 5.1.8 | recipient: an unknown or disabled mailbox |
+/// | 5xx to `RCPT` without an enhanced code, unless it mentions relaying | recipient |
+/// | any other 5xx: to the login, the sender's address or the message | configuration |
 ///
-/// A connection that broke after it was made leaves the outcome open.
+/// If an established connection breaks, the outcome is unknown.
 ///
-/// Source: RFC 5321, RFC 3463 (codes with points), Amazon SES and Postfix for what servers say in practice.
+/// Source: RFC 5321, RFC 3463 (enhanced status codes), Amazon SES and Postfix for the replies used in practice.
 final class SmtpErrorClassifier {
-    /// How long a client goes on trying (RFC 5321, 4.5.4.1).
+    /// How long a client keeps retrying after temporary errors (RFC 5321, 4.5.4.1).
     private static final Duration GIVE_UP = Duration.ofDays(4);
 
     private static final Pattern REPLY =
@@ -41,7 +41,7 @@ final class SmtpErrorClassifier {
 
     static SendResult of(MailException failure) {
         var causes = causes(failure);
-        // The reply to the recipient's address says more than the summary of the transaction.
+        // The reply to RCPT is more specific than the summary of the SMTP transaction.
         return causes.stream()
                 .filter(SMTPAddressFailedException.class::isInstance)
                 .findFirst()
@@ -84,20 +84,20 @@ final class SmtpErrorClassifier {
                 : new SendResult.Retryable("cannot connect");
     }
 
-    /// Whether the connection failed only after the server had taken the message, at the goodbye.
+    /// Whether the failure occurred only on closing the connection, after the server had accepted the message.
     static boolean isAfterMessage(MailException failure) {
         return failure instanceof MailSendException send
                 && send.getCause() != null
                 && send.getMessageExceptions().length == 0;
     }
 
-    /// Whether no message was begun: then Spring names what went wrong as the reason of each message, too.
+    /// Whether the failure preceded all messages. Spring then reports the same cause for each of them.
     private static boolean failsAll(MailException failure, Throwable cause) {
         return failure instanceof MailSendException send
                 && Arrays.stream(send.getMessageExceptions()).allMatch(cause::equals);
     }
 
-    /// Jakarta Mail chains failures in two ways, and Spring adds a third.
+    /// Returns all nested exceptions. Jakarta Mail chains them in two ways, and Spring adds a third.
     private static List<Throwable> causes(MailException failure) {
         var found = new ArrayList<Throwable>();
         var open = new ArrayDeque<Throwable>(List.of(failure));

@@ -16,11 +16,11 @@ import java.util.Optional;
 import org.springframework.mail.MailException;
 import org.springframework.mail.javamail.JavaMailSender;
 
-/// E-mail over SMTP. SMTP knows no idempotency key; the delivery id is the Message-ID, by which mailboxes usually
-/// recognise a second copy.
+/// Sends e-mail over SMTP. SMTP has no idempotency key, so the delivery id is used as the Message-ID, by which most
+/// mailboxes detect duplicates.
 public final class SmtpProvider implements Provider {
-    /// What a patient client allows (RFC 5321, 4.5.3.2): five minutes for the greeting, ten after the message. A server
-    /// that is given up then may deliver the mail all the same, and the next attempt would be a second copy.
+    /// The timeouts of RFC 5321, 4.5.3.2: five minutes for the greeting plus ten after the message. After an
+    /// earlier timeout the server may still deliver the mail, and the retry would be a duplicate.
     private static final Duration LONGEST_CALL = Duration.ofMinutes(15);
 
     private final JavaMailSender sender;
@@ -62,7 +62,7 @@ public final class SmtpProvider implements Provider {
         }
     }
 
-    /// SMTP cannot be asked; e-mail is sent again instead.
+    /// SMTP does not support lookups, so e-mail in doubt is resent instead.
     @Override
     public LookupResult lookUp(OutboundMessage message) {
         return new LookupResult.CannotTell("SMTP does not tell");

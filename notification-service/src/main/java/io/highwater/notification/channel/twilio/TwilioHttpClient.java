@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.hc.core5.http.Header;
 
-/// Makes each request of Twilio's SDK once, to the configured address.
+/// Sends the Twilio SDK's requests to the configured base URL, without retries.
 final class TwilioHttpClient extends HttpClient {
     private final URI baseUrl;
     private final SingleAttemptHttpClient call;
@@ -26,7 +26,7 @@ final class TwilioHttpClient extends HttpClient {
         this.call = call;
     }
 
-    /// The SDK would repeat a request three times when the server fails.
+    /// Sends the request once. By default the SDK would retry three times after a server error.
     @Override
     public Response reliableRequest(Request request) {
         return makeRequest(request);

@@ -18,11 +18,11 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// SMS through Twilio's SDK. Twilio takes no idempotency key, so a message in doubt is looked for in the account's own
-/// list: same number, same text; the text names order and event, so it is one delivery's alone.
+/// Sends SMS through the Twilio SDK. Twilio has no idempotency key, so a message in doubt is looked up in the account's
+/// message list by number and body. The body names the order and event, so it identifies the delivery.
 public final class TwilioProvider implements Provider {
     private static final int PAGE = 200;
-    /// Between Twilio's clock and ours.
+    /// The tolerated skew between Twilio's clock and ours.
     private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
 
     private final TwilioRestClient client;
@@ -55,13 +55,13 @@ public final class TwilioProvider implements Provider {
             return TwilioStatusMapper.resultOf(creator.create(client));
         } catch (FailedCallException e) {
             return e.result();
-        } catch (TwilioException _) { // accepted, in words that the SDK does not understand
+        } catch (TwilioException _) { // Twilio accepted the message, but the SDK cannot parse the response
             return new SendResult.Sent("");
         }
     }
 
-    /// Reads the list from its newest message back to the time when the delivery was made. Twilio can select by the
-    /// date of sending, but a message that still waits for it has none.
+    /// Scans the message list from the newest entry back to the delivery's creation time. Twilio's filter by sent
+    /// date is not used, because a queued message has no such date.
     @Override
     public LookupResult lookUp(OutboundMessage message) {
         var from = message.createdAt().minus(CLOCKS_APART);
@@ -87,7 +87,7 @@ public final class TwilioProvider implements Provider {
         return settings.listLag();
     }
 
-    /// One copy that has not failed is enough, and no further page is read. Otherwise the newest failure counts.
+    /// Returns `Found` at the first copy that has not failed, without further paging; otherwise the newest failure.
     private static LookupResult verdictOn(Iterator<SendResult> copies) {
         LookupResult verdict = new LookupResult.NotFound();
         while (copies.hasNext()) {
@@ -102,7 +102,7 @@ public final class TwilioProvider implements Provider {
         return verdict;
     }
 
-    /// Twilio puts words of its own before the text of a trial account, and drops space at the ends.
+    /// Compares bodies by suffix, because Twilio prefixes the messages of trial accounts and trims whitespace.
     private static boolean isCopy(OutboundMessage message, @Nullable String listed) {
         return listed != null && listed.strip().endsWith(message.body().strip());
     }

@@ -10,14 +10,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/// Twilio's credentials, under `highwater.notification.channels.twilio`; giving them makes SMS real.
+/// Twilio settings under `highwater.notification.channels.twilio`. Setting them replaces the fake SMS provider.
 ///
-/// @param baseUrl        for an emulator or a regional endpoint
-/// @param accountSid     starts with `AC`
-/// @param from           the sending number, E.164
-/// @param statusCallback where Twilio reaches [TwilioStatusCallbackController] of this service, as in
-///                       `https://shop.example/providers/sms/reports`; absent: what Twilio takes counts as delivered
-/// @param listLag        how far the account's list of messages may be behind
+/// @param baseUrl the API's URL; override it for an emulator or a regional endpoint
+/// @param accountSid the account's id, which starts with `AC`
+/// @param from the sender's number, in E.164
+/// @param statusCallback the public URL of [TwilioStatusCallbackController], such as
+///     `https://shop.example/providers/sms/reports`; if absent, accepted means delivered
+/// @param listLag the maximum delay until a message appears in the account's message list
 @ConfigurationProperties("highwater.notification.channels.twilio")
 public record TwilioSettings(
         @DefaultValue("https://api.twilio.com") URI baseUrl,
@@ -29,7 +29,7 @@ public record TwilioSettings(
     static final String DELIVERY = "delivery";
     static final String ATTEMPT = "attempt";
 
-    /// Where to report what became of a message.
+    /// Returns the status callback URL for this delivery and attempt, or empty if none is configured.
     Optional<URI> reportsOn(OutboundMessage message) {
         return Optional.ofNullable(statusCallback)
                 .map(address -> reportsOn(address, message.deliveryId(), message.attempt()));
@@ -43,7 +43,7 @@ public record TwilioSettings(
                 .toUri();
     }
 
-    /// Without the token, which must not reach a log.
+    /// Omits the auth token, which must not be logged.
     @Override
     public String toString() {
         return "TwilioSettings[" + baseUrl + ", " + accountSid + "]";

@@ -23,14 +23,14 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Receives Twilio's status callbacks, its delivery receipts. Only Twilio can sign a report.
+/// Receives Twilio's status callbacks (delivery receipts), which are authenticated by their signature.
 ///
 /// Source: www.twilio.com/docs/messaging/guides/track-outbound-message-status
 @WorkerMode
 @ConditionalOnProperty("highwater.notification.channels.twilio.status-callback")
 @EnableConfigurationProperties(TwilioSettings.class)
 @RestController
-@Tag(name = "twilio-reports") // Generated clients know it by this name.
+@Tag(name = "twilio-reports") // Generated clients depend on this tag name.
 class TwilioStatusCallbackController {
     private final DeliveryReceiptListener receipts;
     private final RequestValidator signatures;
@@ -43,15 +43,15 @@ class TwilioStatusCallbackController {
         this.address = Objects.requireNonNull(settings.statusCallback());
     }
 
-    /// A tunnel or a proxy passes Twilio's reports on under the public name.
+    /// Allows the callback's public host name, which a tunnel or proxy forwards in the `Host` header.
     @Bean
     static OwnHost statusCallbackHost(TwilioSettings settings) {
         return new OwnHost(
                 String.valueOf(Objects.requireNonNull(settings.statusCallback()).getHost()));
     }
 
-    /// @param attempt absent for a message that an earlier release has sent
-    /// @param report  all fields, those of the query included
+    /// @param attempt the attempt number; absent if an earlier release sent the message
+    /// @param report all form fields and query parameters
     @PostMapping("/providers/sms/reports")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void report(

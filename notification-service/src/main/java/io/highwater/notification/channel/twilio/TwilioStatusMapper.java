@@ -7,35 +7,35 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Maps the status of a message to a result: in the answer to a request, in Twilio's list and in a delivery receipt.
+/// Maps a Twilio message status to a result, for send responses, the message list and delivery receipts.
 ///
 /// Source: www.twilio.com/docs/messaging/guides/outbound-message-status-in-status-callbacks
 final class TwilioStatusMapper {
     private TwilioStatusMapper() {}
 
-    /// A message that Twilio has counts as sent until it fails.
+    /// Returns the message's final result, or `Sent` while it has none.
     static SendResult resultOf(Message message) {
         var sid = String.valueOf(message.getSid());
         return endOf(message.getStatus(), sid, Objects.toString(message.getErrorCode(), ""))
                 .orElseGet(() -> new SendResult.Sent(sid));
     }
 
-    /// How a message has ended; empty while it has not.
+    /// Returns the result for a final status, or empty for an intermediate one.
     ///
-    /// @param status    null when the SDK does not know it
+    /// @param status null for a status that is unknown to the SDK
     /// @param errorCode may be empty
     static Optional<SendResult> endOf(@Nullable Status status, String sid, String errorCode) {
         return switch (status) {
             case DELIVERED, PARTIALLY_DELIVERED, READ -> Optional.of(new SendResult.Sent(sid));
             case FAILED, UNDELIVERED -> Optional.of(TwilioErrorClassifier.ofReceipt(errorCode));
-            // Only our own account can cancel a message, so an operator decides whether it is sent again.
+            // Only our own account can cancel a message, so an operator decides whether to resend it.
             case CANCELED -> Optional.of(new SendResult.Misconfigured("canceled at Twilio"));
             case ACCEPTED, SCHEDULED, QUEUED, SENDING, SENT, RECEIVING, RECEIVED -> Optional.empty();
             case null -> Optional.empty();
         };
     }
 
-    /// The list also has the messages to the account's own numbers.
+    /// Whether the message was received. The list also contains messages to the account's own numbers.
     static boolean isInbound(Message message) {
         return message.getStatus() == Status.RECEIVING || message.getStatus() == Status.RECEIVED;
     }

@@ -59,7 +59,6 @@ class ChannelConfiguration {
         return channel -> new FakeProvider(channel, faults, sent, RandomGenerator.getDefault());
     }
 
-    /// Makes fake providers.
     @FunctionalInterface
     interface FakeProviderFactory {
         Provider of(Channel channel);

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Providers' settings, under `highwater.notification.channels`. E-mail is real once `spring.mail.host` is set.
+/// Provider settings under `highwater.notification.channels`. E-mail uses SMTP if `spring.mail.host` is set.
 ///
-/// @param twilio    credentials for SMS; absent: fake provider
-/// @param fcm       credentials for push; absent: fake provider
-/// @param emailFrom sender of e-mails
-/// @param faults    faults of the fake providers from the start
+/// @param twilio the SMS credentials; if absent, the fake provider is used
+/// @param fcm the push credentials; if absent, the fake provider is used
+/// @param emailFrom the sender address of e-mails
+/// @param faults the faults that are injected into the fake providers from startup
 @ConfigurationProperties("highwater.notification.channels")
 public record ChannelSettings(
         @Nullable TwilioSettings twilio,

@@ -8,8 +8,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Gauge `notification.dlq.depth` by status: how many deliveries failed and have not ended well. Counted at each
-/// scrape.
+/// Registers the gauge `notification.dlq.depth`, the number of dead letters by status, queried at each scrape.
 @Component
 class DeadLetterMetrics implements MeterBinder {
     private final DeliveryViewRepository views;

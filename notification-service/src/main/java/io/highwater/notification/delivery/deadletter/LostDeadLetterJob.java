@@ -11,8 +11,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /// Schedules the retry of failed deliveries whose dead letter never arrived, for example because the relay quarantined
-/// it. Otherwise they would stay as they are for ever, and all later retries of their user behind them. The letter may
-/// still come; it then finds nothing to do.
+/// it. Otherwise they would stay `DEAD_LETTERED` forever and block their user's later deliveries. A dead letter that
+/// arrives afterwards is ignored.
 @Component
 @DeadLetterWorkerMode
 class LostDeadLetterJob {

@@ -7,12 +7,10 @@ import java.util.UUID;
 
 /// The stored record of an operator's request to retry dead letters.
 ///
-/// @param operator      name of the operator
-/// @param reason        why
-/// @param selection     as it was asked for
-/// @param ratePerSecond how many become due each second
-/// @param deliveries    how many were selected, by the status they have now, or had when all of them had ended.
-///                      Those that were deleted before are missing
+/// @param selection the selection criteria of the request
+/// @param ratePerSecond how many deliveries become due each second
+/// @param deliveries the number of selected deliveries by status, frozen once all of them have ended. Deliveries that
+///     were deleted before that are not counted
 public record Redrive(
         UUID redriveId,
         Instant at,

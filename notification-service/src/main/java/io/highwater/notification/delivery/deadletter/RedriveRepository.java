@@ -7,18 +7,18 @@ import java.util.UUID;
 
 /// Selects the dead letters of a redrive, and stores and lists redrives.
 public interface RedriveRepository {
-    /// Finds deliveries, the oldest first, and locks them until the transaction ends.
+    /// Finds deliveries, oldest first, and locks them until the transaction ends.
     List<Candidate> lock(Filter filter, int limit);
 
-    /// Stores the order and makes its deliveries due one after the other, from the order's time on.
+    /// Stores the redrive and staggers the due times of its deliveries at its rate, starting at its time.
     void start(Redrive redrive, List<UUID> deliveries);
 
-    /// The newest first.
+    /// Returns the redrives, newest first.
     List<Redrive> latest(int limit);
 
-    /// A delivery that may be redriven.
+    /// A delivery that is selected for a redrive.
     ///
-    /// @param redrives how often it was
-    /// @param inFlight whether an attempt is being made right now
+    /// @param redrives how often the delivery has been redriven
+    /// @param inFlight whether an attempt is in progress
     record Candidate(UUID deliveryId, DeliveryStatus status, int redrives, boolean inFlight) {}
 }

@@ -15,9 +15,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Redrives dead letters: they get as many attempts as a new delivery has. They become due one after the other, so that
-/// a provider that has just recovered is not run over. Each may be redriven a few times only: what fails again and
-/// again needs another remedy.
+/// Redrives dead letters, giving each as many attempts as a new delivery. Their due times are staggered, so that a
+/// provider that has just recovered is not overloaded. The number of redrives per delivery is limited.
 @Service
 public class RedriveService {
     private static final Logger LOG = LoggerFactory.getLogger(RedriveService.class);
@@ -30,19 +29,17 @@ public class RedriveService {
         this.settings = settings;
     }
 
-    /// What would be, or was, redriven.
+    /// The result of a redrive or dry run.
     ///
-    /// @param deliveries the selected ones, the oldest first
-    /// @param heldBack   those that a selection by criteria left out, with the reason
+    /// @param deliveries the eligible deliveries, oldest first
+    /// @param heldBack the ineligible deliveries, each with the reason
     public record Outcome(List<UUID> deliveries, List<Refusal> heldBack) {}
 
-    /// @param unknown whether there is no such delivery at all
+    /// @param unknown whether the delivery does not exist
     public record Refusal(UUID deliveryId, String reason, boolean unknown) {}
 
-    /// Those that were named one by one must all be fit for it, or none is redriven; of a selection by criteria the
-    /// unfit are left out.
-    ///
-    /// @param limit most deliveries that are redriven at once
+    /// Redrives up to `limit` selected dead letters. A selection by ids is all or nothing; a selection by criteria
+    /// skips ineligible deliveries.
     @Transactional
     public Outcome redrive(Redrive order, Filter selection, int limit, boolean dryRun) {
         var found = redrives.lock(selection, limit);
@@ -94,7 +91,7 @@ public class RedriveService {
         return Optional.empty();
     }
 
-    /// When the last of so many becomes due.
+    /// Returns when the last delivery of a redrive becomes due.
     public static Instant lastDueAt(Instant start, int deliveries, int ratePerSecond) {
         return start.plusMillis(Math.max(0, deliveries - 1) * 1_000L / ratePerSecond);
     }

@@ -27,9 +27,9 @@ public class AttemptLogger {
         this.meters = meters;
     }
 
-    /// Waits until the outcome is stored.
+    /// Blocks until the outcome is stored, and then logs it.
     ///
-    /// @param stored as in [PendingOutcome]
+    /// @param stored the future of the attempt's [PendingOutcome]
     void log(Delivery leased, Future<Optional<Delivery>> stored) {
         try {
             log(leased, stored.get());
@@ -66,7 +66,7 @@ public class AttemptLogger {
         }
     }
 
-    /// Returns the attempt's line, still without its message. Order and user are in the [DeliveryTracing].
+    /// Counts the attempt and returns its log event builder. [DeliveryTracing] adds the order and user ids.
     private LoggingEventBuilder count(Delivery leased, String outcome, Level level) {
         var notification = leased.notification();
         meters.counter(
@@ -90,7 +90,7 @@ public class AttemptLogger {
         return isExpected ? Level.INFO : Level.WARN;
     }
 
-    /// What came of it, and what follows.
+    /// Describes the outcome of the last attempt and the next step, for a log line.
     public static String lastAttempt(Delivery delivery) {
         var attempt = delivery.history().getLast();
         var message = "%s: \"%s\""

@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Postpones deliveries that wait behind another one of their user, in quiet hours or behind a dead letter. Otherwise
-/// each cycle would read all of them before it comes to those that it can attempt.
+/// Postpones deliveries that are blocked by an older one of their user, such as one in quiet hours or a dead letter.
+/// Otherwise each dispatch cycle would read all of them before it reaches those that it can attempt.
 @Component
 @WorkerMode
 class BlockedDeliveryJob {
     private static final int BATCH_SIZE = 200;
 
-    /// Most wait only for an attempt that is under way, and are not worth a write.
+    /// Shorter waits are usually for an attempt in flight, and are not worth an update.
     private static final Duration USUAL_WAIT = Duration.ofSeconds(1);
 
     private final DeliveryRepository deliveries;

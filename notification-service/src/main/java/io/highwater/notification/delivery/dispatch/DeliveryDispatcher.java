@@ -33,15 +33,14 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Dispatches due deliveries in cycles: leases as many as the providers have capacity for, and attempts each on a
-/// virtual thread of its own. Channels do not wait for each other, nor users for each other; a user's deliveries come
-/// one at a time, because only the oldest can be leased. What attempts did is stored with the next cycle, all of it at
-/// once.
+/// Dispatches due deliveries in cycles: leases as many as the providers have capacity for, and attempts each on its own
+/// virtual thread. Channels and users do not block each other. A user's deliveries on a channel are sent one at a time,
+/// because only the oldest can be leased. The next cycle stores all outcomes in one batch.
 ///
-/// A transaction that makes deliveries also leases them, unless a cycle is running. So a message takes two
-/// transactions, and shares them with the messages beside it.
+/// A transaction that creates deliveries also leases them, unless a cycle is running. A message therefore needs two
+/// transactions, which it shares with concurrent messages.
 ///
-/// Thread-safety: all methods from any thread; one at a time leases.
+/// Thread-safety: all methods from any thread; only one thread leases at a time.
 class DeliveryDispatcher implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryDispatcher.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
@@ -59,13 +58,13 @@ class DeliveryDispatcher implements SmartLifecycle {
     private final OutageLog outages;
     private final InFlightAttempts inFlight = new InFlightAttempts();
 
-    /// Held from the look at the capacities until the attempts have begun.
+    /// The lock that is held from reading the capacities until the leased attempts have started.
     private final ReentrantLock leasing = new ReentrantLock();
 
     private volatile ExecutorService attempts = newThreads();
     private volatile boolean running;
 
-    /// @param dueStatus what this process attempts: first attempts or retries
+    /// @param dueStatus the status that this process dispatches: `PENDING` for first attempts, or `RETRYING`
     DeliveryDispatcher(
             DeliveryStatus dueStatus,
             DueDeliveries due,
@@ -101,12 +100,12 @@ class DeliveryDispatcher implements SmartLifecycle {
         Thread.ofPlatform().daemon().name("dispatcher").start(this::loop);
     }
 
-    /// Leases nothing more and waits a while for the attempts under way, so that their outcomes are stored.
+    /// Stops leasing and waits up to [#TIMEOUT] for the attempts in flight, so that their outcomes are stored.
     @Override
     public void stop() {
         running = false;
         try {
-            if (leasing.tryLock(1, TimeUnit.SECONDS)) { // What is being leased just now is still attempted.
+            if (leasing.tryLock(1, TimeUnit.SECONDS)) { // Lets a running cycle start its attempts.
                 leasing.unlock();
             }
             attempts.shutdown();
@@ -128,7 +127,7 @@ class DeliveryDispatcher implements SmartLifecycle {
     @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
     void on(DeliveryDueEvent event) {
         if (leasing.isHeldByCurrentThread()) {
-            return; // An earlier event of this transaction has leased for all.
+            return; // An earlier event of this transaction has already leased its deliveries.
         }
         if (leasing.tryLock()) {
             leaseWithThisTransaction();
@@ -167,7 +166,7 @@ class DeliveryDispatcher implements SmartLifecycle {
         }
     }
 
-    /// Removes from `open` what needs no further cycle. Returns false when the cycle has failed.
+    /// Runs a cycle and removes the stored or abandoned outcomes from `open`. Returns false if the cycle failed.
     private boolean runCycle(List<PendingOutcome> open) throws InterruptedException {
         try {
             if (!open.isEmpty() || due.exist(dueStatus, clock.instant())) {
@@ -176,7 +175,7 @@ class DeliveryDispatcher implements SmartLifecycle {
             outages.up();
             open.clear();
             return true;
-        } catch (RuntimeException e) { // last line of defence: the database may be down, and comes back
+        } catch (RuntimeException e) { // the loop must survive a database outage
             logFailure(e);
             if (Failure.of(e) == Failure.DEFECT) {
                 open.forEach(this::storeAlone);
@@ -209,7 +208,7 @@ class DeliveryDispatcher implements SmartLifecycle {
         attemptAll(result.leased());
     }
 
-    /// One that cannot be stored must not keep the others from it.
+    /// Stores one outcome in its own transaction, so that an outcome that fails does not block the others.
     private void storeAlone(PendingOutcome outcome) {
         try {
             runCycle(List.of(outcome), Map.of());
@@ -220,8 +219,8 @@ class DeliveryDispatcher implements SmartLifecycle {
         }
     }
 
-    /// The provider has acted by now, so an outcome is kept until the lease ends. After
-    /// that the attempt counts as cut off.
+    /// Whether to stop retrying to store the outcome. The provider has already acted, so retries continue until the
+    /// lease expires; the attempt then counts as cut off.
     private boolean isGivenUp(PendingOutcome outcome) {
         if (outcome.isTooLate(clock.instant())) {
             outcome.stored().completeExceptionally(new TimeoutException("the database was down for too long"));
@@ -240,8 +239,8 @@ class DeliveryDispatcher implements SmartLifecycle {
         return capacities;
     }
 
-    /// Counts all as under way first. Otherwise a quick attempt would find no other to wait for, and its outcome
-    /// would take a transaction of its own.
+    /// Registers all attempts as in flight before starting any. Otherwise a quick attempt would have no other to
+    /// wait for, and its outcome would need a transaction of its own.
     private void attemptAll(List<LeasedDelivery> leased) {
         leased.forEach(next -> inFlight.begin(next.delivery().notification().channel()));
         leased.forEach(this::attempt);
@@ -253,14 +252,14 @@ class DeliveryDispatcher implements SmartLifecycle {
                 () -> tracing.run(delivery.notification(), () -> attemptLogger.log(delivery, storing(leased))));
     }
 
-    /// Also the end of an attempt that broke off: its lease runs out, and it counts as cut off.
+    /// Makes the attempt and queues its outcome. After an exception the lease expires, so it counts as cut off.
     private Future<Optional<Delivery>> storing(LeasedDelivery leased) {
         var outcome = Optional.<PendingOutcome>empty();
         try {
             outcome = Optional.of(new PendingOutcome(
                     leased.delivery(), sender.attempt(leased.delivery(), leased.preferencesVersion())));
             return outcome.get().stored();
-        } catch (RuntimeException e) { // last line of defence
+        } catch (RuntimeException e) { // logged by AttemptLogger
             return CompletableFuture.failedFuture(e);
         } finally {
             inFlight.end(leased.delivery().notification().channel(), outcome);

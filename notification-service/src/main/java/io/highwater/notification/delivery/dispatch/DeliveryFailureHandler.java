@@ -36,7 +36,7 @@ class DeliveryFailureHandler {
         this.clock = clock;
     }
 
-    /// A refusal is not final when the user has corrected the address since. Any other result stays as it is.
+    /// Turns a permanent failure into a retryable one if the user has since changed the address.
     SendResult reclassify(SendResult result, Notification notification) {
         if (result instanceof SendResult.Permanent(String cause)) {
             var userPreferences = preferences.latest(notification.userId());
@@ -49,7 +49,7 @@ class DeliveryFailureHandler {
         return result;
     }
 
-    /// Of an attempt, in the transaction that stores it.
+    /// Publishes a failure or falls back to the next channel, in the transaction that stores the attempt.
     void handle(Delivery delivery) {
         switch (delivery.status()) {
             case DEAD_LETTERED -> publish(delivery, Topics.NOTIFICATIONS_DLQ, failed(delivery));
@@ -59,12 +59,12 @@ class DeliveryFailureHandler {
             }
             case UNDELIVERABLE -> fallBackToNextChannel(delivery);
             case PENDING, RETRYING, SENT -> {
-                // The row says it all.
+                // These statuses need neither an event nor a fallback.
             }
         }
     }
 
-    /// For users with an order of channels, and for those who have switched this one off.
+    /// Creates deliveries on the next channels if the user has a channel order or has disabled this channel.
     private void fallBackToNextChannel(Delivery delivery) {
         var notification = delivery.notification();
         var userPreferences = preferences.latest(notification.userId());
@@ -78,7 +78,7 @@ class DeliveryFailureHandler {
         }
     }
 
-    /// None when the notification has arrived, and none that has a delivery of it already, as after a redrive.
+    /// Returns the fallback channels that have no delivery of the event yet, or none if any delivery was sent.
     private List<Channel> nextChannels(String eventId, Choices choices) {
         var used = deliveries.findChannels(eventId);
         if (used.stream().anyMatch(each -> each.status() == DeliveryStatus.SENT)) {

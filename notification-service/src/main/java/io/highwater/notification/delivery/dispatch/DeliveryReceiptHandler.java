@@ -14,8 +14,8 @@ import org.slf4j.MDC;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Applies a provider's delivery receipt to its delivery. If the provider could not deliver the message, what follows
-/// is the same as if it had refused the message: another attempt, the user's next channel, or an operator.
+/// Applies a provider's delivery receipt to its delivery. A reported failure is handled like a rejected call: the
+/// delivery is retried, falls back to the user's next channel, or is parked.
 @Service
 class DeliveryReceiptHandler implements DeliveryReceiptListener {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryReceiptHandler.class);

@@ -18,8 +18,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.stereotype.Service;
 
-/// Makes one attempt of a leased delivery, by the preferences that its user has now. The provider is called outside of
-/// any transaction.
+/// Makes one attempt of a leased delivery with its user's current preferences, outside of any transaction.
 @Service
 class DeliverySender {
     private static final Logger LOG = LoggerFactory.getLogger(DeliverySender.class);
@@ -49,7 +48,7 @@ class DeliverySender {
         this.clock = clock;
     }
 
-    /// Returns what came of it, as a change of the stored delivery.
+    /// Makes the attempt, and returns its outcome as a change to apply to the stored delivery.
     Consumer<Delivery> attempt(Delivery leased, long preferencesVersion) {
         var notification = leased.notification();
         var channel = notification.channel();
@@ -62,7 +61,7 @@ class DeliverySender {
         var quietUntil = userPreferences.quietUntil(now);
         if (quietUntil.isPresent()) {
             return postponeForQuietHours(
-                    leased, userPreferences, quietUntil.get()); // By then, an opt-out may be taken back.
+                    leased, userPreferences, quietUntil.get()); // An opt-out may be revoked by then.
         }
         var objection = userPreferences.optOutReason(notification.eventName(), channel);
         var current = notifications.updated(notification, userPreferences);
@@ -70,7 +69,7 @@ class DeliverySender {
             return send(leased);
         }
         if (leased.inDoubt() && !channel.resentInDoubt()) {
-            return lookUp(leased); // The provider finds it only by its former address and text.
+            return lookUp(leased); // The lookup needs the old address and text, so it precedes the change.
         }
         return objection.isPresent()
                 ? delivery -> delivery.drop(objection.get(), now)
@@ -107,7 +106,7 @@ class DeliverySender {
                 notification.createdAt());
     }
 
-    /// Looks at the version again when the delivery is locked. `PreferencesChangedListener` sees to any later change.
+    /// Rechecks the preferences version under the row lock. `PreferencesChangedListener` handles later changes.
     private Consumer<Delivery> postponeForQuietHours(Delivery leased, Preferences userPreferences, Instant until) {
         logWait(leased, until, "quiet hours", Level.INFO);
         return delivery -> {
@@ -116,7 +115,7 @@ class DeliverySender {
         };
     }
 
-    /// This repeats for as long as the provider is guarded.
+    /// Postpones a delivery whose call the bulkhead, rate limiter or circuit breaker rejected. This may repeat.
     private Consumer<Delivery> hold(Delivery leased, String cause) {
         var until = clock.instant().plus(settings.hold());
         logWait(leased, until, cause, Level.DEBUG);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 import org.springframework.stereotype.Component;
 
-/// Runs work on a delivery in the trace and the log context of the event that caused it, however much later.
+/// Runs work on a delivery in the trace and MDC of the event that caused it, even for a much later retry.
 @Component
 class DeliveryTracing {
     private final @Nullable Tracer tracer;

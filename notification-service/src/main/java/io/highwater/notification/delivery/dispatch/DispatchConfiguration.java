@@ -84,7 +84,7 @@ class DispatchConfiguration {
                 databaseOutages);
     }
 
-    /// Has the hourly clean-up delete deliveries that ended long ago.
+    /// Registers ended deliveries with the hourly clean-up.
     @Bean
     @DeadLetterWorkerMode
     Expiry deliveryExpiry(DeliveryRepository deliveries, DeliverySettings settings, Clock clock) {

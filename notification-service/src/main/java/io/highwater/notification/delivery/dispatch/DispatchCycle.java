@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Runs the database work of one cycle of the [DeliveryDispatcher]. What attempts did is stored, and what is due is
-/// leased for the next ones: one transaction, however many deliveries there are.
+/// Runs the database work of one [DeliveryDispatcher] cycle in a single transaction: stores the outcomes of finished
+/// attempts, and leases the deliveries that are due.
 @Service
 public class DispatchCycle {
     private final DeliveryRepository deliveries;
@@ -48,13 +48,13 @@ public class DispatchCycle {
         this.clock = clock;
     }
 
-    /// @param stored those whose outcome was stored
-    /// @param erased those that exist no more; any other's lease has passed to another process
-    /// @param leased now to be attempted
+    /// @param stored the deliveries whose outcome was stored, which excludes those with a lost lease
+    /// @param erased the ids of deliveries that were deleted during their attempt
+    /// @param leased the deliveries to attempt next
     record Result(Map<UUID, Delivery> stored, Set<UUID> erased, List<LeasedDelivery> leased) {}
 
-    /// @param dueStatus what this process attempts: first attempts or retries
-    /// @param capacities how many more may be under way, by channel
+    /// @param dueStatus the status to lease: `PENDING` for first attempts, or `RETRYING`
+    /// @param capacities the maximum number of deliveries to lease, by channel
     @Transactional
     Result run(DeliveryStatus dueStatus, Collection<PendingOutcome> outcomes, Map<Channel, Integer> capacities) {
         if (outcomes.isEmpty()) {
@@ -101,7 +101,7 @@ public class DispatchCycle {
         return leased;
     }
 
-    /// Longer than any call.
+    /// Returns the lease duration, which is at least twice the channel's call timeout.
     private Duration leaseOf(Channel channel) {
         var calls = providers.timeLimit(channel).multipliedBy(2);
         return calls.compareTo(settings.lease()) > 0 ? calls : settings.lease();

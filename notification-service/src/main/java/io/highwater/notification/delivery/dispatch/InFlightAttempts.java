@@ -10,12 +10,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// The attempts that run, and the outcomes of those that have ended. Decides when the [DeliveryDispatcher] runs its
-/// next cycle.
+/// Tracks running attempts, collects their outcomes, and decides when the [DeliveryDispatcher] runs its next cycle.
 ///
 /// Thread-safety: any thread.
 final class InFlightAttempts {
-    /// How long an outcome waits for those of the other attempts, to share a transaction with them.
+    /// How long an outcome waits for the other running attempts, so that they are stored in one transaction.
     private static final Duration LINGER = Duration.ofMillis(25);
 
     private final Map<Channel, Integer> attempts = new EnumMap<>(Channel.class);
@@ -30,7 +29,7 @@ final class InFlightAttempts {
         attempts.merge(channel, 1, Integer::sum);
     }
 
-    /// @param outcome empty when the attempt broke off
+    /// @param outcome empty if the attempt threw an exception
     synchronized void end(Channel channel, Optional<PendingOutcome> outcome) {
         attempts.computeIfPresent(channel, (_, count) -> count == 1 ? null : count - 1);
         outcome.ifPresent(outcomes::add);
@@ -44,9 +43,9 @@ final class InFlightAttempts {
         notifyAll();
     }
 
-    /// Waits until there is a reason for a cycle, for `maxWait` at most.
+    /// Waits up to `maxWait` until a cycle is requested, and then up to [#LINGER] for the running attempts.
     ///
-    /// @return the outcomes since the last call
+    /// @return the outcomes collected since the last call
     synchronized List<PendingOutcome> awaitCycle(Duration maxWait) throws InterruptedException {
         await(() -> isCycleRequested, maxWait);
         await(attempts::isEmpty, LINGER);

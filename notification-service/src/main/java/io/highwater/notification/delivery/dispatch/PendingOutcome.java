@@ -8,12 +8,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// The outcome of an attempt until it is stored.
+/// The outcome of an attempt that is waiting to be stored.
 ///
-/// @param leased as it was when it was leased
-/// @param change what it means for the delivery
-/// @param stored the delivery afterwards; empty when the lease had passed to another process, and nothing was stored;
-///               cancelled when the user was erased
+/// @param leased the delivery as it was when it was leased
+/// @param change applies the outcome to the stored delivery
+/// @param stored completes with the updated delivery, or empty if the lease was lost and nothing was stored; is
+///     cancelled if the user was erased
 record PendingOutcome(Delivery leased, Consumer<Delivery> change, CompletableFuture<Optional<Delivery>> stored) {
     PendingOutcome(Delivery leased, Consumer<Delivery> change) {
         this(leased, change, new CompletableFuture<>());
@@ -23,12 +23,12 @@ record PendingOutcome(Delivery leased, Consumer<Delivery> change, CompletableFut
         return leased.getId();
     }
 
-    /// Whether the delivery is still ours.
+    /// Whether the stored delivery still has this attempt's lease.
     boolean isCurrent(Delivery delivery) {
         return delivery.lease().map(Lease::leaseId).equals(leased.lease().map(Lease::leaseId));
     }
 
-    /// Whether the lease is over, so that the attempt counts as cut off.
+    /// Whether the lease has expired, so that the attempt counts as cut off.
     boolean isTooLate(Instant now) {
         return leased.lease().filter(lease -> lease.leaseUntil().isAfter(now)).isEmpty();
     }

@@ -24,8 +24,8 @@ public class DeadLetterListener {
         this.deliveries = deliveries;
     }
 
-    /// Harmless for a delivery whose retry is scheduled already. PostgreSQL shows a commit to the relay before it
-    /// shows it to others, so the dead letter may be here first: reading for update waits for its transaction.
+    /// Schedules the retry; idempotent. The relay can read a commit from the WAL before other sessions see it, so
+    /// the dead letter may arrive first. Reading for update waits for that transaction.
     @KafkaListener(groupId = "notification-dead-letter-worker", topics = Topics.NOTIFICATIONS_DLQ)
     @Transactional
     public void handle(DeliveryFailed failed) {

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
-/// Creates a delivery of an event on each channel that the user has chosen, in the listener's transaction. Nothing is
-/// sent here; that happens after the commit.
+/// Creates a delivery of an event on each channel that the user has chosen, in the listener's transaction. Sending
+/// starts after the commit.
 @Component
 @WorkerMode
 class DeliveryCreator {
@@ -47,7 +47,7 @@ class DeliveryCreator {
         this.clock = clock;
     }
 
-    /// Does nothing for an event that was told before, or that is older than the erasure of its user.
+    /// Creates the deliveries, unless the event already has some or predates the erasure of its user.
     void create(CustomerEvent event, Envelope envelope) {
         var user = event.userId();
         var recipient = recipients.lock(user, envelope.id(), event.time());

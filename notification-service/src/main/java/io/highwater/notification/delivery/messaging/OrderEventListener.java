@@ -18,7 +18,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Tells customers of the events of their orders.
+/// Notifies customers of the events of their orders.
 @Component
 @WorkerMode
 public class OrderEventListener {

@@ -10,8 +10,8 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.TransactionException;
 
-/// Makes a delivery due at once that waits for the end of quiet hours which the user has changed. Should that fail, it
-/// leaves at the end of the old ones.
+/// Makes deliveries that were postponed for quiet hours due as soon as the user's preferences change. If that fails,
+/// they are sent at the end of the previous quiet hours.
 @Component
 class PreferencesChangedListener {
     private static final Logger LOG = LoggerFactory.getLogger(PreferencesChangedListener.class);
@@ -24,7 +24,7 @@ class PreferencesChangedListener {
         this.clock = clock;
     }
 
-    /// Does not throw for a database that is down: the change is stored, and the user must not be told otherwise.
+    /// Only logs database errors, because the change is committed and the request must not fail.
     @EventListener
     public void on(PreferencesChangedEvent change) {
         try {

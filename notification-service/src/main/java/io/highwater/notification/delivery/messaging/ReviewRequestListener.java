@@ -10,7 +10,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Asks customers to review their orders.
+/// Sends review requests to customers.
 @Component
 @WorkerMode
 @ConditionalOnBooleanProperty("highwater.reviews.enabled")
@@ -21,7 +21,7 @@ public class ReviewRequestListener {
         this.deliveries = deliveries;
     }
 
-    /// The time is that of the shipment, so a customer who was erased while the request waited is not asked.
+    /// Uses the shipment time as event time, so that a customer who was erased since the shipment is not notified.
     @KafkaListener(groupId = "notification-service", topics = Topics.REVIEW_REQUESTS)
     @Transactional
     public void handle(ReviewRequested request, Envelope envelope) {

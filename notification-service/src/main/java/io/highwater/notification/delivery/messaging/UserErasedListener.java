@@ -8,7 +8,7 @@ import java.util.List;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
 
-/// Deletes the deliveries of an erased user, also those that wait and the dead letters.
+/// Deletes all deliveries of an erased user, including pending ones and dead letters.
 @Service
 class UserErasedListener {
     private final DeliveryRepository deliveries;
@@ -23,7 +23,7 @@ class UserErasedListener {
     void on(UserErasedEvent erased) {
         var addresses = new HashSet<String>();
         List<String> deleted;
-        // The statement may wait for a failing delivery, and then misses its successor on the next channel.
+        // Repeats, because a delete that waits for a failing delivery misses its new fallback delivery.
         do {
             deleted = deliveries.deleteAllOf(erased.userId());
             addresses.addAll(deleted);

@@ -1,4 +1,4 @@
-/// What this service listens to, in each of its modes.
+/// The Kafka and application event listeners of both modes.
 @NullMarked
 package io.highwater.notification.delivery.messaging;
 

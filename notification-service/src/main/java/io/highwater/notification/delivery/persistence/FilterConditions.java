@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
-/// A [Filter] as SQL over `delivery d`.
+/// A [Filter] as SQL conditions on the table `delivery` with the alias `d`.
 record FilterConditions(List<Condition> all) {
     private record Condition(String sql, Map<String, Object> parameters) {
         Condition(String sql, String parameter, Object value) {
@@ -37,7 +37,7 @@ record FilterConditions(List<Condition> all) {
              WHERE a.delivery_id = d.id ORDER BY number DESC LIMIT 1) > 0\
             """, "cause", cause)));
         if (!filter.statuses().isEmpty()) {
-            // No parameter: a plan for any status could not use the small index of what was not sent.
+            // Statuses are inlined, because a generic plan could not use the partial index of unsent deliveries.
             var names = filter.statuses().stream()
                     .map("'%s'"::formatted)
                     .collect(Collectors.joining(", ", "status IN (", ")"));
@@ -46,7 +46,7 @@ record FilterConditions(List<Condition> all) {
         return new FilterConditions(List.copyOf(found));
     }
 
-    /// The clause, or nothing when everything is wanted.
+    /// Returns the `WHERE` clause, or an empty string if there are no conditions.
     String where() {
         return all.isEmpty() ? "" : all.stream().map(Condition::sql).collect(Collectors.joining(" AND ", "WHERE ", ""));
     }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Reads deliveries, and the attempts of a page of them in one go.
+/// Reads a page of deliveries with one query, and all of their attempts with a second.
 @Repository
 class JdbcDeliveryViewRepository implements DeliveryViewRepository {
     private final JdbcClient jdbc;
@@ -44,7 +44,7 @@ class JdbcDeliveryViewRepository implements DeliveryViewRepository {
 
     @Override
     public long count(DeliveryStatus status) {
-        // No parameter: a plan for any status could not use the small index of failed ones.
+        // The status is inlined, because a generic plan could not use the partial index of failed deliveries.
         return jdbc.sql("SELECT count(*) FROM delivery WHERE status = '%s'".formatted(status.name()))
                 .query(Long.class)
                 .single();

@@ -6,7 +6,7 @@ import java.time.ZoneOffset;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Runs one query for each event. It reads no entity, and as a native query of JPA it takes twice the time.
+/// Reads the recipient with one JDBC query per event. A JPA native query would take twice as long.
 @Repository
 class JdbcRecipientRepository implements RecipientRepository {
     private final JdbcClient jdbc;

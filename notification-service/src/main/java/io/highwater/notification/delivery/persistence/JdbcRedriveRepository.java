@@ -18,8 +18,8 @@ import org.springframework.stereotype.Repository;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A row per redrive, one per delivery in it, and their new due times in the deliveries themselves: nothing has to
-/// run for a redrive to go on, so nothing can interrupt it.
+/// Stores a row per redrive and per redriven delivery, and sets all new due times up front. A redrive therefore needs
+/// no background process, and cannot be interrupted.
 @Repository
 class JdbcRedriveRepository implements RedriveRepository {
     private static final TypeReference<Map<String, Object>> SELECTION = new TypeReference<>() {};
@@ -35,7 +35,7 @@ class JdbcRedriveRepository implements RedriveRepository {
         this.clock = clock;
     }
 
-    /// A lease that ran out is none: that attempt was cut off.
+    /// A delivery whose lease has expired does not count as in flight.
     @Override
     public List<Candidate> lock(Filter filter, int limit) {
         var conditions = FilterConditions.of(filter);
@@ -82,7 +82,7 @@ class JdbcRedriveRepository implements RedriveRepository {
                 .update();
     }
 
-    /// The deliveries are counted only until all of them have ended: a redrive can have thousands.
+    /// Stores the counts by status once all deliveries have ended, to avoid recounting thousands of them.
     @Override
     public List<Redrive> latest(int limit) {
         var found = jdbc.sql("SELECT * FROM redrive ORDER BY at DESC, id LIMIT :limit")

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/// Which dead letters are meant; the same for looking at them and for redriving them. What is left out does not matter.
+/// Criteria that select dead letters, both for listing and for redriving. Omitted criteria are ignored.
 record DeadLetterSelection(
         @ArraySchema(minItems = 1, maxItems = MAX_IDS) @Nullable
         List<UUID> deliveryIds,
@@ -41,9 +41,9 @@ record DeadLetterSelection(
             .filter(DeliveryStatus::isDeadLetter)
             .collect(Collectors.toCollection(LinkedHashSet::new));
 
-    /// Named deliveries are found whatever their status, so that it can be told.
+    /// Returns the filter. Ids match deliveries in any status, so that an error response can name the status.
     ///
-    /// @throws RefusedRequestException when a criterion makes no sense
+    /// @throws RefusedRequestException if a criterion is invalid
     Filter filter(OptionalLong beforeSeq) {
         if (cause != null) {
             Texts.valid("cause", cause, MAX_TEXT_CHARS);

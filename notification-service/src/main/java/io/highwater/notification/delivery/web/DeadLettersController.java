@@ -77,7 +77,7 @@ class DeadLettersController {
         return Page.of(views, selection.filter(Page.before(cursor)), limit);
     }
 
-    /// The newest redrives, and how far each has come.
+    /// Returns the latest redrives with their progress.
     @GetMapping("/redrives")
     List<Redrive> redrives() {
         return redrives.latest(LATEST);
@@ -103,7 +103,7 @@ class DeadLettersController {
         return RedriveResource.of(order, outcome, request.isDryRun());
     }
 
-    /// Nothing was redriven: says of each named delivery why.
+    /// Creates the error for a request that redrove nothing, with the reason for each ineligible delivery.
     private static RefusedRequestException refusal(Outcome outcome, @Nullable List<UUID> named) {
         if (outcome.heldBack().isEmpty()) {
             return new RefusedRequestException(
@@ -121,11 +121,11 @@ class DeadLettersController {
         return new RefusedRequestException(status, violations.subList(0, Math.min(violations.size(), SHOWN_IDS)));
     }
 
-    /// @param redriveId   absent when it was a dry run
-    /// @param selected    how many were, or would be, redriven
-    /// @param lastDueAt   when the last of them is due
-    /// @param deliveryIds the first hundred
-    /// @param heldBack    matched but not fit for it, each with its reason; the first hundred
+    /// @param redriveId absent for a dry run
+    /// @param selected how many deliveries were, or would be, redriven
+    /// @param lastDueAt when the last of these deliveries is due
+    /// @param deliveryIds the first 100 selected ids
+    /// @param heldBack the first 100 matching but ineligible deliveries, each with its reason
     record RedriveResource(
             @Nullable UUID redriveId,
             boolean dryRun,

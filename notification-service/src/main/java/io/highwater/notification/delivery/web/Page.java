@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Some deliveries, the newest first.
+/// A page of deliveries, newest first.
 ///
-/// @param next cursor of the page behind this one; null on the last
+/// @param next the cursor of the next page; null on the last page
 record Page(List<DeliveryView> items, @Nullable String next) {
     static final int MOST = 200;
 
-    /// Looks for one more than asked for, to know whether there is a next page.
+    /// Reads a page, fetching one extra row to detect whether there is a next page.
     static Page of(DeliveryViewRepository views, DeliveryViewRepository.Filter filter, int limit) {
         var size = Limits.valid(limit, MOST);
         var found = views.find(filter, size + 1);
@@ -24,7 +24,7 @@ record Page(List<DeliveryView> items, @Nullable String next) {
         return new Page(items, String.valueOf(items.getLast().seq()));
     }
 
-    /// Where a page begins that follows this cursor; the first page has none.
+    /// Converts a cursor to the filter's `beforeSeq`, which is empty for the first page.
     static OptionalLong before(@Nullable Long cursor) {
         return cursor == null ? OptionalLong.empty() : OptionalLong.of(cursor);
     }

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
-/// Body of a redrive.
+/// The request body of a redrive.
 ///
-/// @param selection     required; `{}` is every dead letter
-/// @param dryRun        only says what would happen
-/// @param ratePerSecond how many become due each second; 10 when absent
-/// @param limit         most deliveries at once, the oldest first; 1000 when absent
-/// @param reason        why; required unless it is a dry run
-/// @param operator      name of the operator, in a service without tokens; "operator" when absent
+/// @param selection required; `{}` selects every dead letter
+/// @param dryRun whether to report the selection without redriving it
+/// @param ratePerSecond how many deliveries become due each second; default 10
+/// @param limit the maximum number of deliveries, oldest first; default 1000
+/// @param reason the reason for the audit log; required except for a dry run
+/// @param operator the operator's name, if the service runs without tokens; default "operator"
 @ResponseStatus(HttpStatus.UNPROCESSABLE_CONTENT)
 record RedriveRequest(
         @NotNull(message = "must be given; \\{\\} selects every dead letter")

@@ -6,9 +6,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Settings under `highwater.notification.preference-cache`.
 ///
-/// @param timeToLive how long a copy lives, hence how long an address can outlast an erasure that misses Redis
-/// @param slow       a Redis that takes longer than this for most calls is of no use
-/// @param openFor    how long Redis is left alone after it failed
+/// @param timeToLive the lifetime of an entry, and so how long an erased address can remain if Redis was unreachable
+/// @param slow the slow-call threshold; the circuit opens if most calls take longer
+/// @param openFor how long an open circuit bypasses Redis
 @ConfigurationProperties("highwater.notification.preference-cache")
 record CacheSettings(
         @DefaultValue("2m") Duration timeToLive,

@@ -17,13 +17,13 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The cache and its circuit breaker, whose state changes are logged and measured as `preference-cache`.
+/// Configures the cache and its circuit breaker `preference-cache`, whose state is logged and exported as metrics.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({CacheSettings.class, DefaultContacts.class})
 class RedisConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(RedisConfiguration.class);
 
-    /// Commands to a Redis that is down fail at once, in place of queueing until it is back.
+    /// Makes commands fail at once while Redis is down, instead of queueing until it reconnects.
     @Bean
     LettuceClientOptionsBuilderCustomizer failFast() {
         return options -> options.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS);
@@ -51,7 +51,7 @@ class RedisConfiguration {
                 .build();
     }
 
-    /// Not each trial in between: on a machine without Redis they would come with every order.
+    /// Logs only opening and closing. Without Redis, half-open transitions would be logged for every order.
     private static void log(CircuitBreaker.StateTransition transition) {
         if (transition.getFromState() == CircuitBreaker.State.CLOSED) {
             LOG.atWarn()

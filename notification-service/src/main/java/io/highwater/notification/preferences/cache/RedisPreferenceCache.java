@@ -14,11 +14,11 @@ import org.springframework.data.redis.core.script.RedisScript;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A hash per user with fields `version` and `json`.
+/// Caches preferences in Redis, as one hash per user with the fields `version` and `json`.
 final class RedisPreferenceCache implements PreferenceCache {
     private static final Logger LOG = LoggerFactory.getLogger(RedisPreferenceCache.class);
 
-    /// Compares and sets in one step, so that of two writers the newer version wins in any order.
+    /// An atomic compare-and-set, so that the newer version wins whichever writer comes first.
     private static final RedisScript<Long> KEEP = RedisScript.of("""
         local present = redis.call('HGET', KEYS[1], 'version')
         if present and tonumber(present) > tonumber(ARGV[1]) then return 0 end
@@ -46,7 +46,7 @@ final class RedisPreferenceCache implements PreferenceCache {
             var copy = circuitBreaker.executeSupplier(
                     () -> redis.<String, String>opsForHash().get(key(userId), "json"));
             return Optional.ofNullable(copy).flatMap(this::decode);
-        } catch (CallNotPermittedException _) { // left alone for a while
+        } catch (CallNotPermittedException _) { // the circuit is open
             return Optional.empty();
         } catch (DataAccessException e) {
             LOG.atDebug().addKeyValue("error", e.getMessage()).log("cache not readable");
@@ -62,7 +62,7 @@ final class RedisPreferenceCache implements PreferenceCache {
         try {
             circuitBreaker.executeSupplier(
                     () -> redis.execute(KEEP, List.of(key(preferences.userId())), version, text, timeToLive));
-        } catch (CallNotPermittedException _) { // left alone for a while
+        } catch (CallNotPermittedException _) { // the circuit is open
             return;
         } catch (DataAccessException e) {
             LOG.atDebug().addKeyValue("error", e.getMessage()).log("cache not writable");
@@ -72,12 +72,12 @@ final class RedisPreferenceCache implements PreferenceCache {
     private Optional<Preferences> decode(String text) {
         try {
             return Optional.of(json.readValue(text, Preferences.class));
-        } catch (JacksonException _) { // written by another version of us
+        } catch (JacksonException _) { // written by another release of this service
             return Optional.empty();
         }
     }
 
-    /// With the number of the copy's form.
+    /// Returns the user's Redis key, in which `2` is the version of the entry format.
     private static String key(String userId) {
         return "notification:preferences:2:" + userId;
     }

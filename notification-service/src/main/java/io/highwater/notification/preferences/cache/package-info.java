@@ -1,5 +1,4 @@
-/// Copies of preferences in Redis: short time limits and a circuit breaker, so that a Redis that is down or slow costs
-/// next to nothing.
+/// The Redis cache of preferences. Short timeouts and a circuit breaker limit the cost of a slow or down Redis.
 @NullMarked
 package io.highwater.notification.preferences.cache;
 

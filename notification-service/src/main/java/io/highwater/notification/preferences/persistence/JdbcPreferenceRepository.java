@@ -32,7 +32,7 @@ class JdbcPreferenceRepository implements PreferenceRepository {
         this.jdbc = jdbc;
     }
 
-    /// One statement, so that version and contacts belong together.
+    /// Uses a single statement, so that the version and the contacts are consistent.
     @Override
     public Optional<Preferences> find(String userId) {
         var contacts = new EnumMap<Channel, Contact>(Channel.class);

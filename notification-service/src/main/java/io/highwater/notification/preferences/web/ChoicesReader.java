@@ -24,10 +24,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/// Reads what a user chose. It looks up channels, events, languages and addresses, which depend on the running service,
-/// and collects everything that is wrong with them.
+/// Converts a request body to [Choices]. Validates the channels, events, languages and addresses, which depend on the
+/// running service, and collects all violations.
 ///
-/// Thread-safety: none; one per body.
+/// Thread-safety: none; one instance per body.
 final class ChoicesReader {
     private static final int SHOWN_CHARS = 64;
     private static final List<String> FIELDS = List.of("channels", "channelOrder", "optOut", "quietHours", "language");
@@ -39,17 +39,16 @@ final class ChoicesReader {
     private final ProviderGateway providers;
     private final List<Violation> violations = new ArrayList<>();
 
-    /// @param events    names of the events that users are told of
-    /// @param languages in which there are texts
-    /// @param providers may know that they cannot reach an address
+    /// @param events the names of the events that users are notified of
+    /// @param providers validates that addresses are reachable
     ChoicesReader(Set<String> events, Languages languages, ProviderGateway providers) {
         this.events = events;
         this.languages = languages;
         this.providers = providers;
     }
 
-    /// @param malformed what the body's constraints have found
-    /// @throws RefusedRequestException with everything that is wrong, in the order of the body
+    /// @param malformed the violations that Bean Validation has found
+    /// @throws RefusedRequestException with all violations, in the order of the body's fields
     Choices read(PreferencesBody body, List<Violation> malformed) {
         violations.addAll(malformed);
         var contacts = contacts(body.channels());
@@ -157,7 +156,7 @@ final class ChoicesReader {
         });
     }
 
-    /// None of a list that is refused as a whole.
+    /// Returns the entries to validate: none if the list is absent, or already rejected as too long.
     private static List<@Nullable String> entries(@Nullable List<@Nullable String> list) {
         return list == null || list.size() > PreferencesBody.MAX_ENTRIES ? List.of() : list;
     }
@@ -166,7 +165,7 @@ final class ChoicesReader {
         violations.add(new Violation(field, reason, value));
     }
 
-    /// Enough of a hostile name to recognise it.
+    /// Truncates a client-supplied name for use in an error message.
     private static String shown(String name) {
         return name.length() <= SHOWN_CHARS ? name : name.substring(0, SHOWN_CHARS) + "…";
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Preferences as JSON; only `channels` is required, and a channel that is left out is off.
+/// The JSON representation of preferences. Only `channels` is required, and an omitted channel is disabled.
 ///
 /// ```json
 /// {"channels": {"SMS": {"enabled": true, "address": "+15550000100"}, "EMAIL": {"enabled": false}},
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///  "language": "de"}
 /// ```
 ///
-/// The constraints give its shape. [ChoicesReader] looks up the names and addresses.
+/// The constraints validate the structure, and [ChoicesReader] the names and addresses.
 record PreferencesBody(
         @NotNull(message = "must be given, and may be empty")
         @Size(max = MAX_ENTRIES, message = TOO_LONG, payload = Unquoted.class)
@@ -40,7 +40,7 @@ record PreferencesBody(
 
         @Valid @Nullable QuietHoursBody quietHours,
         @Nullable String language) {
-    /// More than there are channels or events. A longer list is refused as a whole, not for each of its entries.
+    /// A limit above the number of channels or events. A longer list gets one violation instead of one per entry.
     static final int MAX_ENTRIES = 100;
 
     private static final String TOO_LONG = "must have at most {max} entries";
@@ -48,15 +48,15 @@ record PreferencesBody(
     private static final String NO_TIME = "must be a time of the day such as 22:30";
 
     record ChannelBody(boolean enabled, @Nullable String address) {
-        /// Without the address: at level DEBUG, Spring logs each body.
+        /// Omits the address, because Spring logs request bodies at DEBUG level.
         @Override
         public String toString() {
             return "ChannelBody[enabled=" + enabled + "]";
         }
     }
 
-    /// @param from     `HH:mm`, as is `until`
-    /// @param timeZone IANA name
+    /// @param from the start as `HH:mm`; `until` has the same format
+    /// @param timeZone an IANA time zone name
     record QuietHoursBody(
             @NotNull(message = NO_TIME) @Pattern(regexp = TIME, message = NO_TIME)
             String from,

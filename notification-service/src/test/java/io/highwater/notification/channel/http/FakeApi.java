@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// An HTTP API on a free local port: gives the answers it was told to, in order, and remembers the requests.
+/// A stub HTTP server on a free local port that returns the queued responses in order and records the requests.
 public final class FakeApi implements AutoCloseable {
     private final HttpServer server;
     private final Queue<Answer> answers = new ArrayDeque<>();
@@ -45,7 +45,7 @@ public final class FakeApi implements AutoCloseable {
         return answers(status, body, Map.of());
     }
 
-    /// Reads the request and hangs up.
+    /// Queues a step that reads the request and closes the connection without a response.
     public FakeApi hangsUp() {
         return answers(0, "");
     }
@@ -76,7 +76,6 @@ public final class FakeApi implements AutoCloseable {
         server.stop(0);
     }
 
-    /// One request as it arrived.
     public record Request(String method, String path, String authorization, String body) {}
 
     private record Answer(int status, String body, Map<String, String> headers) {}

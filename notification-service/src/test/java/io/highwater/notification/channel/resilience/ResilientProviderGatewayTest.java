@@ -47,7 +47,7 @@ class ResilientProviderGatewayTest {
         sms.send = () -> BUSY;
         try (var guarded = guarded()) {
             IntStream.range(0, 4).forEach(_ -> guarded.send(Channel.SMS, MESSAGE, false));
-            // In place of the breaker's timer, which a short wait lets fire before the breaker is open.
+            // Transitions manually: with a short wait, the breaker's timer could fire before the breaker is open.
             var breaker = guarded.circuitBreakers().circuitBreaker("sms");
             assertThat(breaker.getCircuitBreakerConfig().isAutomaticTransitionFromOpenToHalfOpenEnabled())
                     .isTrue();
@@ -160,7 +160,7 @@ class ResilientProviderGatewayTest {
                 .value();
     }
 
-    /// Does as told and counts.
+    /// A stub provider that returns scripted results and counts its sends.
     private static final class Script implements Provider {
         private final Channel channel;
         private final AtomicInteger sends = new AtomicInteger();

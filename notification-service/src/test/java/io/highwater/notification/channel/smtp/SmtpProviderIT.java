@@ -32,7 +32,7 @@ class SmtpProviderIT {
         }
     }
 
-    /// As mail servers say it: RFC 5321 and 3463, Postfix, Exim, Amazon SES, Gmail.
+    /// The replies come from RFC 5321, RFC 3463, Postfix, Exim, Amazon SES and Gmail.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         RCPT | 550 no such user                                          | Permanent
