@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 @ConfigurationPropertiesScan
 public class InsightsApplication {
     public static void main(String[] arguments) {
-        // Kafka Streams numbers its nodes in the digits of the locale, and then refuses Arabic ones.
+        // Kafka Streams formats its node names with the locale's digits, and then rejects Arabic ones.
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         SpringApplication.run(InsightsApplication.class, arguments);
     }

@@ -1,5 +1,5 @@
-/// Live numbers from the order events. Packages depend on each other in the order
-/// web, query, projection, topology, model.
+/// Computes live statistics from the order events. Package dependencies run in the order web, query, projection,
+/// topology, model.
 @NullMarked
 package io.highwater.insights;
 

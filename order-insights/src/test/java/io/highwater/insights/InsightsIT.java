@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The life of one service, step by step.
+/// Tests the life cycle of one service, in ordered steps that build on each other.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(180)
@@ -256,8 +256,8 @@ class InsightsIT {
         });
     }
 
-    /// A run of only the tagged steps needs their events too.
-    @SuppressWarnings("JUnitMethodInvoked") // each step must have ended before the next one sends
+    /// Runs the first steps if a tag filter has skipped them, because later steps need their events.
+    @SuppressWarnings("JUnitMethodInvoked") // each step must finish before the next one sends events
     private void takeTheFirstSteps() throws Exception {
         if (!hasBegun) {
             eachEventCountsOnceInItsMinuteWhicheverHalfComesFirst();
@@ -266,7 +266,7 @@ class InsightsIT {
         }
     }
 
-    /// Each answer meanwhile has the same numbers, or says why not.
+    /// Waits for the generation. Meanwhile each response must have the same figures, be a 503 or warn of a standby.
     private void awaitGeneration(int generation, JsonNode numbers) {
         await().atMost(Duration.ofMinutes(2)).until(() -> {
             JsonNode now = instance.get("");

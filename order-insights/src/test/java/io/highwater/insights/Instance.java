@@ -12,7 +12,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The service in this JVM.
+/// An instance of the service that runs in the test's JVM.
 record Instance(ConfigurableApplicationContext context) implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A histogram of durations. Unlike percentiles, those of several partitions can be added.
+/// A histogram of durations. Unlike percentiles, the histograms of several partitions can be merged.
 ///
-/// @param buckets how many durations are at most the key, in ms, and above the key before
+/// @param buckets the count of each bucket, keyed by its inclusive upper bound in ms
 public record DurationHistogram(long count, long sumMs, long maxMs, SortedMap<Long, Long> buckets) {
     private static final int BUCKETS_PER_DOUBLING = 8;
 
@@ -21,9 +21,7 @@ public record DurationHistogram(long count, long sumMs, long maxMs, SortedMap<Lo
         return new DurationHistogram(count + other.count, sumMs + other.sumMs, Math.max(maxMs, other.maxMs), sum);
     }
 
-    /// At most an eighth above the true value.
-    ///
-    /// @param percent from 1 to 100
+    /// Returns the percentile for a `percent` from 1 to 100. The result is at most an eighth above the true value.
     public long percentileMs(int percent) {
         long rank = Math.ceilDiv(count * percent, 100);
         for (var bucket : buckets.entrySet()) {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 
-/// Something that happens to an order at most once.
+/// An event that occurs at most once per order: its placement, its ending or its refund.
 public sealed interface Fact {
     UUID orderId();
 
@@ -12,14 +12,14 @@ public sealed interface Fact {
 
     Instant at();
 
-    /// The saga of the order begins.
+    /// The order was placed, which starts its saga.
     ///
-    /// @param pieces by SKU
+    /// @param pieces the quantities by SKU
     record Placement(UUID orderId, String userId, Instant at, long cents, Map<String, Long> pieces) implements Fact {}
 
-    /// The saga of the order ends.
+    /// The order was shipped or rejected, which ends its saga.
     ///
-    /// @param outcome [#SHIPPED], or the reason of the rejection
+    /// @param outcome [#SHIPPED], or the reason for the rejection
     record Ending(UUID orderId, String userId, Instant at, String outcome) implements Fact {
         public static final String SHIPPED = "SHIPPED";
 
@@ -28,6 +28,6 @@ public sealed interface Fact {
         }
     }
 
-    /// The order came back and was paid back.
+    /// The order was returned and refunded.
     record Refund(UUID orderId, String userId, Instant at, long cents) implements Fact {}
 }

@@ -2,9 +2,9 @@ package io.highwater.insights.model;
 
 import java.time.Duration;
 
-/// Both ends of an order.
+/// The placement of an order, joined with its ending.
 public record Saga(Fact.Placement placement, Fact.Ending ending) {
-    /// Never negative, although two clocks may be involved.
+    /// Returns the time from placement to ending, or 0 if clock skew makes it negative.
     public long durationMs() {
         return Math.max(0, Duration.between(placement.at(), ending.at()).toMillis());
     }

@@ -1,8 +1,8 @@
 package io.highwater.insights.model;
 
-/// Numbers of orders and their value.
+/// Order counts and their monetary value.
 ///
-/// @param placedCents  the value of the placed orders, whatever became of them
+/// @param placedCents the value of the placed orders, whatever their outcome
 /// @param revenueCents the value of the shipped orders, before refunds
 public record Sales(
         long placed,
@@ -23,7 +23,7 @@ public record Sales(
         };
     }
 
-    /// Only the placement says what a shipped order is worth.
+    /// Returns the revenue of a shipped order. It needs the joined saga, because only the placement has the amount.
     public static Sales revenueOf(Saga shipped) {
         return new Sales(0, 0, 0, shipped.placement().cents(), 0, 0, 0);
     }

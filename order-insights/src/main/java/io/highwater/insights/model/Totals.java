@@ -1,10 +1,10 @@
 package io.highwater.insights.model;
 
-/// Everything since the beginning of the log.
+/// The totals since the beginning of the source topic.
 ///
-/// @param late         the part of `sales` that came after the grace of its minute, and is in no minute
-/// @param deadLetters  records that are in no number
-/// @param unjoined     endings that wait for their placement
+/// @param late the part of `sales` that arrived after its window's grace period, and is in no window
+/// @param deadLetters the number of records that were dead-lettered instead of counted
+/// @param unjoined the number of endings whose placement has not arrived
 /// @param streamTimeMs the time of the newest event
 public record Totals(Sales sales, Sales late, long deadLetters, long unjoined, long streamTimeMs) {
     public static final Totals NONE = new Totals(Sales.NONE, Sales.NONE, 0, 0, 0);

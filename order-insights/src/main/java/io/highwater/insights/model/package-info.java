@@ -1,4 +1,4 @@
-/// What happened to orders, and sums of it. Immutable, and free of Kafka.
+/// Order facts and their aggregates. All are immutable and independent of Kafka.
 @NullMarked
 package io.highwater.insights.model;
 

@@ -7,7 +7,7 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.WriteBufferManager;
 
-/// Lets all RocksDB stores share one budget of memory. By default each of them may take 100 MiB, in each partition.
+/// Makes all RocksDB stores share one memory budget. By default, each store may use 100 MiB per partition.
 public final class BoundedMemoryRocksDbConfig implements RocksDBConfigSetter {
     private static final long KIB = 1024;
     private static final long MIB = 1024 * KIB;
@@ -21,12 +21,12 @@ public final class BoundedMemoryRocksDbConfig implements RocksDBConfigSetter {
         options.setWriteBufferManager(WRITES);
         options.setWriteBufferSize(MIB);
         options.setArenaBlockSize(32 * KIB);
-        // Otherwise each store reserves 4 MiB of disk, and keeps the logs of a thousand starts.
+        // Otherwise each store preallocates 4 MiB of disk, and keeps the info logs of a thousand starts.
         options.setAllowFAllocate(false);
         options.setKeepLogFileNum(2);
     }
 
-    /// The shared objects live as long as the process.
+    /// Closes nothing, because the shared cache and write buffer manager live as long as the process.
     @Override
     public void close(String store, Options options) {}
 }

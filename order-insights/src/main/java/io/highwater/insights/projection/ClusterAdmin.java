@@ -26,12 +26,12 @@ import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/// Manages the topics and groups of the service. Each call ends within seconds. Not thread-safe.
+/// Manages the service's topics and consumer groups. Each call times out within seconds. Not thread-safe.
 record ClusterAdmin(Admin admin, Backlog backlog, GenerationLog generations, InsightsSettings.NewTopics shape)
         implements AutoCloseable {
     private static final int TIMEOUT_MS = 8_000;
 
-    /// Creates the topics that are missing.
+    /// Connects to the cluster, and creates any missing topics.
     static ClusterAdmin connect(InsightsSettings settings) throws ExecutionException, InterruptedException {
         Map<String, Object> client = settings.client();
         client.putAll(Map.of(
@@ -72,12 +72,12 @@ record ClusterAdmin(Admin admin, Backlog backlog, GenerationLog generations, Ins
         return new NewTopic(name, 1, shape.replicationFactor()).configs(Map.of("retention.ms", "-1"));
     }
 
-    /// Differs on a copy of the cluster, where the same records have other offsets.
+    /// Returns the generation log's topic id, which differs on a copy of the cluster, where the offsets differ too.
     Uuid identity() throws ExecutionException, InterruptedException {
         return describe(GenerationLog.TOPIC).topicId();
     }
 
-    /// Creates the topic of the dead letters again if it was deleted: Kafka Streams would fail on the next one.
+    /// Describes the source topic. Also recreates a deleted dead letter topic, or Kafka Streams would fail on it.
     SourceTopic source() throws ExecutionException, InterruptedException {
         var ids = new HashMap<String, String>();
         for (TopicListing topic : admin.listTopics().listings().get()) {
@@ -92,7 +92,7 @@ record ClusterAdmin(Admin admin, Backlog backlog, GenerationLog generations, Ins
         if (!ids.containsKey(InsightsTopology.SOURCE)) {
             throw new UnavailableException(InsightsTopology.SOURCE + " does not exist; the services create it again");
         }
-        // The id and the partitions come from one answer.
+        // The topic id and the partitions must come from the same response.
         TopicDescription source = describe(InsightsTopology.SOURCE);
         ids.put(source.name(), source.topicId().toString());
         var partitions = source.partitions().stream()
@@ -133,7 +133,7 @@ record ClusterAdmin(Admin admin, Backlog backlog, GenerationLog generations, Ins
                 admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic));
     }
 
-    /// @param alreadyDone the answer when another instance was faster
+    /// @param alreadyDone the exception to ignore, which means that another instance made the change first
     private static void await(KafkaFuture<?> change, Class<? extends KafkaException> alreadyDone)
             throws ExecutionException, InterruptedException {
         try {

@@ -10,21 +10,21 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// One reading of the log from its beginning, with a group, changelogs and a folder of its own.
+/// One run over the source topic from its beginning, with its own consumer group, changelogs and state directory.
 ///
-/// @param partitions    of the source topic when it began; its changelogs have as many
-/// @param resized       whether that topic once had another number, so that a customer may be in several partitions
-/// @param caughtUp      whether it has once reached the end of the log
-/// @param missedOffsets how much retention deleted before it was read, at least
-/// @param forced        whether an operator accepted that it counts fewer orders than the one before
-/// @param topicIds      of the topics that it relies on, by name, as they were first seen
+/// @param partitions the partition count of the source topic at the start, and so of the changelogs
+/// @param resized whether the partition count has ever changed, so that a customer may be in several partitions
+/// @param caughtUp whether the generation has ever reached the end of the source topic
+/// @param missedOffsets a lower bound on the number of offsets that retention deleted before they were read
+/// @param forced whether an operator accepted that this generation counts fewer orders than its predecessor
+/// @param topicIds the ids of the topics that the generation depends on, by name, as first seen
 public record Generation(
         int number,
         int partitions,
         boolean resized,
         boolean caughtUp,
         long missedOffsets,
-        // Records of an earlier release lack these two.
+        // Records written by an earlier release lack the following two fields.
         @JsonSetter(nulls = Nulls.AS_EMPTY) boolean forced,
         @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> topicIds) {
     private static final String PREFIX = "order-insights-";
@@ -34,7 +34,7 @@ public record Generation(
         return PREFIX + number;
     }
 
-    /// The generation that a changelog or a folder belongs to.
+    /// Returns the generation number in the name of a changelog topic or directory, or empty for other names.
     static Optional<Integer> numberIn(String name) {
         return Optional.of(NAME.matcher(name)).filter(Matcher::matches).map(found -> Integer.valueOf(found.group(1)));
     }
@@ -43,7 +43,7 @@ public record Generation(
         return new Generation(number, partitions, resized, caughtUp, missedOffsets, forced, topicIds);
     }
 
-    /// With the ids of those of its topics that it had not seen yet.
+    /// Returns a copy that also has the ids of this generation's topics that were not yet recorded.
     ///
     /// @param present the ids of the cluster's topics, by name
     Generation having(Map<String, String> present) {
@@ -52,7 +52,7 @@ public record Generation(
         return merge(new Generation(number, partitions, resized, caughtUp, missedOffsets, forced, own));
     }
 
-    /// Instances write without a lock, so a later record never takes anything back.
+    /// Merges a later record monotonically, because instances write to the generation log without a lock.
     Generation merge(Generation later) {
         var ids = new TreeMap<>(later.topicIds);
         if (!isCopied(later.topicIds)) {
@@ -68,7 +68,7 @@ public record Generation(
                 ids);
     }
 
-    /// Those of its topics that were deleted and created again, sorted.
+    /// Returns the sorted names of this generation's topics that were deleted and recreated.
     List<String> replacedIn(Map<String, String> present) {
         return topicIds.keySet().stream()
                 .filter(topic -> !isCopied(present) && differs(topic, present))
@@ -82,7 +82,7 @@ public record Generation(
                 || numberIn(topic).equals(Optional.of(number));
     }
 
-    /// On a copy of the cluster every topic has another id, also the one that holds this record.
+    /// Whether the ids are from a copy of the cluster, where even the generation log has a new id.
     private boolean isCopied(Map<String, String> present) {
         return differs(GenerationLog.TOPIC, present);
     }

@@ -15,7 +15,7 @@ import org.apache.kafka.streams.state.HostInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs on this instance the generations that the [GenerationLog] names, and writes there what it learns about them.
+/// Runs the [GenerationLog]'s active generations on this instance, and writes their state changes back to it.
 ///
 /// Not thread-safe.
 final class GenerationCoordinator implements AutoCloseable {
@@ -28,7 +28,7 @@ final class GenerationCoordinator implements AutoCloseable {
     private final HostInfo self;
     private final Map<Integer, Projection> projections = new HashMap<>();
 
-    /// Of the step before. Under load no generation ever reaches the present ones.
+    /// The end offsets of the previous step. Under load, a generation would never reach the current ones.
     private Map<TopicPartition, Long> ends = Map.of();
 
     private String sourceId = "";
@@ -48,7 +48,7 @@ final class GenerationCoordinator implements AutoCloseable {
             begin(source, false);
         }
         if (!source.id().equals(sourceId)) {
-            // A running client would keep its positions, and skip as many records of the new topic.
+            // A running client would keep its old offsets, and skip that many records of the recreated topic.
             projections.values().forEach(Projection::close);
             projections.clear();
             ends = Map.of();
@@ -70,7 +70,7 @@ final class GenerationCoordinator implements AutoCloseable {
                         .orElse(""));
     }
 
-    /// Stops and deletes the generations that are over. To be called when queries have the result of [#step].
+    /// Stops and deletes obsolete generations. Call it only after queries have switched to the result of [#step].
     void tidy() throws ExecutionException, InterruptedException, IOException {
         for (var running : Map.copyOf(projections).entrySet()) {
             if (wanted().stream().noneMatch(generation -> generation.number() == running.getKey())) {
@@ -85,7 +85,7 @@ final class GenerationCoordinator implements AutoCloseable {
         }
     }
 
-    /// Returns the number of the generation that is being built, which may have begun earlier.
+    /// Starts a rebuild unless a usable one is in progress, and returns the number of its generation.
     int rebuild(boolean force) throws ExecutionException, InterruptedException {
         SourceTopic source = look();
         if (log.building().filter(building -> mayTakeOver(building, source)).isEmpty()) {
@@ -98,7 +98,7 @@ final class GenerationCoordinator implements AutoCloseable {
         return log.newest().orElseThrow().number();
     }
 
-    /// Also notes the ids of the topics that a generation has got since.
+    /// Reads the generation log, records the ids of new topics in it, and describes the source topic.
     private SourceTopic look() throws ExecutionException, InterruptedException {
         log.readToEnd();
         SourceTopic source = cluster.source();
@@ -142,7 +142,7 @@ final class GenerationCoordinator implements AutoCloseable {
         Map<TopicPartition, Long> starts = source.starts();
         int number = generation.number();
         Map<TopicPartition, Long> positions = cluster.backlog().positions(Generation.applicationId(number));
-        // Before Kafka Streams starts: it would skip the gap and leave no trace of it.
+        // Detects deleted offsets before Kafka Streams starts, because it would skip the gap silently.
         long missed = Backlog.distance(positions, starts);
         if (missed > generation.missedOffsets()) {
             log.write(generation.with(false, missed));
@@ -165,7 +165,7 @@ final class GenerationCoordinator implements AutoCloseable {
         return progress;
     }
 
-    /// Empty for a generation that another instance began during this step.
+    /// Returns the generation's local state, or empty if another instance started it during this step.
     private Optional<ProjectionSnapshot.Running> running(Generation generation, Map<Integer, Progress> progress) {
         Projection projection = projections.get(generation.number());
         Progress own = progress.get(generation.number());

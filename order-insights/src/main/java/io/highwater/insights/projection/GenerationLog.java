@@ -41,7 +41,7 @@ final class GenerationLog implements AutoCloseable {
         consumer.assign(List.of(PARTITION));
     }
 
-    /// The generation that answers.
+    /// Returns the generation that serves queries: the newest one that has caught up.
     Optional<Generation> serving() {
         return generations.reversed().values().stream()
                 .filter(Generation::caughtUp)
@@ -63,7 +63,7 @@ final class GenerationLog implements AutoCloseable {
         }
     }
 
-    /// A producer for each record: there are two for a rebuild.
+    /// Appends the record and reads it back. Writes are rare, so each uses its own producer.
     void write(Generation generation) throws ExecutionException, InterruptedException {
         try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>(

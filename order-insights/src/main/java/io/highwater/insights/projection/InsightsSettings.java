@@ -9,22 +9,22 @@ import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// @param kafka the login, as [AccessSettings] reads it
+/// @param kafka the Kafka credentials, in the format of [AccessSettings]
 @ConfigurationProperties("highwater")
 record InsightsSettings(
         String bootstrapServers,
         @DefaultValue Map<String, String> kafka,
         @DefaultValue NewTopics topics,
         Own insights) {
-    /// As the other services have it: whichever starts first creates the topic of the events.
+    /// Topic settings with the other services' defaults, since the first to start creates the source topic.
     record NewTopics(
             @DefaultValue("6") int partitions,
             @DefaultValue("-1") short replicationFactor) {}
 
-    /// @param remember       for how long a repeated event is recognised; zero is for ever
-    /// @param step           how often progress and generations are looked at
-    /// @param advertisedHost where other instances reach this one
-    /// @param streams        properties of Kafka Streams
+    /// @param remember how long duplicate events are detected; zero is forever
+    /// @param step the interval at which progress and generations are checked
+    /// @param advertisedHost the host at which other instances reach this one
+    /// @param streams the Kafka Streams properties
     record Own(
             String stateDirectory,
             Duration grace,
@@ -51,7 +51,7 @@ record InsightsSettings(
         return client;
     }
 
-    /// What went wrong with the cluster, and what to do.
+    /// Describes a failed cluster call and its remedy, for an operator.
     String explain(Throwable thrown) {
         return Complaint.of(
                 thrown, bootstrapServers, String.valueOf(client().getOrDefault("security.protocol", "PLAINTEXT")));

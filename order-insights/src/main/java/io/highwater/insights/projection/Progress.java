@@ -3,13 +3,13 @@ package io.highwater.insights.projection;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import org.apache.kafka.streams.KafkaStreams;
 
-/// How far a generation is.
+/// The progress of a generation.
 ///
-/// @param state            of Kafka Streams on this instance
-/// @param offsetsToRestore what this instance has yet to read of the changelogs
-/// @param offsetsBehind    what is not counted yet of the log, as it was a moment ago
-/// @param percent          the counted part of the log
-/// @param failure          why Kafka Streams stopped, until it runs again; else empty
+/// @param state the state of Kafka Streams on this instance
+/// @param offsetsToRestore the number of changelog offsets that this instance has yet to restore
+/// @param offsetsBehind the lag behind the source topic's end offsets of a moment ago
+/// @param percent the processed percentage of the source topic
+/// @param failure the error that stopped Kafka Streams, until it runs again; otherwise empty
 public record Progress(
         int generation,
         KafkaStreams.State state,

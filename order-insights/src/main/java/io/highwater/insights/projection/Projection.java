@@ -14,7 +14,7 @@ import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThr
 import org.apache.kafka.streams.state.HostInfo;
 import org.springframework.core.NestedExceptionUtils;
 
-/// Kafka Streams for one generation on this instance. One thread calls it; [#streams] may be queried by any.
+/// The Kafka Streams client of one generation. Not thread-safe, but any thread may query the result of [#streams].
 final class Projection implements AutoCloseable {
     private static final Duration TO_CLOSE = Duration.ofSeconds(15);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
@@ -55,7 +55,7 @@ final class Projection implements AutoCloseable {
         try {
             started.start();
         } catch (KafkaException e) {
-            // The start opens the stores. What cannot be opened is restored from the changelogs by the next one.
+            // A store may have failed to open. After the clean-up, the next start restores it from its changelog.
             started.close(TO_CLOSE);
             started.cleanUp();
             throw e;
@@ -63,7 +63,7 @@ final class Projection implements AutoCloseable {
         return started;
     }
 
-    /// A new client begins at the last commit, so it also outlives what a new thread would not.
+    /// Replaces a failed client. Restarting from the last commit recovers from more errors than replacing a thread.
     void restartIfFailed() {
         if (streams.state() == KafkaStreams.State.RUNNING) {
             failure = "";
@@ -72,7 +72,7 @@ final class Projection implements AutoCloseable {
         }
     }
 
-    /// For a generation that cannot start again. The advice of Kafka Streams, to reset the application, would lose it.
+    /// Overrides a fatal failure's message, since Kafka Streams advises a reset, which would lose the generation.
     void explainFailure(String cause) {
         if (!failure.isEmpty()) {
             failure = cause;
@@ -91,7 +91,7 @@ final class Projection implements AutoCloseable {
                 generation, streams.state(), restoration.remainingOffsets(), offsetsBehind, percent, failure);
     }
 
-    /// Leaves the group, so that another instance takes over at once.
+    /// Closes the client and leaves the group, so that another instance takes over at once.
     @Override
     public void close() {
         streams.close(CloseOptions.timeout(TO_CLOSE)

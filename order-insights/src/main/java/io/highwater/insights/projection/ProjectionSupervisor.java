@@ -22,13 +22,13 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/// The thread that drives the [GenerationCoordinator]. It waits for a cluster that is down, and says so. Thread-safe.
+/// Drives the [GenerationCoordinator] on its own thread, retrying and reporting while the cluster is down. Thread-safe.
 @Component
 public final class ProjectionSupervisor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProjectionSupervisor.class);
     private static final long TIMEOUT_MS = 8_000;
 
-    /// A process that starts on a busy machine misses its time limit now and then, through no fault of the cluster.
+    /// The number of timeouts at startup that are not reported, because a busy machine causes some on its own.
     private static final int TIMEOUTS_OF_A_START = 2;
 
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
@@ -43,7 +43,7 @@ public final class ProjectionSupervisor implements AutoCloseable {
         this.settings = settings;
     }
 
-    /// Other instances ask this one under that name.
+    /// Allows the advertised host name, under which other instances query this one.
     @Bean
     static OwnHost advertisedHost(InsightsSettings settings) {
         return new OwnHost(settings.insights().advertisedHost());
@@ -53,10 +53,10 @@ public final class ProjectionSupervisor implements AutoCloseable {
         return view;
     }
 
-    /// Returns the number of the generation that is being built.
+    /// Starts a rebuild unless a usable one is in progress, and returns the number of its generation.
     ///
-    /// @throws RebuildRefusedException when counted events are no longer in the log, unless `force`
-    /// @throws UnavailableException when the cluster does not answer
+    /// @throws RebuildRefusedException if counted events are missing from the source topic, unless `force` is set
+    /// @throws UnavailableException if the cluster does not respond
     public int rebuild(boolean force) throws InterruptedException {
         GenerationCoordinator connected = generations;
         if (connected == null) {
@@ -75,7 +75,7 @@ public final class ProjectionSupervisor implements AutoCloseable {
         }
     }
 
-    /// Only now is the port known under which other instances ask this one.
+    /// Starts supervising once the web server is up, because its port must be advertised to the other instances.
     @EventListener
     @SuppressWarnings("FutureReturnValueIgnored") // a step reports its own failures
     void start(WebServerInitializedEvent server) throws UnknownHostException {

@@ -1,6 +1,6 @@
 package io.highwater.insights.projection;
 
-/// A rebuild would lose numbers.
+/// Thrown if a rebuild would count fewer orders than the serving generation, and is not forced.
 public final class RebuildRefusedException extends RuntimeException {
     RebuildRefusedException(String message) {
         super(message);

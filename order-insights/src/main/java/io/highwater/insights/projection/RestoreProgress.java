@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.processor.StateRestoreListener;
 
-/// How much of the changelogs this instance has yet to read. Thread-safe.
+/// Tracks how many changelog offsets this instance has yet to restore. Thread-safe.
 final class RestoreProgress implements StateRestoreListener {
     private record Range(long position, long end) {}
 

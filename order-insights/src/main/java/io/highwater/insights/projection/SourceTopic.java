@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
-/// The topic of the events at one moment, and what that means for a generation. The rule: numbers are replaced by
-/// lower ones only when an operator forces it.
+/// A snapshot of the source topic, with the rules for replacing a generation. A generation that counts fewer orders
+/// takes over only if an operator forces it.
 ///
-/// @param starts   the first offset of each partition
-/// @param topicIds of the cluster's topics, by name
+/// @param starts the log start offset of each partition
+/// @param topicIds the ids of the cluster's topics, by name
 record SourceTopic(Map<TopicPartition, Long> starts, Map<String, String> topicIds) {
     int partitions() {
         return starts.size();
@@ -23,12 +23,12 @@ record SourceTopic(Map<TopicPartition, Long> starts, Map<String, String> topicId
         return topicIds.getOrDefault(SOURCE, "");
     }
 
-    /// Whether a generation began with this topic as it is. Its changelogs fit no other number of partitions.
+    /// Whether the generation started on this topic with the same partition count, which its changelogs require.
     boolean fits(Generation generation) {
         return generation.partitions() == partitions() && !isReplacedSince(generation);
     }
 
-    /// Why a rebuild would count fewer orders than the generation that answers; empty when it would not.
+    /// Returns why a rebuild would count fewer orders than the serving generation, or empty if it would not.
     Optional<String> lossAgainst(Generation serving) {
         if (isReplacedSince(serving)) {
             return Optional.of(SOURCE + " was deleted and created again, so a rebuild would count fewer orders");
@@ -47,7 +47,7 @@ record SourceTopic(Map<TopicPartition, Long> starts, Map<String, String> topicId
                 && (building.forced() || building.missedOffsets() <= serving.missedOffsets());
     }
 
-    /// What an operator has to decide; empty when nothing.
+    /// Describes the problems that need an operator's decision; returns an empty string if there are none.
     String trouble(Generation serving, Optional<Generation> building) {
         var troubles = new ArrayList<String>();
         if (isReplacedSince(serving)) {
@@ -73,7 +73,7 @@ record SourceTopic(Map<TopicPartition, Long> starts, Map<String, String> topicId
         return String.join("; ", troubles);
     }
 
-    /// A topic cannot lose partitions, which also tells of a deletion before the id was known.
+    /// Whether the topic was recreated. A lower partition count proves that even if no topic id was recorded.
     private boolean isReplacedSince(Generation generation) {
         return partitions() < generation.partitions()
                 || generation.replacedIn(topicIds).contains(SOURCE);

@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.util.FileSystemUtils;
 
-/// The state directory of one instance. It is only a cache of the changelogs, so any of it may be deleted.
+/// The state directory of one instance. It only caches the changelogs, so any part of it may be deleted.
 final class StateDirectory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
 
-    /// Of what is in the stores.
+    /// The version of the stores' data format.
     private static final String VERSION = "v1";
 
     private final Path root;
@@ -28,7 +28,7 @@ final class StateDirectory implements AutoCloseable {
         this.lock = lock;
     }
 
-    /// @throws InvalidConfigurationPropertyValueException when it belongs to another user or another instance
+    /// @throws InvalidConfigurationPropertyValueException if it is read-only or locked by another instance
     static StateDirectory open(Path root) {
         try {
             var lock = FileChannel.open(
@@ -37,7 +37,7 @@ final class StateDirectory implements AutoCloseable {
                 lock.close();
                 throw unusable(root, "another instance uses it");
             }
-            // In the temporary folder, each killed process would leave a copy of 15 MB.
+            // RocksDB unpacks its 15 MB library here. In the temp directory, each killed process would leave a copy.
             NativeLibraryLoader.getInstance().loadLibrary(root.toString());
             return new StateDirectory(root, lock);
         } catch (IOException e) {
@@ -45,7 +45,7 @@ final class StateDirectory implements AutoCloseable {
         }
     }
 
-    /// The folder for this version and cluster. Others are left as they are, and named in the log.
+    /// Returns the subdirectory for this format version and cluster. Other subdirectories are logged and kept.
     Path on(Uuid cluster) throws IOException {
         Path own = Files.createDirectories(root.resolve(VERSION + "-" + cluster));
         try (var others = Files.newDirectoryStream(root, "v[0-9]*-*")) {
@@ -60,7 +60,7 @@ final class StateDirectory implements AutoCloseable {
         return own;
     }
 
-    /// @param own a result of [#on]
+    /// Deletes the state of earlier generations from `own`, a directory returned by [#on].
     static void deleteBefore(Path own, int generation) throws IOException {
         try (var folders = Files.newDirectoryStream(own)) {
             for (Path folder : folders) {

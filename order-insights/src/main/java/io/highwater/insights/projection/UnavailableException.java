@@ -1,6 +1,6 @@
 package io.highwater.insights.projection;
 
-/// There is no complete answer at the moment. The message says why; asking again may help.
+/// Thrown if no complete result is available at the moment. The message gives the reason; a retry may succeed.
 public final class UnavailableException extends RuntimeException {
     public UnavailableException(String message) {
         super(message);

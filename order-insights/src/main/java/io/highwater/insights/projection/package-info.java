@@ -1,4 +1,4 @@
-/// Runs the topology: one generation that answers, and during a rebuild one that catches up.
+/// Runs the topology: one generation that serves queries and, during a rebuild, a second one that catches up.
 @NullMarked
 package io.highwater.insights.projection;
 

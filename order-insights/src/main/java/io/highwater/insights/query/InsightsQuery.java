@@ -15,11 +15,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
-/// What a partition is asked for besides its totals and outcomes.
+/// The optional parts of a query. Totals and saga outcomes are always returned.
 public record InsightsQuery(Optional<Span> minutes, Optional<Span> pieces, Optional<Page> openOrders) {
     public static final InsightsQuery TOTALS = new InsightsQuery(Optional.empty(), Optional.empty(), Optional.empty());
 
-    /// The windows that begin from `from` to `to`, both included.
+    /// Selects the windows that start between `from` and `to`, both inclusive.
     public record Span(Instant from, Instant to) {
         public Span {
             if (from.toEpochMilli() < 0 || from.toEpochMilli() > to.toEpochMilli()) {
@@ -28,7 +28,7 @@ public record InsightsQuery(Optional<Span> minutes, Optional<Span> pieces, Optio
         }
     }
 
-    /// Orders of one customer by their ids, which rise with time.
+    /// A page of one customer's open orders, sorted by their time-ordered ids.
     public record Page(String userId, Optional<UUID> after, int limit) {}
 
     public InsightsQuery withMinutes(Span span) {
@@ -43,7 +43,7 @@ public record InsightsQuery(Optional<Span> minutes, Optional<Span> pieces, Optio
         return new InsightsQuery(minutes, pieces, Optional.of(page));
     }
 
-    /// @throws InvalidStateStoreException when the partition is not here, or is being restored
+    /// @throws InvalidStateStoreException if the partition is not on this instance, or is being restored
     PartialResult askOf(LocalPartition partition) {
         return new PartialResult(
                 Objects.requireNonNullElse(

@@ -21,11 +21,11 @@ import org.apache.kafka.streams.StreamsMetadata;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
 import org.springframework.stereotype.Component;
 
-/// Answers a query from the state stores of all instances: with every partition that it concerns, or not at all.
+/// Runs a query against the state stores of all instances. It fails unless every relevant partition responds.
 /// Thread-safe.
 @Component
 public final class InteractiveQueryService {
-    /// Bridges a short rebalance, and the moment in which instances change over to a new generation.
+    /// How long a query is retried, to outlast a short rebalance or the switch to a new generation.
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -37,7 +37,7 @@ public final class InteractiveQueryService {
         this.supervisor = supervisor;
     }
 
-    /// @throws UnavailableException when a partition does not answer for some seconds
+    /// @throws UnavailableException if a partition is still unavailable after [#TIMEOUT]
     public QueryResult ask(InsightsQuery query, Optional<String> authorization) throws InterruptedException {
         Instant deadline = Instant.now().plus(TIMEOUT);
         while (true) {
@@ -52,7 +52,7 @@ public final class InteractiveQueryService {
         }
     }
 
-    /// Empty unless all of the partitions can be read on this instance.
+    /// Queries the local stores; returns empty unless all requested partitions are readable on this instance.
     public Optional<PartialResult> askHere(PartialResultRequest request) {
         try {
             return supervisor
@@ -70,7 +70,7 @@ public final class InteractiveQueryService {
         }
     }
 
-    /// Asks the active replicas, then standby replicas for what is missing.
+    /// Queries the active replicas, and then the standby replicas of the partitions that are still missing.
     private QueryResult gather(ProjectionSnapshot view, InsightsQuery query, Optional<String> authorization)
             throws InterruptedException {
         ProjectionSnapshot.Running serving = view.serving().orElseThrow(() -> new UnavailableException(view.summary()));
@@ -104,7 +104,7 @@ public final class InteractiveQueryService {
         return QueryResult.of(view, serving, sum, fromStandby);
     }
 
-    /// A customer is in the partition that Kafka's producer chooses for its key.
+    /// Returns the partitions to query: all, or for open orders the one that the user id hashes to.
     private static Set<Integer> partitionsOf(InsightsQuery query, Generation generation) {
         int partitions = generation.partitions();
         return query.openOrders()
@@ -116,7 +116,7 @@ public final class InteractiveQueryService {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// A stale query would also read an active replica that is only half restored.
+    /// Returns the local standby partitions, since a stale query would also read a restoring active replica.
     private static Set<Integer> standbysOf(ProjectionSnapshot.Running running) {
         return numbers(instances(running).stream()
                 .filter(instance -> instance.hostInfo().equals(running.self()))

@@ -9,7 +9,7 @@ import org.apache.kafka.streams.state.ReadOnlyWindowStore;
 
 /// The committed state of one partition on this instance.
 ///
-/// @param isStandby whether a replica is asked, which may be behind
+/// @param isStandby whether a standby replica is read, which may lag behind
 record LocalPartition(KafkaStreams streams, int number, boolean isStandby) {
     <V> ReadOnlyKeyValueStore<String, V> table(String name) {
         return store(name, QueryableStoreTypes.<String, V>keyValueStore());

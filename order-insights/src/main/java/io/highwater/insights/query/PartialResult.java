@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/// What some partitions contribute to the result of an [InsightsQuery]. What was not asked for is empty.
+/// The result of an [InsightsQuery] for some of the partitions. Parts that were not requested are empty.
 ///
-/// @param pieces   by SKU
-/// @param outcomes by the outcome of the saga
+/// @param pieces the shipped quantities by SKU
+/// @param outcomes the saga durations by outcome
 public record PartialResult(
         Totals totals,
         Map<String, DurationHistogram> outcomes,
@@ -23,7 +23,7 @@ public record PartialResult(
         List<Fact.Placement> openOrders) {
     static final PartialResult NONE = new PartialResult(Totals.NONE, Map.of(), Map.of(), Map.of(), List.of());
 
-    /// What a customer may see.
+    /// Returns only the open orders, which are all that a customer may see.
     public PartialResult onlyOpenOrders() {
         return new PartialResult(Totals.NONE, Map.of(), Map.of(), Map.of(), openOrders);
     }

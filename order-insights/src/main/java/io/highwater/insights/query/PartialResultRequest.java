@@ -2,9 +2,9 @@ package io.highwater.insights.query;
 
 import java.util.Set;
 
-/// What one instance asks of another, or of itself.
+/// A query for specific partitions, which an instance sends to a peer or runs locally.
 ///
-/// @param standby whether the instance is asked for its standby replicas
+/// @param standby whether to read the standby replicas instead of the active ones
 public record PartialResultRequest(int generation, Set<Integer> partitions, boolean standby, InsightsQuery question) {
     public static final String PATH = "/insights/shares";
 }

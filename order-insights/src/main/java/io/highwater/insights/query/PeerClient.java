@@ -28,9 +28,9 @@ final class PeerClient {
                 URI peer, @RequestBody PartialResultRequest question, @RequestHeader Optional<String> authorization);
     }
 
-    /// Empty when the instance is down, or does not have the partitions at the moment.
+    /// Queries a peer; returns empty if it is down or does not currently have the partitions.
     ///
-    /// @param authorization the header of the caller, so that the other instance checks the same token
+    /// @param authorization the caller's `Authorization` header, so that the peer checks the same token
     Optional<PartialResult> ask(HostInfo peer, PartialResultRequest question, Optional<String> authorization)
             throws InterruptedException {
         try {

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// The sum of all partitions that a query concerns.
+/// The result of a query, merged from all relevant partitions.
 ///
-/// @param warnings why it may differ from the order database
+/// @param warnings the reasons why the result may differ from the order database
 public record QueryResult(int generation, PartialResult sum, List<String> warnings) {
     static QueryResult of(
             ProjectionSnapshot view, ProjectionSnapshot.Running serving, PartialResult sum, Set<Integer> fromStandby) {

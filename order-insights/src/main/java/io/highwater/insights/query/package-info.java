@@ -1,4 +1,4 @@
-/// Asks each partition, on whichever instance it is, and adds up the answers.
+/// Interactive queries: reads each partition on the instance that hosts it, and merges the results.
 @NullMarked
 package io.highwater.insights.query;
 

@@ -13,14 +13,14 @@ import org.apache.kafka.streams.processor.api.ContextualProcessor;
 import org.apache.kafka.streams.processor.api.Record;
 import org.jspecify.annotations.Nullable;
 
-/// Turns a record into a fact with the time at which it happened, or into a dead letter.
+/// Converts a record to a fact that is timestamped with its event time, or to a dead letter.
 final class DecodingProcessor extends ContextualProcessor<byte[], byte[], byte[], DecodingProcessor.Result> {
     private static final Instant EARLIEST = Instant.parse("2000-01-01T00:00:00Z");
 
-    /// One event from further ahead would close every window.
+    /// How far in the future an event time may be. A single event far in the future would close every window.
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
-    /// With the cause, a larger dead letter might not fit into its topic.
+    /// The largest record that is copied into a dead letter, leaving space for the added headers.
     private static final int MAX_COPY_BYTES = 900_000;
 
     private static final int HEADER_OVERHEAD_BYTES = 10;
@@ -32,7 +32,7 @@ final class DecodingProcessor extends ContextualProcessor<byte[], byte[], byte[]
 
     record DeadLetter(Record<byte[], byte[]> record) implements Result {}
 
-    /// Kafka Streams would fail on a record without a timestamp, or skip it.
+    /// Substitutes the current time for a missing timestamp, on which Kafka Streams would fail or skip the record.
     static long timeOfRecord(ConsumerRecord<?, ?> record, long partitionTimeMs) {
         return record.timestamp() < 0 ? System.currentTimeMillis() : record.timestamp();
     }
@@ -52,7 +52,7 @@ final class DecodingProcessor extends ContextualProcessor<byte[], byte[], byte[]
                 .forward(new Record<>(record.key(), new Decoded(read), read.at().toEpochMilli())));
     }
 
-    /// The time of the record decides, too, so that a replay refuses the same events.
+    /// Validates the event time, also against the record timestamp so that a replay rejects the same events.
     private void requirePlausible(Instant at, Record<?, ?> record) {
         var written =
                 Instant.ofEpochMilli(Math.min(record.timestamp(), context().currentSystemTimeMs()));

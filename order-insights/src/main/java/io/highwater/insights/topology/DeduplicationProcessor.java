@@ -6,18 +6,18 @@ import java.time.Instant;
 import org.apache.kafka.streams.processor.api.ContextualFixedKeyProcessor;
 import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 
-/// Passes each fact on once. Exactly-once processing does not cover an event that is in the log twice, as after a
-/// redrive or when an outbox is read anew.
+/// Drops duplicate facts. Exactly-once processing does not cover an event that is in the topic twice, as after a
+/// redrive or an outbox resnapshot.
 final class DeduplicationProcessor extends ContextualFixedKeyProcessor<byte[], Fact, Fact> {
-    /// After so many facts, as many orders are swept. An order has two or three facts, so the sweep outruns the growth
-    /// of the store, and no step of it is long.
+    /// The number of facts between sweeps, and of orders that a sweep checks. An order has two or three facts, so
+    /// sweeping outpaces the growth of the store, and each sweep is short.
     static final int SWEEP = 1_000;
 
     private final Duration remember;
     private String cursor = SeenFacts.FIRST;
     private long facts;
 
-    /// @param remember for how long after its last fact an order is remembered at least; zero is for ever
+    /// @param remember the minimum time that an order is kept after its last fact; zero is forever
     DeduplicationProcessor(Duration remember) {
         this.remember = remember;
     }

@@ -24,7 +24,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reads facts from the payloads of order events. Anything that is accepted here fits into the stores.
+/// Parses facts from the payloads of order events, with limits that ensure that every fact fits into the stores.
 final class FactParser {
     private static final long MAX_CENTS = 10_000_000_000_000L;
     private static final int MAX_LINES = 500;
@@ -34,21 +34,21 @@ final class FactParser {
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             .build();
 
-    /// By `ce_type`.
+    /// The event classes by `ce_type`.
     private static final Map<String, Class<? extends OrderEvent>> TYPES = Stream.of(
                     OrderEvent.class.getPermittedSubclasses())
             .collect(Collectors.toUnmodifiableMap(
                     type -> type.getAnnotation(MessageType.class).value(), type -> type.asSubclass(OrderEvent.class)));
 
-    /// They change no number, so their payloads are not even parsed.
+    /// The event types that affect no statistic, so their payloads are not parsed.
     private static final Set<Class<?>> UNREAD =
             Set.of(OrderConfirmed.class, CancellationRequested.class, ReturnRequested.class, ReturnRejected.class);
 
     private FactParser() {}
 
-    /// Empty for an event that changes no number.
+    /// Parses the event; returns empty if its type affects no statistic.
     ///
-    /// @throws IllegalArgumentException for an unknown type, and for a payload that is not of its type
+    /// @throws IllegalArgumentException if the type is unknown or the payload is invalid
     static Optional<Fact> read(String type, byte[] payload) {
         Class<? extends OrderEvent> event = TYPES.get(type);
         if (event == null) {
@@ -57,7 +57,7 @@ final class FactParser {
         if (UNREAD.contains(event)) {
             return Optional.empty();
         }
-        // No default: a new type of event does not compile until it has its case.
+        // There is no default, so that a new event type fails to compile until it is handled.
         Optional<Fact> fact = switch (parse(payload, event)) {
             case OrderPlaced placed -> Optional.of(of(placed));
             case OrderShipped shipped -> Optional.of(of(shipped));

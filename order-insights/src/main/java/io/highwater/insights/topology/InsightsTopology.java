@@ -12,16 +12,16 @@ import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Produced;
 
-/// No record changes its partition: the events of an order share one, and each partition keeps sums of its own. So a
-/// replay sees every event in the same order as the first run did. See ADR 0027.
+/// Builds the topology, which never repartitions: the events of an order share a partition, and each partition keeps
+/// its own sums. A replay therefore sees the events in the same order as the first run. See ADR 0027.
 public final class InsightsTopology {
     public static final String SOURCE = Topics.ORDERS_EVENTS;
     public static final String DEAD_LETTERS = "order-insights-dead-letters";
 
     private InsightsTopology() {}
 
-    /// @param grace for how long after its end a minute takes events, by the time of the partition's newest event
-    /// @param remember for how long a repeated event is recognised; zero is for ever
+    /// @param grace how long after its end a window accepts events, in the partition's stream time
+    /// @param remember how long duplicate events are detected; zero is forever
     public static Topology build(Duration grace, Duration remember) {
         var builder = new StreamsBuilder();
         StateStores.all().forEach(builder::addStateStore);

@@ -5,7 +5,7 @@ import io.highwater.insights.model.Saga;
 import org.apache.kafka.streams.processor.api.ContextualFixedKeyProcessor;
 import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 
-/// Counts how sagas end, and how long they take.
+/// Keeps a histogram of saga durations for each outcome.
 final class OutcomeCountProcessor extends ContextualFixedKeyProcessor<byte[], Saga, Void> {
     @Override
     public void process(FixedKeyRecord<byte[], Saga> record) {

@@ -10,13 +10,13 @@ import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.jspecify.annotations.Nullable;
 
-/// Joins the stream of placements with the stream of endings, by order. Whichever half comes first waits for the other.
-/// `KStream.join` would forget it after a window, but a saga may wait days for an operator.
+/// Joins placements with endings by order, storing whichever arrives first until the other does. `KStream.join` would
+/// discard it after the join window, but a saga may wait days for an operator.
 public final class SagaJoinProcessor extends ContextualFixedKeyProcessor<byte[], SagaJoinProcessor.Half, Saga> {
-    /// Has one of the two.
+    /// One side of the join: exactly one of the two fields is set.
     public record Half(Fact.@Nullable Placement placement, Fact.@Nullable Ending ending) {}
 
-    /// A saga has the time of its ending.
+    /// Returns the stream of joined sagas, each with the timestamp of its ending.
     static KStream<byte[], Saga> of(KStream<byte[], Fact.Placement> placements, KStream<byte[], Fact.Ending> endings) {
         return placements
                 .mapValues(placement -> new Half(placement, null))
@@ -24,7 +24,7 @@ public final class SagaJoinProcessor extends ContextualFixedKeyProcessor<byte[],
                 .processValues(SagaJoinProcessor::new, StateStores.HALVES, StateStores.TOTALS);
     }
 
-    /// What the keys of one customer begin with, and those of no other.
+    /// Returns the prefix of a customer's store keys. The length keeps it from matching another customer's keys.
     public static String keyPrefix(String userId) {
         return userId.length() + ":" + userId;
     }

@@ -8,7 +8,7 @@ import org.apache.kafka.streams.processor.api.ContextualFixedKeyProcessor;
 import org.apache.kafka.streams.processor.api.FixedKeyRecord;
 import org.apache.kafka.streams.state.KeyValueStore;
 
-/// Sums in tumbling windows with grace. `windowedBy` would drop what comes later; here it stays in the totals.
+/// Sums sales in tumbling windows with a grace period. Unlike with `windowedBy`, late events still count in the totals.
 final class SalesCountProcessor extends ContextualFixedKeyProcessor<byte[], Sales, Void> {
     private final long openForMs;
 

@@ -8,21 +8,21 @@ import java.util.Objects;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.state.KeyValueStore;
 
-/// Which facts of each order were counted. A value has a bit for each kind of fact, and above them the day of the
-/// newest, since 1970. An earlier release wrote only the bits.
+/// Records which facts of each order were counted. A value has one bit per kind of fact, and in the higher bits the
+/// epoch day of the newest fact. Values written by an earlier release have no day.
 record SeenFacts(KeyValueStore<String, Integer> store) {
-    /// Where a sweep begins: before every id.
+    /// The start key of a sweep, which sorts before every order id.
     static final String FIRST = "0";
 
-    /// The day of the newest fact that was forgotten. The key sorts before [#FIRST].
+    /// The key that stores the day of the newest evicted fact. It sorts before [#FIRST], so sweeps skip it.
     private static final String FORGOTTEN = "#forgotten";
 
     private static final int BITS = 3;
     private static final int FACTS = (1 << BITS) - 1;
 
-    /// Returns false when the fact was there before.
+    /// Records the fact; returns false if it is a duplicate.
     ///
-    /// @param now stands in for a day that is not known
+    /// @param now supplies the day for a stored value that has none
     boolean add(Fact fact, Instant now) {
         String order = fact.orderId().toString();
         int before = get(order);
@@ -34,14 +34,14 @@ record SeenFacts(KeyValueStore<String, Integer> store) {
         return true;
     }
 
-    /// Whether the fact may have been counted and forgotten since.
+    /// Whether the fact may have been counted and since evicted.
     boolean isInDoubt(Fact fact) {
         return day(fact.at()) <= get(FORGOTTEN) && (get(fact.orderId().toString()) & bit(fact)) == 0;
     }
 
-    /// Looks at up to `limit` orders, and forgets those without a fact on the day of `keepFrom` or later.
+    /// Checks up to `limit` orders, and evicts those whose newest fact is older than the day of `keepFrom`.
     ///
-    /// @return where the next sweep goes on
+    /// @return the key at which the next sweep continues
     String sweep(String from, int limit, Instant keepFrom, Instant now) {
         var entries = new ArrayList<KeyValue<String, Integer>>();
         try (var range = store.range(from, null)) {

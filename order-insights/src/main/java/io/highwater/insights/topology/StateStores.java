@@ -10,24 +10,24 @@ import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.Stores;
 import org.apache.kafka.streams.state.WindowStore;
 
-/// What each partition keeps in RocksDB, and in a changelog topic of the same name.
+/// The state stores of each partition, kept in RocksDB and backed by changelog topics that are named after them.
 public final class StateStores {
-    /// By order: its [SeenFacts].
+    /// The store of [SeenFacts], keyed by order.
     static final String SEEN = "seen";
 
-    /// By customer and order: the half of a saga that waits for the other. The placements are the open orders.
+    /// The store of unjoined placements (the open orders) and endings, keyed by customer and order.
     public static final String HALVES = "halves";
 
-    /// [io.highwater.insights.model.Sales] in windows of a minute, under the key [#ALL].
+    /// The store of [io.highwater.insights.model.Sales] in one-minute windows, under the key [#ALL].
     public static final String MINUTES = "minutes";
 
-    /// By SKU: shipped pieces in windows of a minute.
+    /// The store of shipped quantities in one-minute windows, keyed by SKU.
     public static final String ITEMS = "items";
 
-    /// By outcome: the [io.highwater.insights.model.DurationHistogram] of sagas.
+    /// The store of each saga outcome's [io.highwater.insights.model.DurationHistogram].
     public static final String OUTCOMES = "outcomes";
 
-    /// [io.highwater.insights.model.Totals] under the key [#ALL].
+    /// The store of [io.highwater.insights.model.Totals], under the key [#ALL].
     public static final String TOTALS = "totals";
 
     public static final String ALL = "all";
@@ -35,12 +35,12 @@ public final class StateStores {
     public static final Duration MINUTES_KEPT = Duration.ofDays(7);
     public static final Duration ITEMS_KEPT = Duration.ofHours(1);
 
-    /// Windows expire by stream time, which may be ahead of the clock.
+    /// Extra retention, because windows expire by stream time, which may be ahead of the wall clock.
     private static final Duration MARGIN = Duration.ofHours(1);
 
     private StateStores() {}
 
-    /// Sums are cached, so that a changelog gets one record for each commit instead of one for each event.
+    /// Returns the store builders. With caching, a sum is written to its changelog per commit, not per event.
     static List<StoreBuilder<?>> all() {
         return List.of(
                 table(SEEN, Serdes.Integer()),

@@ -13,8 +13,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Serializes the values of the state stores. Sums are read and written for every event, so they are plain numbers of
-/// 64 bits.
+/// The serdes for state store values. Sums are read and written for every event, so they are encoded as plain longs.
 final class StoreSerdes {
     private static final int SALES_NUMBERS = 7;
 

@@ -1,4 +1,4 @@
-/// What Kafka Streams does with each event.
+/// The Kafka Streams topology, with its processors and state stores.
 @NullMarked
 package io.highwater.insights.topology;
 

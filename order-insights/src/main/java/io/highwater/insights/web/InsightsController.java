@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
-/// Serves the numbers of orders, sales and sagas. Any instance answers for all.
+/// Serves the statistics of orders, sales and sagas. Any instance responds with the data of all partitions.
 @RestController
 @RequestMapping("/insights")
 class InsightsController {

@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
 
-/// Answers failed requests with a problem of RFC 9457.
+/// Maps exceptions to RFC 9457 problem details.
 @RestControllerAdvice
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class InsightsExceptionHandler {
@@ -24,7 +24,7 @@ class InsightsExceptionHandler {
         return ResponseEntity.of(problem(cause)).header("Retry-After", "2").build();
     }
 
-    /// Spring Boot's own advice would not say what is wrong.
+    /// Reports the violated constraint, which Spring Boot's default handler would omit.
     @ExceptionHandler
     ProblemDetail invalid(HandlerMethodValidationException cause) {
         return ProblemDetail.forStatusAndDetail(

@@ -13,17 +13,17 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/// The overview as server-sent events, whenever it changes. It is asked for at intervals, because the partitions of
-/// other instances change it, too.
+/// Streams the overview as server-sent events whenever it changes. It is polled, because partitions on other instances
+/// also change it.
 @RestController
 class LiveController {
     private static final int MAX_LISTENERS = 100;
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
-    /// A write finds out that a listener has left.
+    /// The interval of keep-alive comments. Only a write detects that a client has disconnected.
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(5);
 
-    /// Then a browser connects again, and its token is checked again.
+    /// The maximum duration of a stream. The browser then reconnects, and its token is checked again.
     private static final Duration LIFETIME = Duration.ofMinutes(30);
 
     private record Event(String name, Object data) {}
@@ -48,7 +48,7 @@ class LiveController {
         return emitter;
     }
 
-    /// Each listener has a thread, so a slow one only skips states.
+    /// Sends updates to one client on its own thread, so a slow client only skips updates and delays no other.
     private void feed(SseEmitter emitter, Optional<String> authorization) {
         try {
             Event sent = null;
@@ -63,13 +63,13 @@ class LiveController {
                 Thread.sleep(INTERVAL);
             }
         } catch (IOException | IllegalStateException | InterruptedException _) {
-            // The listener has left, or its time is over.
+            // The client has disconnected, or the stream has timed out.
         } finally {
             places.release();
         }
     }
 
-    /// One query serves all listeners, which are all operators.
+    /// Returns the latest overview. All clients are operators, so they can share one query result.
     private synchronized Event current(Optional<String> authorization) throws InterruptedException {
         if (latest == null || System.nanoTime() - latestNs >= INTERVAL.toNanos()) {
             try {

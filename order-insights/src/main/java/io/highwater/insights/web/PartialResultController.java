@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Answers the queries of other instances, which carry the token of their caller.
+/// Serves the queries of other instances, which forward their caller's token.
 @RestController
 class PartialResultController {
     private final InteractiveQueryService queries;

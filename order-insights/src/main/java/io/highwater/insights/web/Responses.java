@@ -103,7 +103,7 @@ final class Responses {
         }
     }
 
-    /// With the minutes of clocks that are ahead.
+    /// Returns the last hour, extended into the future to include events from producers whose clocks are ahead.
     static InsightsQuery.Span lastHour() {
         Instant now = Instant.now();
         return new InsightsQuery.Span(now.minus(StateStores.ITEMS_KEPT), now.plus(StateStores.ITEMS_KEPT));

@@ -15,8 +15,8 @@ import org.springframework.context.annotation.Configuration;
 
 @Configuration(proxyBeanMethods = false)
 class WebConfiguration {
-    /// Never down: a restart does not shorten a restoration, and the shop works without insights. Only the group
-    /// `readiness` takes `UNKNOWN` for a failure.
+    /// Reports `UNKNOWN` but never `DOWN`, because a restart does not speed up a restoration, and the shop works
+    /// without insights. Only the `readiness` group treats `UNKNOWN` as a failure.
     @Bean
     HealthIndicator insightsHealthIndicator(ProjectionSupervisor supervisor) {
         return () -> {
@@ -42,7 +42,7 @@ class WebConfiguration {
                         .orElse(Double.NaN))::register;
     }
 
-    /// An id of a user may contain a slash, which is `%2F` in a path.
+    /// Lets Tomcat accept `%2F` in paths, because a user id may contain a slash.
     @Bean
     WebServerFactoryCustomizer<TomcatServletWebServerFactory> slashesInIds() {
         return tomcat -> tomcat.addConnectorCustomizers(

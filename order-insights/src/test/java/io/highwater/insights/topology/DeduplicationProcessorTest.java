@@ -30,7 +30,7 @@ class DeduplicationProcessorTest {
         var topology = InsightsTopology.build(Duration.ofHours(1), Duration.ofDays(90));
         try (var driver = new TopologyTestDriver(topology, settings, NOW)) {
             KeyValueStore<String, Integer> seen = driver.getKeyValueStore(StateStores.SEEN);
-            // As an earlier release stored a refund.
+            // A refund in the format of an earlier release, without a day.
             seen.put(id(1).toString(), 4);
             refund(driver, 2, LONG_AGO);
             for (int fact = 1; fact < DeduplicationProcessor.SWEEP; fact++) {
