@@ -12,7 +12,7 @@
   <name>Highwater :: Connect Worker</name>
   <description>Apache Kafka's distributed Connect worker with the connectors of the platform</description>
 
-  <!-- The versions that Apache Kafka is built with, in place of Spring Boot's. -->
+  <!-- Overrides Spring Boot's dependency versions with those that Apache Kafka is built with. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -54,7 +54,7 @@
       <groupId>io.highwater</groupId>
       <artifactId>event-contracts</artifactId>
     </dependency>
-    <!-- For BrowserRules, which needs no Spring. -->
+    <!-- Provides BrowserRules, which does not need Spring. -->
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>rest-access</artifactId>
@@ -82,7 +82,7 @@
       <artifactId>debezium-connector-postgres</artifactId>
       <version>${debezium.version}</version>
     </dependency>
-    <!-- Debezium's transformations, for connectors of your own. -->
+    <!-- Debezium's transformations, for use in custom connectors. -->
     <dependency>
       <groupId>io.debezium</groupId>
       <artifactId>debezium-connect-plugins</artifactId>
@@ -92,7 +92,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
     </dependency>
-    <!-- Only for the tool that unpacks this jar for images and archives. -->
+    <!-- Needed only by the tool that unpacks this jar for images and archives. -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-core</artifactId>

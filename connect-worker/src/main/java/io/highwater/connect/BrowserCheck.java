@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.connect.rest.ConnectRestExtension;
 import org.apache.kafka.connect.rest.ConnectRestExtensionContext;
 
-/// Applies the [BrowserRules] to all but `/health`. A password does not replace them, because a browser that knows it
-/// sends it with the forms of other sites, too.
+/// Applies the [BrowserRules] to every route except `/health`. A password does not replace them, because a browser that
+/// has cached it also sends it with cross-site form posts.
 public final class BrowserCheck implements ConnectRestExtension, ContainerRequestFilter {
     static final String HOSTS = "highwater.rest.hosts";
     static final String ORIGINS = "highwater.rest.origins";
@@ -24,7 +24,7 @@ public final class BrowserCheck implements ConnectRestExtension, ContainerReques
 
     @Override
     public void configure(Map<String, ?> worker) {
-        // A foreign name does not get the password.
+        // Browsers do not send the password to a foreign host name, so any host may be allowed.
         Set<String> hosts = listed(worker, "rest.extension.classes").contains(PasswordCheck.class.getName())
                 ? Set.of(BrowserRules.ANY)
                 : listed(worker, HOSTS, "rest.advertised.host.name");

@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.cli.ConnectDistributed;
 
-/// What `connect-distributed.sh` does, with the settings taken from the environment.
+/// Starts a Connect worker as `connect-distributed.sh` does, with settings from the environment.
 public final class ConnectWorker {
     private ConnectWorker() {}
 

@@ -16,8 +16,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Does through the worker's REST API what an operator would: creates the platform's connectors, and restarts their
-/// failed tasks. Connect leaves a task failed even if the cause was only a transaction that timed out.
+/// Creates the platform's connectors and restarts their failed tasks, through the worker's REST API. Connect never
+/// restarts a failed task, even if the cause was only a transaction timeout.
 final class Connectors {
     private static final Logger LOG = LoggerFactory.getLogger(Connectors.class);
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -37,7 +37,7 @@ final class Connectors {
         this.wanted = settings.connectors();
     }
 
-    /// Never returns.
+    /// Creates and monitors the connectors in an endless loop.
     void keepRunning() throws InterruptedException {
         while (true) {
             for (var connector : wanted.entrySet()) {

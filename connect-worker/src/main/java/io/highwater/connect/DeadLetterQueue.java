@@ -17,8 +17,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 
-/// The topic for the records that a sink cannot read. They wait for an operator, however long that takes; Connect would
-/// create the topic with the cluster's retention.
+/// The dead letter topic of a sink connector. Its retention is unlimited, so that records stay until an operator
+/// handles them; Connect would create it with the cluster's default retention.
 record DeadLetterQueue(String topic) {
     private static final ConfigEntry UNLIMITED = new ConfigEntry(RETENTION_MS_CONFIG, "-1");
 
@@ -27,9 +27,9 @@ record DeadLetterQueue(String topic) {
                 .map(DeadLetterQueue::new);
     }
 
-    /// Creates the topic, or lifts its retention. A retention that is set for this very topic stays.
+    /// Creates the topic, or makes its retention unlimited. An existing topic-level `retention.ms` is kept.
     ///
-    /// @param worker its settings, which hold the addresses and the login
+    /// @param worker the worker's settings, with the bootstrap servers and credentials
     void prepare(Map<String, String> worker) throws IOException, InterruptedException {
         var client = new HashMap<String, Object>(worker);
         client.put(AdminClientConfig.CLIENT_ID_CONFIG, topic);
@@ -42,7 +42,7 @@ record DeadLetterQueue(String topic) {
         }
     }
 
-    /// Returns false when the topic exists.
+    /// Creates the topic; returns false if it already exists.
     private boolean create(Admin admin) throws ExecutionException, InterruptedException {
         var wanted = new NewTopic(topic, Optional.of(1), Optional.empty())
                 .configs(Map.of(UNLIMITED.name(), UNLIMITED.value()));

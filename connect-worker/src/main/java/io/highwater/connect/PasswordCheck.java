@@ -17,7 +17,7 @@ import org.apache.kafka.connect.rest.ConnectRestExtensionContext;
 public final class PasswordCheck implements ConnectRestExtension, ContainerRequestFilter {
     static final String SETTING = "highwater.connect.password";
 
-    /// Workers send the last two to each other, signed with their session key.
+    /// Routes without a password. `tasks` and `fence` are calls between workers, signed with their session key.
     private static final Pattern OPEN =
             Pattern.compile("GET health|POST connectors/[^/]+/tasks|PUT connectors/[^/]+/fence");
 

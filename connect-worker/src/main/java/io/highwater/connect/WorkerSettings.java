@@ -17,9 +17,9 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The files of this module, completed from the environment.
+/// The worker and connector settings: this module's properties files, completed from the environment.
 ///
-/// @param secrets what a secured platform has written for this process
+/// @param secrets the credentials that a secured platform has written for this process; otherwise empty
 record WorkerSettings(Map<String, String> environment, Map<String, String> secrets) {
     private static final String SECRETS = "HIGHWATER_CONNECT_SECRETS";
     private static final String DATABASE_PASSWORD = "highwater.relay.password";
@@ -34,7 +34,7 @@ record WorkerSettings(Map<String, String> environment, Map<String, String> secre
         return Integer.parseInt(environment.getOrDefault("SERVER_PORT", "8089"));
     }
 
-    /// Of the REST API.
+    /// Returns the password of the REST API, if one is set.
     Optional<String> password() {
         return Optional.ofNullable(secrets.get(PasswordCheck.SETTING));
     }
@@ -73,7 +73,7 @@ record WorkerSettings(Map<String, String> environment, Map<String, String> secre
         return worker;
     }
 
-    /// The configuration of each connector, by its name. The two samples are there only with the shop's orders.
+    /// Returns the connector configurations by name. The two samples require the `orders` database.
     Map<String, Map<String, String>> connectors() throws IOException {
         Map<String, String> sink = resource("shipped-orders");
         sink.put("topics", Topics.ORDERS_EVENTS);
@@ -112,7 +112,7 @@ record WorkerSettings(Map<String, String> environment, Map<String, String> secre
         source.put("slot.name", "connect_%s_%s".formatted(mode, database));
         source.put("topic.prefix", mode + "-" + database);
         source.put("transforms.outbox.topic.prefix", topicPrefix);
-        // References, so that the password is neither in a topic nor in an answer of the REST API.
+        // Config provider references keep the password out of the config topic and REST responses.
         if (secrets.containsKey(DATABASE_PASSWORD)) {
             source.put("database.password", "${file:%s:%s}".formatted(secretsFile(environment), DATABASE_PASSWORD));
         } else if (environment.containsKey(DATABASE_PASSWORD_VARIABLE)) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/// What the worker's jar makes of the rows of an outbox.
+/// Tests the records that the packaged worker produces from outbox rows.
 @Tag("full")
 class OutboxConnectorIT {
     private static final TopicPartition COPY = new TopicPartition("connect-scans", 0);

@@ -7,7 +7,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.connect.connector.Task;
 import org.apache.kafka.connect.sink.SinkConnector;
 
-/// Writes each shipped order to `DIRECTORY/DAY/ORDER.json`. It needs the `StringConverter` for values.
+/// Writes each shipped order to `DIRECTORY/DAY/ORDER.json`. Requires `StringConverter` as value converter.
 public final class ShippedOrdersConnector extends SinkConnector {
     static final String DIRECTORY = "directory";
     static final String VERSION = "1";

@@ -20,7 +20,7 @@ import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.apache.kafka.connect.sink.SinkTask;
 
-/// Connect delivers to a sink at least once. The name of a file follows from its order, so a repeat changes nothing.
+/// Writes one file per shipped order. The file is named after the order, so a redelivered record changes nothing.
 public final class ShippedOrdersTask extends SinkTask {
     private static final long RETRY_MS = 5_000;
 
@@ -32,7 +32,7 @@ public final class ShippedOrdersTask extends SinkTask {
         directory = Path.of(settings.getOrDefault(ShippedOrdersConnector.DIRECTORY, ""));
     }
 
-    /// Returns when the files are on disk, so the worker may commit any offset that it has passed here.
+    /// Returns only once the files are synced to disk, so the worker may commit the offsets of these records.
     @Override
     public void put(Collection<SinkRecord> records) {
         for (SinkRecord record : records) {
@@ -47,7 +47,7 @@ public final class ShippedOrdersTask extends SinkTask {
         String payload = String.valueOf(record.value());
         try {
             JsonNode order = json.readTree(payload);
-            // Parsed, so that no text of a record becomes part of a path.
+            // Both fields are parsed, so that no raw string from a record becomes part of a path.
             var day = LocalDate.ofInstant(Instant.parse(order.path("shippedAt").asText()), ZoneOffset.UTC);
             var id = UUID.fromString(order.path("orderId").asText());
             write(directory.resolve(day.toString()), id + ".json", payload);
@@ -59,7 +59,7 @@ public final class ShippedOrdersTask extends SinkTask {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the worker waits for it before it commits
+    @SuppressWarnings("FutureReturnValueIgnored") // the worker awaits the future before it commits
     private void refuse(SinkRecord record, DataException cause) {
         if (context.errantRecordReporter() == null) {
             throw cause;
