@@ -21,7 +21,7 @@
       <groupId>io.highwater</groupId>
       <artifactId>highwater-listeners</artifactId>
     </dependency>
-    <!-- Used if the application has them. -->
+    <!-- Health and tracing are used only if the application has them on its class path. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
@@ -62,7 +62,7 @@
   </dependencies>
 
   <profiles>
-    <!-- Without tests, the library builds without the broker. -->
+    <!-- A profile, so that a build that skips the tests does not need the broker. -->
     <profile>
       <id>test-servers</id>
       <activation>

@@ -5,8 +5,8 @@ import java.time.Duration;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/// Down when no scan for due sagas ran lately: deadlines pass unnoticed. `WAITING` while deadlines, parked inputs or
-/// local steps are held up, which leaves the application's status as it is.
+/// Reports `DOWN` if no scan for due sagas has run recently, because deadlines then do not fire. Reports `WAITING`,
+/// which does not affect the application's status, while deadlines, parked inputs or local steps are delayed.
 final class DeadlinesHealthIndicator implements HealthIndicator {
     private static final Duration LONGEST_SCAN = Duration.ofMinutes(1);
 
@@ -15,7 +15,7 @@ final class DeadlinesHealthIndicator implements HealthIndicator {
     private final Clock clock;
     private final String endpoints;
 
-    /// @param endpoints the path of the operator endpoints, or `disabled`. The console finds the sagas by it
+    /// @param endpoints the path of the operator endpoints, or `disabled`; the console reads it to find them
     DeadlinesHealthIndicator(DueSagas dueSagas, Duration scanInterval, Clock clock, String endpoints) {
         this.endpoints = endpoints;
         this.dueSagas = dueSagas;

@@ -23,16 +23,16 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Moves the sagas that no message moves: delivers parked inputs, and wakes sagas whose time has come.
+/// Scans for saga work that no message triggers: delivers parked inputs, and processes the sagas that are due.
 ///
-/// The library calls it every `highwater.saga.scan-interval`. A test with a `Clock` bean of its own can call [#scan].
+/// The library scans every `highwater.saga.scan-interval`. A test with its own `Clock` bean can call [#scan].
 ///
 /// Thread-safety: any thread.
 public final class DueSagas {
 
     private static final Logger LOG = LoggerFactory.getLogger(DueSagas.class);
 
-    /// Enough for a burst, and an end to each scan.
+    /// Limit of due sagas per scan: large enough for a burst, yet ensures that each scan ends.
     private static final int MAX_PER_SCAN = 1_000;
 
     private final SagaStore store;
@@ -47,7 +47,7 @@ public final class DueSagas {
     private volatile Duration delay = Duration.ZERO;
     private volatile List<String> waitingFor = List.of();
 
-    /// @param versions those that this instance has
+    /// @param versions the saga versions that this instance defines
     DueSagas(
             SagaStore store,
             Set<Version> versions,
@@ -67,15 +67,15 @@ public final class DueSagas {
         this.clock = clock;
     }
 
-    /// As [#scan], but a deadline waits until the messages that came before it were read, for at most
-    /// `highwater.saga.max-deadline-delay`. A saga must not compensate because this application was
-    /// late. Local code is left to its own threads.
+    /// Scans like [#scan], but delays a deadline until the messages that preceded it are consumed, for at most
+    /// `highwater.saga.max-deadline-delay`, so that consumer lag does not make a saga compensate. Local steps are
+    /// queued for their own threads.
     public synchronized void scanOnceHeard() {
         try {
             var now = clock.instant();
             failures.flush();
-            // Most scans find nothing, and take one query to learn that. One that has something to withdraw from
-            // the health report goes the whole way.
+            // Most scans find nothing, which a single query detects. If the health report lists a delay, a full scan is
+            // needed to clear it.
             if (waitingFor.isEmpty() && store.isIdle(now)) {
                 lastLookNs = System.nanoTime();
                 delay = Duration.ZERO;
@@ -97,32 +97,32 @@ public final class DueSagas {
         }
     }
 
-    /// Wakes up to 1,000 sagas that are due, whatever waits in the topics, and runs their local code.
-    /// Throws when the database is down.
+    /// Processes up to 1,000 due sagas, regardless of unread messages, and runs their local steps on this thread.
+    /// Throws if the database is down.
     public void scan() {
         failures.flush();
         scan(clock.instant(), locals.steps()::run);
     }
 
-    /// How long ago the database said which saga is due, or that none is. Not the end of a scan: after an outage it
-    /// takes minutes.
+    /// Returns the time since the last query for a due saga. The end of a scan would be a poor measure, because a
+    /// scan can take minutes after an outage.
     Duration sinceLastLook() {
         return Duration.ofNanos(System.nanoTime() - lastLookNs);
     }
 
-    /// By how much the oldest deadline was overdue at the last scan.
+    /// Returns how long the oldest deadline was overdue at the last scan.
     Duration delay() {
         return delay;
     }
 
-    /// What held up deadlines and parked inputs at the last scan, then sagas that fail and code that hangs.
+    /// Describes what delayed deadlines and parked inputs at the last scan, failing sagas, and slow local steps.
     List<String> waitingFor() {
         return Stream.of(waitingFor, failures.waitingFor(), locals.waitingFor())
                 .flatMap(List::stream)
                 .toList();
     }
 
-    /// What was read may have been parked, so that comes first.
+    /// Delivers parked inputs before it fires deadlines, because a punctual reply may have been parked.
     private void scan(Instant dueBy, BiConsumer<UUID, LocalStepKey> localSteps) {
         int most = redelivery.run(clock.instant()) ? MAX_PER_SCAN : 0;
         for (int count = 0; count < most && deadlines.wakeNext(versions, dueBy, localSteps); count++) {

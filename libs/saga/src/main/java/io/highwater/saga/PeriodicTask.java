@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
-/// Repeats work while the application runs. It has a thread of its own, because `@EnableScheduling` would wake the
-/// application's `@Scheduled` methods.
+/// Runs a task periodically while the application runs. It uses its own thread, because `@EnableScheduling` would also
+/// activate the application's `@Scheduled` methods.
 ///
 /// Thread-safety: any thread.
 final class PeriodicTask implements SmartLifecycle {
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure its level.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.Repeated");
     private static final Duration TIME_TO_FINISH = Duration.ofSeconds(5);
 
@@ -25,8 +25,8 @@ final class PeriodicTask implements SmartLifecycle {
     private final boolean isNeeded;
     private @Nullable ScheduledExecutorService thread;
 
-    /// @param name     of its thread
-    /// @param isNeeded false spares the thread
+    /// @param name the name of the thread
+    /// @param isNeeded whether the task starts automatically; false saves the thread
     PeriodicTask(String name, Duration pause, Runnable work, boolean isNeeded) {
         this.name = name;
         this.pause = pause;
@@ -40,14 +40,14 @@ final class PeriodicTask implements SmartLifecycle {
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // The work reports its own failures.
+    @SuppressWarnings("FutureReturnValueIgnored") // runOnce logs all failures.
     public synchronized void start() {
         thread = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name(name).daemon().factory());
         thread.scheduleWithFixedDelay(this::runOnce, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /// The next run will do. An outage of the database shows in its health, not in a line every half second.
+    /// Logs a failure, which the next run retries. Outages are logged at debug level, because health shows them.
     private void runOnce() {
         try {
             work.run();

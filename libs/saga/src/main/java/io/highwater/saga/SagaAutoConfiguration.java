@@ -62,8 +62,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Runs the application's [SagaDefinition] beans. It uses the application's data source, transaction manager, `Clock`
-/// and `JsonMapper`, and changes none of them.
+/// Auto-configures the execution of the application's [SagaDefinition] beans. Uses the application's data source,
+/// transaction manager, `Clock` and `JsonMapper`, and changes none of them.
 @AutoConfiguration(
         after = ListenersAutoConfiguration.class,
         afterName = "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration")
@@ -75,7 +75,7 @@ public final class SagaAutoConfiguration {
     private final Clock clock;
     private final TransactionTemplate transactions;
 
-    /// Not in a test on another database, where each poll would log an error.
+    /// Whether the periodic tasks run. False in a test without PostgreSQL, where each poll would log an error.
     private final boolean polls;
 
     SagaAutoConfiguration(
@@ -97,13 +97,13 @@ public final class SagaAutoConfiguration {
         return SagaStore.SCHEMA;
     }
 
-    /// @param migrated is there when the tables are
+    /// @param migrated a dependency that ensures that the tables are created first
     @Bean
     SagaStore highwaterSagaStore(DataSource dataSource, Tables tables, Schemas migrated) {
         return new SagaStore(dataSource, tables);
     }
 
-    /// @param migrated is there when the tables are
+    /// @param migrated a dependency that ensures that the tables are created first
     @Bean
     SagaViews highwaterSagaViews(DataSource dataSource, Tables tables, Schemas migrated) {
         return new SagaViews(dataSource, tables);
@@ -126,7 +126,7 @@ public final class SagaAutoConfiguration {
                 beans.stream().toList(), new SagaJson(json.getIfUnique(JsonMapper::shared), settings.strictData()));
     }
 
-    /// Before anything listens. With `highwater.schema.mode=none`, a start does not touch the database.
+    /// Checks for stranded sagas before the listeners start. Skipped with `highwater.schema.mode=none`.
     @Bean
     SmartInitializingSingleton highwaterStrandedSagas(
             SagaDefinitionRegistry definitions,
@@ -321,7 +321,7 @@ public final class SagaAutoConfiguration {
         return new Expiry("sagas", settings.keep(), clock, store::deleteEndedBefore);
     }
 
-    /// For applications with a `MeterRegistry`. The listeners bring its class.
+    /// Needs no `@ConditionalOnClass`, because the listeners library depends on Micrometer.
     @Bean
     @ConditionalOnSingleCandidate(MeterRegistry.class)
     SagaMetrics highwaterSagaMetrics(SagaViews views, MeterRegistry meters) {
@@ -335,7 +335,6 @@ public final class SagaAutoConfiguration {
         return new PeriodicTask("saga-gauges", settings.metricsInterval(), metrics::refresh, polls);
     }
 
-    /// For applications with Actuator.
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
     static final class Health {
@@ -350,7 +349,6 @@ public final class SagaAutoConfiguration {
         }
     }
 
-    /// For applications with Micrometer Tracing.
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(Tracer.class)
     static final class Tracing {

@@ -12,9 +12,9 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
-/// Gauges: `saga.active{state}` and `saga.oldest.age{state}` in seconds, of the sagas that have not ended. What happens
-/// to sagas is counted in `saga.events{type,what}`. `saga.deadline.delay` tells by how many seconds the oldest
-/// deadline is overdue.
+/// Publishes the saga metrics. The gauges `saga.active{state}` and `saga.oldest.age{state}` (seconds) cover the sagas
+/// that have not ended. The counter `saga.events{type,what}` counts timeline entries. The gauge `saga.deadline.delay`
+/// is the number of seconds by which the oldest deadline is overdue.
 final class SagaMetrics implements DecisionPublisher.Counter {
     private final SagaViews views;
     private final MeterRegistry meters;
@@ -40,7 +40,7 @@ final class SagaMetrics implements DecisionPublisher.Counter {
                 .register(meters);
     }
 
-    /// Until the next call, the gauges show the sagas that are there now.
+    /// Reloads the values of the gauges from the database.
     void refresh() {
         load = views.load();
     }

@@ -26,10 +26,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Rebuilds a saga that a restore of the database has lost or set back, from its messages. Starting it again would not
-/// do: under a new id, its participants would carry out every step a second time.
+/// Rebuilds a saga from its messages after a database restore has lost or rewound it. Starting the saga again would
+/// give it a new id, so its participants would execute every step a second time.
 ///
-/// Thread-safety: any thread. It joins the caller's transaction, or makes one.
+/// Thread-safety: any thread. Joins the caller's transaction, or starts one.
 public final class SagaRecovery {
     private final SagaDefinitionRegistry definitions;
     private final SagaStore store;
@@ -50,20 +50,20 @@ public final class SagaRecovery {
         this.transactions = transactions;
     }
 
-    /// A saga as its topics have it.
+    /// A saga as recorded in its topics.
     ///
-    /// @param data     with which it started
-    /// @param messages its commands and replies; others do no harm. The first reply to a command counts
-    /// @param failure  see [SagaHistory#failure]
+    /// @param data the data with which the saga started
+    /// @param messages its commands and replies; other messages are ignored. The first reply to a command is used
+    /// @param failure see [SagaHistory#failure]
     public record LoggedSaga(
             UUID id, String type, String businessKey, Object data, List<Envelope> messages, Failure failure) {}
 
-    /// Stores the state that the messages lead to, and sends the commands that have no reply. A saga that is missing
-    /// gets the highest version of its type. One with the same key and another id is deleted.
+    /// Replays the messages, stores the resulting state, and sends the commands that have no reply. A missing saga
+    /// gets the highest version of its type. A saga with the same business key but another id is deleted.
     ///
-    /// @param expected what the stored saga with that key must be like, as of its lock
-    /// @return empty if it is not; a refusal for a definition with local steps, waits or a `ForEach`
-    /// @throws IllegalArgumentException when the type is not defined
+    /// @param expected a precondition on the stored saga with that business key, tested under its lock
+    /// @return empty if the precondition fails; a refusal for a definition with local steps, waits or a `ForEach`
+    /// @throws IllegalArgumentException if the type is not defined
     public Optional<Decision> rebuild(
             LoggedSaga saga, Predicate<Optional<StoredSaga>> expected, String operator, String reason) {
         return transactions.execute(transaction -> {

@@ -8,27 +8,25 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Settings of the sagas of an application. How long a saga waits is part of its definition.
+/// Settings under `highwater.saga`. Timeouts and retries are part of each saga's definition.
 ///
-/// @param group           Consumer group that reads the replies. No other listener may use it. By default the
-///                        application's name, followed by "-sagas".
-/// @param scanInterval    How often deadlines are checked.
-/// @param grace           After a start, replies that waited in the topics are read for this time before deadlines
-///                        are checked.
+/// @param group Consumer group that reads the replies. No other listener may use it. Defaults to the application's name
+///     followed by "-sagas".
+/// @param scanInterval How often deadlines are checked.
+/// @param grace How long replies are consumed after startup before deadlines are checked.
 /// @param metricsInterval How often the gauges are read from the database.
-/// @param keep            How long a saga that has ended stays stored, with its timeline; 0 is for ever. At least 14
-///                        days, or a repeated message would start the saga again.
-/// @param allowStranded   Whether the application starts although running sagas lack their definition. They are
-///                        logged, and wait until it is back.
-/// @param businessKeyName What the business key is called in the MDC and in the operator endpoints.
-/// @param logBusinessKey  Whether each log message about a saga ends with its type and business key. Not needed with
-///                        a log pattern that prints the key from the MDC.
-/// @param maxDeadlineDelay How long a deadline waits at most for the sagas' group to read the messages that came
-///                        before it.
-/// @param keepEarly       How long a reply or a cancellation is kept whose saga has not started.
-/// @param strictData      Whether each warning about the data of a saga is an error.
-/// @param localThreads    How many local steps run at once, each with a connection to the database. Half of the
-///                        threads are kept for steps that have none.
+/// @param keep How long an ended saga and its timeline are stored; 0 is forever. At least 14 days, or a redelivered
+///     message would start the saga again.
+/// @param allowStranded Whether the application starts although running sagas lack their definition. They are logged,
+///     and wait until the definition is restored.
+/// @param businessKeyName Name of the business key in the MDC and in the operator endpoints.
+/// @param logBusinessKey Whether each log message about a saga ends with its type and business key. Not needed with a
+///     log pattern that prints the key from the MDC.
+/// @param maxDeadlineDelay Maximum time that a deadline waits for the consumer group to read earlier messages.
+/// @param keepEarly How long a reply or cancellation is kept if its saga has not started.
+/// @param strictData Whether warnings about a saga's data are errors.
+/// @param localThreads Number of local steps that run at once, each with a database connection. Half of the threads are
+///     reserved for steps that have no thread yet.
 @ConfigurationProperties("highwater.saga")
 public record SagaSettings(
         @Nullable String group,
@@ -62,7 +60,7 @@ public record SagaSettings(
         }
     }
 
-    /// With the defaults of the other settings.
+    /// Creates settings with the defaults for `logBusinessKey` and all later components.
     public SagaSettings(
             @Nullable String group,
             Duration scanInterval,
@@ -84,7 +82,7 @@ public record SagaSettings(
                 Duration.ofMinutes(10));
     }
 
-    /// With the defaults of the other settings.
+    /// Creates settings with the defaults for `strictData` and `localThreads`.
     public SagaSettings(
             @Nullable String group,
             Duration scanInterval,

@@ -33,7 +33,7 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Starts, cancels, signals and operates sagas. State, timeline and commands are stored in one transaction: the
-/// caller's, if it has one. One that has ended, or is of another data source, is refused with an
+/// caller's, if there is one. A transaction that has completed, or belongs to another data source, causes an
 /// [IllegalStateException]. To read sagas, use [io.highwater.saga.store.SagaViews].
 ///
 /// Thread-safety: any thread, and any number of instances on one database.
@@ -62,15 +62,15 @@ public final class Sagas {
         this.guard = guard;
     }
 
-    /// Starts a saga under the highest version of its type. If the type has a saga with this key already, running or
-    /// ended, the start is only noted there. A warning is logged if that saga has ended or is compensating, because
-    /// the caller cannot tell: [#startIfAbsent] and [#startIfNotRunning] return what they have done.
+    /// Starts a saga under the highest version of its type. If a saga with this type and key exists, running or
+    /// ended, the call is only recorded in its timeline. A warning is logged if that saga has ended or is
+    /// compensating, because the caller cannot detect this. [#startIfAbsent] and [#startIfNotRunning] report it.
     ///
-    /// @param businessKey what the saga is about, 1 to 64 characters
-    /// @param data        what its commands are built from; stored as JSON
-    /// @return the id of the saga, new or not
-    /// @throws IllegalArgumentException when the type is not defined, the key or the data does not fit
-    ///     it, or a part of the data would be lost
+    /// @param businessKey identifies the saga's subject, such as an order; 1 to 64 characters
+    /// @param data the data from which the saga's commands are built; stored as JSON
+    /// @return the id of the new or existing saga
+    /// @throws IllegalArgumentException if the type is not defined, the key is invalid, the data has the wrong
+    ///     class, or a part of the data would be lost in JSON
     public UUID start(String type, String businessKey, Object data) {
         var result = startIfAbsent(type, businessKey, data);
         if (!result.started() && (result.status().isFinal() || result.status() == SagaStatus.COMPENSATING)) {
@@ -84,24 +84,24 @@ public final class Sagas {
         return result.sagaId();
     }
 
-    /// As [#start], but returns whether it has started a saga, and logs no warning.
+    /// Starts a saga like [#start], but reports whether it was started, and logs no warning.
     public StartResult startIfAbsent(String type, String businessKey, Object data) {
         return start(type, businessKey, data, false);
     }
 
-    /// As [#startIfAbsent], but also starts a saga if the one with this key has ended. That one keeps its id and its
-    /// timeline, and the key then addresses the new one. A cancelled saga has not ended while it compensates.
+    /// Starts a saga like [#startIfAbsent], and also if the saga with this key has ended. The ended saga keeps its
+    /// id and timeline, and the key addresses the new one. A cancelled saga has not ended while it compensates.
     ///
     /// This call is not idempotent: repeated after the new saga has ended, it starts another one.
     public StartResult startIfNotRunning(String type, String businessKey, Object data) {
         return start(type, businessKey, data, true);
     }
 
-    /// Asks a saga to compensate. Once its pivot is sent, the request is only noted in its timeline. If this
-    /// instance lacks the saga's version, or a local step of it hangs, the request is stored for later.
+    /// Requests that a saga compensates. Once the pivot is sent, the request is only recorded in the timeline. If
+    /// this instance lacks the saga's version, or a local step hangs, the request is parked for later delivery.
     ///
-    /// @param reason for people
-    /// @return the state after that; empty when there is no such saga
+    /// @param reason a human-readable explanation
+    /// @return the saga's state after the call; empty if there is no such saga
     public Optional<SagaState> cancel(String type, String businessKey, String reason) {
         var address = Address.of(type, businessKey);
         return inTransaction(() -> {
@@ -116,11 +116,11 @@ public final class Sagas {
         });
     }
 
-    /// Gives a saga a message that one of its [waits][io.highwater.saga.engine.Wait] takes. It is kept if the wait has
-    /// not begun yet, if this instance lacks the saga's version, or if a local step of it hangs.
+    /// Delivers a message to one of a saga's [waits][io.highwater.saga.engine.Wait]. The message is stored for
+    /// later if the wait has not begun, this instance lacks the saga's version, or a local step of the saga hangs.
     ///
-    /// @return false when there is no such saga, or it no longer waits for the message
-    /// @throws IllegalArgumentException when no version of the type waits for such a message
+    /// @return false if there is no such saga, or it no longer waits for the message
+    /// @throws IllegalArgumentException if no version of the saga type waits for such a message
     public boolean signal(String type, String businessKey, Object message) {
         if (!definitions.isSignal(type, message)) {
             throw new IllegalArgumentException("no saga of the type %s waits for a %s"
@@ -130,11 +130,11 @@ public final class Sagas {
                 && inTransaction(() -> deliver(Address.of(type, businessKey), message));
     }
 
-    /// A signal from an operator, whom the timeline names. It is refused if no wait of the saga takes it any more, or
-    /// if the wait's `onMessage` throws.
+    /// Delivers a signal on behalf of an operator, who is recorded in the timeline. The signal is refused if no
+    /// remaining wait of the saga accepts it, or if the wait's `onMessage` throws.
     ///
-    /// @return empty when there is no such saga
-    /// @throws IllegalArgumentException when the operator or the reason is blank
+    /// @return empty if there is no such saga
+    /// @throws IllegalArgumentException if the operator or the reason is blank
     public Optional<Decision> signal(UUID sagaId, Object message, String operator, String reason) {
         if (operator.isBlank() || reason.isBlank()) {
             throw new IllegalArgumentException("a signal needs an operator and a reason");
@@ -142,26 +142,24 @@ public final class Sagas {
         return intervene(sagaId, "SIGNAL", running -> running.signal(message, operator, reason));
     }
 
-    /// Does what an operator asks for, if the state of the saga allows it.
-    ///
-    /// @return empty when there is no such saga
+    /// Applies an operator's action if the saga's state allows it. Returns empty if there is no such saga.
     public Optional<Decision> operate(UUID sagaId, Operation operation) {
         return intervene(sagaId, operation.action().name(), running -> running.operate(operation));
     }
 
-    /// By their names on the wire, the messages that the saga's current and later waits take. Empty when it compensates
-    /// or has ended, or when this instance lacks its version.
+    /// Returns the message classes that the saga's current and later waits accept, by message type name. The map is
+    /// empty if the saga is compensating or has ended, or if this instance lacks its version.
     public SortedMap<String, Class<?>> signalsOf(StoredSaga saga) {
         var types = definitions.of(saga).map(it -> it.signalTypes(saga.state())).orElse(Set.of());
         return MessageTypeRegistry.byName(types);
     }
 
-    /// The definition with the type and the version of this saga; empty when it was removed.
+    /// Returns the definition of the saga's type and version, or empty if this instance lacks it.
     public Optional<SagaDefinition<?>> definitionOf(StoredSaga saga) {
         return definitions.of(saga);
     }
 
-    /// The outbox would refuse too, but only when the saga is already written.
+    /// Checks the caller's transaction up front. The outbox checks it too, but only after the saga is written.
     private <T> T inTransaction(Supplier<T> change) {
         if (TransactionSynchronizationManager.isActualTransactionActive()) {
             guard.require("a saga was changed");
@@ -194,7 +192,7 @@ public final class Sagas {
                 .orElseThrow();
     }
 
-    /// Empty when the key is free now, because its saga has released it or was just deleted.
+    /// Returns the saga that holds the business key, or empty if it has released the key or was just deleted.
     private Optional<StartResult> keyHolder(Address address, boolean reusesKey) {
         var busy = reusesKey ? inputQueue.findBlockedInLocalStep(address) : inputQueue.findLockedInLocalStep(address);
         var known = busy.or(() -> inputQueue.open(address));

@@ -1,5 +1,5 @@
-/// Runs sagas in a Spring Boot application: loads and locks one, lets the engine decide, stores what was decided and
-/// hands commands to the outbox, in one transaction. Start with [Sagas].
+/// Runs sagas in a Spring Boot application. One transaction loads and locks a saga, runs the engine, stores the
+/// decision, and appends the commands to the outbox. Start with [Sagas].
 @NullMarked
 package io.highwater.saga;
 

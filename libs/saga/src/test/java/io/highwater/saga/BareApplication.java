@@ -40,7 +40,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The library in a bare application: a data source, and no broker. The test hands the replies to the listener.
+/// Base class that runs the library with a data source but no broker. Tests pass replies directly to the listener.
 abstract class BareApplication {
     static final JdbcClient JDBC =
             JdbcClient.create(new DriverManagerDataSource(TestDatabase.jdbcUrl("sagas"), "sagas", "sagas"));
@@ -61,7 +61,7 @@ abstract class BareApplication {
             """).update();
     }
 
-    /// Its refusals name the business key.
+    /// Returns a definition with only the payment step, whose refusals are routed by business key.
     static SagaDefinition<Trip> paying(String type) {
         return SagaDefinition.of(type, 1, Trip.class)
                 .step(TripSaga.pay())
@@ -70,8 +70,8 @@ abstract class BareApplication {
                 .build();
     }
 
-    /// Only the test scans. The library's first scan begins with the application, and would lock rows that the
-    /// test's scan then skips.
+    /// Returns an application without periodic scans. The library's first scan runs at startup, and would lock rows
+    /// that the test's own scan then skips.
     WebApplicationContextRunner application(SagaDefinition<?>... definitions) {
         return withPeriodicScans(definitions).withBean(ScanStopper.class);
     }
@@ -132,7 +132,7 @@ abstract class BareApplication {
         deliver(app, sagaId.toString(), "", List.of(replies));
     }
 
-    /// As one batch.
+    /// Delivers the replies as one listener batch.
     static void deliver(ApplicationContext app, String key, String cause, List<Object> replies) {
         var receiver = app.getBean(SagaMessageListener.class);
         transactions(app)
@@ -149,7 +149,7 @@ abstract class BareApplication {
         return new Envelope(id, type, "", "", Instant.EPOCH, "", cause, "", key, payload, "trip_replies", 0, 0);
     }
 
-    /// Takes part in the application's transactions.
+    /// Returns a client that joins the application's transactions.
     static JdbcClient jdbc(ApplicationContext app) {
         return JdbcClient.create(app.getBean(DataSource.class));
     }
@@ -162,7 +162,7 @@ abstract class BareApplication {
         return new TransactionTemplate(app.getBean(PlatformTransactionManager.class));
     }
 
-    /// The id of its only command.
+    /// Returns the id of the saga's only command.
     static String commandOf(UUID sagaId) {
         return JDBC.sql("SELECT id FROM outbox_event WHERE message_key = ?")
                 .param(sagaId.toString())

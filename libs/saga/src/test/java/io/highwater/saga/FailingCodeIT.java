@@ -34,7 +34,7 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
 
-/// Code that throws or hangs is seen, and holds up no other saga.
+/// Tests that application code that throws or hangs is reported, and delays no other saga.
 @Tag("full")
 class FailingCodeIT extends BareApplication {
     private static final Duration LONG = Duration.ofMinutes(1);

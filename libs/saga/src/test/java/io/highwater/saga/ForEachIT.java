@@ -37,7 +37,7 @@ class ForEachIT extends BareApplication {
     private static final SagaDefinition<Tour> TOUR = TourSaga.definition(TIMING, 2);
     private static final AtomicInteger MAILINGS_READ = new AtomicInteger();
 
-    /// A `jsonb` column would change the order of the map, and the class of a `Long` in it.
+    /// Saga data that `jsonb` would not preserve: the order of the map, and the class of a `Long` in it.
     record Mailing(List<Letter> letters, Map<String, Object> options) {
         Mailing {
             MAILINGS_READ.incrementAndGet();
@@ -199,7 +199,7 @@ class ForEachIT extends BareApplication {
         });
     }
 
-    /// Its commands show the classes of the values and the order of the options.
+    /// Returns a definition whose commands reveal the classes of the values and the order of the options.
     private static <E> SagaDefinition<Mailing> mailing(Class<E> letterType) {
         Exchange<E> post = Exchange.ask(
                 "post", ask -> new Order(ask.index() + " " + classOf(((Letter) ask.data()).to())), Done.class);

@@ -27,10 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
-/// No input is lost because of the instance that reads it, or because it comes before its saga.
+/// Tests that no input is lost if another version's instance reads it, or if it arrives before its saga starts.
 @Tag("full")
 class ParkedInputsIT extends BareApplication {
-    /// The first version knows neither `Denied` nor `Approved`.
+    /// Version 2, which reads `Denied` and `Approved`. Version 1 reads neither.
     private static final SagaDefinition<Trip> NEXT = TripSaga.version(2, TIMING)
             .cancelledBy("trip_replies", Denied.class, _ -> "a", _ -> "ill")
             .step(TripSaga.seat())

@@ -6,12 +6,12 @@ import io.highwater.saga.engine.internal.ElementName;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// Ids of a saga's commands: made from the saga, the step and the leg, so that a command that is sent again, by
-/// whatever instance and after whatever crash, carries the same id.
+/// Derives a command's id from the saga id, the step and the leg, so that a resent command has the same id on any
+/// instance and after any crash.
 ///
-/// The command of an element has a UUID of version 8, whose layout RFC 9562 leaves to us. Its upper half is that of its
-/// step. Its lower half is that of the saga's id, with the element's index in the last 16 bits. The participant library
-/// relies on this layout to tell elements apart.
+/// The command of an element has a version 8 UUID, for which RFC 9562 allows a custom layout. Its upper half is that of
+/// the step's command id. Its lower half is that of the saga id, with the element's index in the last 16 bits. The
+/// participant library relies on this layout to distinguish elements.
 final class CommandIds {
     private static final long VERSION_BITS = 0xF000;
     private static final long VERSION_8 = 0x8000;
@@ -27,7 +27,7 @@ final class CommandIds {
         return withIndex(of(sagaId, leg, element.step()), sagaId, element.index());
     }
 
-    /// The index of the element that has this command, if the command is that of an element.
+    /// Returns the element index in a command id. The result is meaningless unless the command is an element's.
     static int indexIn(UUID id) {
         return (int) (id.getLeastSignificantBits() & INDEX_BITS);
     }

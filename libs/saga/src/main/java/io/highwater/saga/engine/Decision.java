@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What the machine decided about an event.
+/// The state machine's result for an event or an operator's action.
 public sealed interface Decision {
 
-    /// The saga moved, or took note.
+    /// The saga changed its state, or only recorded the event in its timeline.
     ///
-    /// @param commands to send, in this order
-    /// @param timeline to append to the saga's history, in this order
-    /// @param changed  the saga with new data or replies; null when they are as before
-    /// @param thrown   by functions of the definition; the timeline has each as `CODE_FAILED`
+    /// @param commands the commands to send, in order
+    /// @param timeline the entries to append to the saga's timeline, in order
+    /// @param changed the saga with its new data or replies; null if they are unchanged
+    /// @param thrown exceptions from the definition's functions; each has a `CODE_FAILED` timeline entry
     record Moved(
             SagaState state,
             List<Command> commands,
@@ -26,31 +26,29 @@ public sealed interface Decision {
             thrown = List.copyOf(thrown);
         }
 
-        /// Nothing was thrown.
+        /// Creates a decision without exceptions.
         public Moved(SagaState state, List<Command> commands, List<TimelineEntry> timeline, @Nullable Saga<?> changed) {
             this(state, commands, timeline, changed, List.of());
         }
 
-        /// With the data and the replies as before.
+        /// Creates a decision that leaves the data and the replies unchanged.
         public Moved(SagaState state, List<Command> commands, List<TimelineEntry> timeline) {
             this(state, commands, timeline, null);
         }
 
-        /// The saga for the next event.
-        ///
-        /// @param before the one that this decision is about
-        @SuppressWarnings("unchecked") // The machine keeps the type of the data.
+        /// Returns the saga to pass with the next event, given the saga that this decision was made for.
+        @SuppressWarnings("unchecked") // The state machine preserves the data's type.
         public <D> Saga<D> sagaAfter(Saga<D> before) {
             return changed == null ? before : (Saga<D>) changed;
         }
     }
 
-    /// An operator asked for what this state does not allow; nothing changed.
+    /// The saga's state does not allow the operator's action, and nothing changed.
     record Refused(String why) implements Decision {}
 
     /// A message to a participant.
     ///
-    /// @param id the same each time this command of this saga is sent, so that participants can tell
-    /// @param step the name of its step, or [SagaDefinition#REJECTION]
+    /// @param id the message id; unchanged when the command is resent, so that participants can detect duplicates
+    /// @param step the name of the command's step, or [SagaDefinition#REJECTION]
     record Command(UUID id, String topic, UUID sagaId, Leg leg, String step, Object message) {}
 }

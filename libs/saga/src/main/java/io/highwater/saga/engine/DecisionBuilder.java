@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 
-/// Builds a [Moved]: collects the changes of the state, the commands and the timeline entries.
+/// Builds a [Moved]: collects state changes, commands and timeline entries.
 ///
 /// Lives for one call; not thread-safe.
 final class DecisionBuilder<D> {
@@ -27,7 +27,7 @@ final class DecisionBuilder<D> {
     private Saga<D> saga;
     private boolean sagaChanged;
 
-    // The state, taken apart; by the name of the step or of the element.
+    // The components of the SagaState in mutable form. Steps and elements are keyed by name.
     private final StepStatuses steps;
     private final SequencedMap<String, Awaiting> awaiting = new LinkedHashMap<>();
     private boolean suspended;
@@ -77,27 +77,28 @@ final class DecisionBuilder<D> {
         return new Exchange.Ask<>(saga.withData(data()), failure);
     }
 
-    /// A copy, for one function of the definition.
+    /// Returns a copy of the saga's data, to pass to one function of the definition.
     D data() {
         return copyOf(saga.data());
     }
 
-    /// @throws IllegalArgumentException when it cannot be stored
+    /// @throws IllegalArgumentException if the data cannot be stored
     D copyOf(D data) {
         return copier.copyData(data);
     }
 
-    /// What a reply would make of the data, as it would be loaded. Throws what its function throws.
+    /// Returns a copy of the data with a reply applied. Propagates exceptions from the reply's update function.
     D dataAfter(ReplyTypes<D> replies, Object reply) {
         return copyOf(replies.dataAfter(data(), copier.copyMessage(reply)));
     }
 
-    /// Runs functions of the definition, and notes it if one throws. A start has no timeline yet, so it fails instead.
+    /// Runs functions of the definition, and records an exception in the timeline. While the saga is starting, it
+    /// has no timeline, so the exception is rethrown.
     ///
-    /// @param what begins the note
-    /// @return empty when one has thrown
+    /// @param what supplies the prefix of the timeline entry
+    /// @return empty if a function threw
     <T> Optional<T> attempt(String step, Supplier<String> what, Supplier<T> functions) {
-        // An element is loaded first, because a failure to load it is not a function's.
+        // Load the element first, so that a failure to load it is not attributed to a function.
         definition.element(step).ifPresent(it -> saga.elements(it.step()).get(it.index()));
         try {
             return Optional.of(functions.get());
@@ -111,7 +112,7 @@ final class DecisionBuilder<D> {
         }
     }
 
-    /// The same without a result.
+    /// Runs functions like [#attempt], and returns whether they completed without an exception.
     boolean succeeds(String step, Supplier<String> what, Runnable functions) {
         return attempt(step, what, () -> {
                     functions.run();
@@ -120,12 +121,12 @@ final class DecisionBuilder<D> {
                 .isPresent();
     }
 
-    /// Whether its condition, its time or its command has thrown, so that the step itself has not begun.
+    /// Whether the step has not begun because the function for its condition, wait time or command threw.
     boolean failedToBegin(Awaiting awaited) {
         return awaited.leg() == Leg.ACTION && !awaited.isHeld() && status(awaited.step()) == StepStatus.PENDING;
     }
 
-    /// Until the pivot or a retriable step is sent. From then on only the reply to the pivot decides.
+    /// Whether compensation can still start: the saga has not failed, and no pivot or retriable step has begun.
     boolean canCompensate() {
         return failure.isNone()
                 && definition.steps().stream()
@@ -136,7 +137,7 @@ final class DecisionBuilder<D> {
         return canCompensate() && !time.isBefore(expiresAt);
     }
 
-    /// That time, or the one at which the saga expires if that comes first.
+    /// Returns the given time, or the saga's deadline if that still applies and is earlier.
     Instant withinDeadline(Instant time) {
         return canCompensate() && expiresAt.isBefore(time) ? expiresAt : time;
     }
@@ -145,7 +146,7 @@ final class DecisionBuilder<D> {
         return awaited.attempt() >= attempts(awaited);
     }
 
-    /// `attempt 2 of 4`
+    /// Returns a string such as `attempt 2 of 4`.
     String attemptOf(Awaiting awaited) {
         return "attempt %s of %s".formatted(awaited.attempt(), attempts(awaited));
     }
@@ -170,7 +171,7 @@ final class DecisionBuilder<D> {
         return Optional.ofNullable(awaiting.get(step));
     }
 
-    /// All awaited commands are of one stage and one leg.
+    /// Returns the first awaited command. All awaited commands belong to the same stage and leg.
     Awaiting first() {
         return awaiting.sequencedValues().getFirst();
     }
@@ -187,7 +188,7 @@ final class DecisionBuilder<D> {
         steps.set(step, status);
     }
 
-    /// Also marks the step of an element. An action that was asked for before keeps its `UNKNOWN`.
+    /// Marks a step, or an element and its step, as begun. An action that was sent before stays `UNKNOWN`.
     void markBegun(Leg leg, String name) {
         for (var step : List.of(name, definition.stepName(name))) {
             if (leg == Leg.COMPENSATION) {
@@ -198,7 +199,7 @@ final class DecisionBuilder<D> {
         }
     }
 
-    /// Marks an awaited action, unless it was never sent; compensations and the rejection keep their status.
+    /// Marks an awaited action that has begun as `UNKNOWN` or `ABANDONED`. Other legs keep their status.
     void markUnanswered(Awaiting awaited) {
         if (awaited.leg() == Leg.ACTION && !awaited.isHeld() && !failedToBegin(awaited)) {
             steps.set(

@@ -3,7 +3,7 @@ package io.highwater.saga.engine;
 import java.util.HashSet;
 import java.util.List;
 
-/// Refuses a definition whose steps do not fit together, with an [IllegalArgumentException].
+/// Validates the steps of a definition, and throws [IllegalArgumentException] if they are inconsistent.
 record DefinitionValidator<D>(SagaDefinition<D> definition) {
     private static final int MAX_STEP_CHARS = 64;
 
@@ -62,7 +62,7 @@ record DefinitionValidator<D>(SagaDefinition<D> definition) {
                         .formatted(definition, step));
     }
 
-    /// A message from outside names no step, and may be repeated. Waits may share a refusal, which ends them all.
+    /// Requires unique message types per wait, as a signal names no step and may repeat. Refusals may be shared.
     private void requireOwnMessages(Wait<D> wait) {
         var taken = definition.replyTypes();
         definition.waits().stream()
@@ -76,7 +76,7 @@ record DefinitionValidator<D>(SagaDefinition<D> definition) {
         }
     }
 
-    /// Waits may share a message that moves them.
+    /// Requires that a message that moves a wait ends no step. Several waits may share such a message.
     private void requireOwnMoves(Wait<D> wait) {
         var taken = definition.replyTypes();
         definition.waits().forEach(other -> taken.addAll(other.messages().types()));

@@ -11,32 +11,32 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Keeps the elements of one [ForEach] step: which come next, what they send, and what their replies make of them.
-/// Everything else treats an element as a step that runs in parallel with others.
+/// Handles the elements of one [ForEach] step: selects the next ones, builds their commands, and applies their replies.
+/// The rest of the engine treats an element as a step that runs in parallel with others.
 ///
 /// Lives for one call; not thread-safe.
 record ElementHandler<D, E>(DecisionBuilder<D> decision, ElementStep<D, E> step) {
-    /// For the name of such a step, or of one of its elements. Empty for other steps.
+    /// Returns the handler for the name of a `ForEach` step or of one of its elements; empty for other steps.
     static <D> Optional<ElementHandler<D, ?>> of(DecisionBuilder<D> decision, String name) {
         var definition = decision.definition();
         return definition.elementStep(definition.stepName(name)).map(step -> new ElementHandler<>(decision, step));
     }
 
-    /// Empty if the list is within the limit, or cannot be told from the current data.
+    /// Returns an error message if the list is too long; empty if it is not, or cannot be computed yet.
     Optional<String> whyTooLong() {
         try {
             var data = decision.data();
             return decision.definition().step(step.name()).orElseThrow().appliesTo(data)
                     ? step.whyTooLong(step.elementsOf(data))
                     : Optional.empty();
-        } catch (RuntimeException e) { // Earlier steps may have to fill in the data. If not, the step notes this.
+        } catch (RuntimeException e) { // Earlier steps may fill in the data. If not, the step fails later.
             return Optional.empty();
         }
     }
 
-    /// Takes the elements from the data, and returns whether there are any. Throws what the list's function throws.
+    /// Reads the elements from the data, and returns whether there are any. Propagates the function's exceptions.
     ///
-    /// @throws IllegalArgumentException when there are too many, or one cannot be stored
+    /// @throws IllegalArgumentException if there are too many elements, or one cannot be stored
     boolean readList() {
         var given = step.elementsOf(decision.data());
         step.whyTooLong(given).ifPresent(why -> {
@@ -50,7 +50,7 @@ record ElementHandler<D, E>(DecisionBuilder<D> decision, ElementStep<D, E> step)
         return !copies.isEmpty();
     }
 
-    /// The elements that may begin this leg now. Compensations go backwards, so that those in flight are blocked first.
+    /// Returns the elements that may begin this leg. Compensation runs backwards, to block those in flight first.
     List<String> next(Leg leg) {
         var candidates = leg == Leg.ACTION
                 ? statuses().ascending(StepStatus.PENDING::equals)
@@ -64,7 +64,7 @@ record ElementHandler<D, E>(DecisionBuilder<D> decision, ElementStep<D, E> step)
 
     /// Updates the step's own status after an element has ended and the next ones have begun.
     void markProgress(Leg leg) {
-        decision.markBegun(leg, step.name()); // An element that an operator has skipped was never sent.
+        decision.markBegun(leg, step.name()); // A skipped element may never have been sent.
         if (awaitedCount() == 0) {
             decision.mark(step.name(), leg == Leg.ACTION ? StepStatus.SUCCEEDED : StepStatus.COMPENSATED);
         }
@@ -76,7 +76,7 @@ record ElementHandler<D, E>(DecisionBuilder<D> decision, ElementStep<D, E> step)
         return step.exchange(leg).build(new Ask<>(saga, decision.failure()), leg == Leg.ACTION || element.hasReply());
     }
 
-    /// Throws what the function of the reply throws.
+    /// Applies a reply to its element. Propagates exceptions from the reply's update function.
     void update(Leg leg, int index, Object reply) {
         var replies = step.exchange(leg).replies();
         if (replies.changesData(reply)) {
@@ -87,11 +87,11 @@ record ElementHandler<D, E>(DecisionBuilder<D> decision, ElementStep<D, E> step)
         }
     }
 
-    /// Puts the elements into the data, at the end of this leg of their stage.
+    /// Writes the elements back into the saga's data when this leg of their stage ends.
     ///
-    /// @param turnsBack then a function that throws is only noted, so that the saga can compensate
+    /// @param turnsBack whether the saga compensates; if so, an exception from the collector is only recorded
     void collect(Leg leg, boolean turnsBack) {
-        // Replies to elements come without the data. It is loaded here, where a failure does not count as a function's.
+        // The data may not be loaded yet. Load it here, so that a failure is not attributed to the collector.
         var data = decision.data();
         var collector = step.collector();
         if (collector == null

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// The statuses of one step's elements, as ranges. Only a few elements are under way at a time, so there are few ranges
-/// however long the list is.
+/// The statuses of one step's elements, stored as ranges. Only a few elements are in flight at a time, so there are few
+/// ranges however long the list is.
 ///
 /// Lives for one call; not thread-safe.
 final class ElementStatuses {
-    /// By the first index of a range, which reaches up to the next one.
+    /// The status of each range, by its first index. A range ends where the next one begins.
     private final NavigableMap<Integer, StepStatus> ranges = new TreeMap<>();
 
     private int count;
@@ -25,7 +25,7 @@ final class ElementStatuses {
         count = last + 1;
     }
 
-    /// 0 until the step has read its list.
+    /// Returns the number of elements, which is 0 until the step has read its list.
     int count() {
         return count;
     }
@@ -46,14 +46,14 @@ final class ElementStatuses {
         }
     }
 
-    /// Lazily, the indexes of the elements with such a status.
+    /// Returns a lazy stream of the indexes of the elements with a matching status, in ascending order.
     IntStream ascending(Predicate<StepStatus> wanted) {
         return ranges.keySet().stream()
                 .filter(first -> wanted.test(get(first)))
                 .flatMapToInt(first -> IntStream.rangeClosed(first, lastFrom(first)));
     }
 
-    /// The same from the last element to the first.
+    /// Returns a lazy stream of the indexes of the elements with a matching status, in descending order.
     IntStream descending(Predicate<StepStatus> wanted) {
         return ranges.descendingKeySet().stream()
                 .filter(first -> wanted.test(get(first)))

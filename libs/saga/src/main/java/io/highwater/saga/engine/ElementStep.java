@@ -8,10 +8,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What a [ForEach] has declared.
+/// The declaration of a [ForEach] step.
 ///
-/// Applications switch over the sealed [Step], so it cannot get another subtype. A definition has an ordinary step
-/// instead, with the topics and reply types of `each`, and with this record in place of its command functions.
+/// Applications switch over the sealed [Step], so no subtype can be added. A definition holds an ordinary step instead,
+/// with the topics and reply types of `each`, and with this record in place of its command functions.
 record ElementStep<D, E>(
         Step<E> each,
         Function<D, ? extends List<? extends E>> list,
@@ -19,7 +19,7 @@ record ElementStep<D, E>(
         int maxConcurrency,
         @Nullable BiFunction<D, List<E>, D> collector)
         implements Function<Ask<D>, Object> {
-    /// A participant stores `undo:<name>[9999]` in 64 characters.
+    /// Leaves space for a participant to store `undo:<name>[9999]` in 64 characters.
     private static final int MAX_NAME_CHARS = 53;
 
     ElementStep {
@@ -31,7 +31,7 @@ record ElementStep<D, E>(
         }
     }
 
-    /// Empty for an ordinary step.
+    /// Returns the `ForEach` declaration of a step, or empty for an ordinary step.
     static <D> Optional<ElementStep<D, ?>> of(Step<D> step) {
         return step.kind().sendsCommand() && step.action().command() instanceof ElementStep<D, ?> declared
                 ? Optional.of(declared)
@@ -56,7 +56,7 @@ record ElementStep<D, E>(
         return Objects.requireNonNull(list.apply(data), () -> "the list of %s is null".formatted(name()));
     }
 
-    /// Empty if the list is within the limit.
+    /// Returns an error message if the list is too long, and otherwise empty.
     Optional<String> whyTooLong(List<?> elements) {
         return elements.size() > ForEach.MAX_ELEMENTS
                 ? Optional.of("%s has %s elements, but at most %s are allowed"

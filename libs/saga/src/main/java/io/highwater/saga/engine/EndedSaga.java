@@ -6,11 +6,11 @@ import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
 import java.util.List;
 
-/// The rules for a saga that has ended: it only takes note. They need no definition, which may be long gone.
+/// Handles events for an ended saga by only recording them. Needs no definition, which may have been removed.
 public final class EndedSaga {
     private static final String WHY = "the saga has ended";
 
-    /// The answer to every [Operation].
+    /// The result of every [Operation] on an ended saga.
     public static final Refused REFUSAL = new Refused(WHY);
 
     private EndedSaga() {}

@@ -10,15 +10,15 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A command and its possible replies. Begin with [#ask].
+/// A command and its possible replies. Create one with [#ask].
 ///
-/// @param topic         where the command goes
-/// @param command       builds the command; must give an equal one each time, because a command may be sent again
-/// @param success       type of the reply that means done
-/// @param refusals      types of the replies that mean "not done, and nothing was changed", with the reason to give
-/// @param whyNotSkipped what an operator is told who wants to go on without the reply; empty when that is allowed
-/// @param updates       how replies of these types change the saga's data
-/// @param withoutReply  builds the command of a compensation whose action has not replied; null to use `command`
+/// @param topic the topic to which the command is sent
+/// @param command builds the command; must return an equal command each time, because it may be resent
+/// @param success the type of the success reply
+/// @param refusals the reply types that mean "not done, and nothing changed", each with a function for the reason
+/// @param whyNotSkipped the explanation for an operator who tries to skip the step; empty if skipping is allowed
+/// @param updates the functions with which replies change the saga's data, by reply type
+/// @param withoutReply builds the command of a compensation whose action has no reply; null to use `command`
 public record Exchange<D>(
         String topic,
         Function<Ask<D>, Object> command,
@@ -35,7 +35,7 @@ public record Exchange<D>(
         new ReplyTypes<>(success, refusals, updates).requireDistinctMeanings();
     }
 
-    /// One whose replies leave the data as it is.
+    /// Creates an exchange whose replies do not change the saga's data.
     public Exchange(
             String topic,
             Function<Ask<D>, Object> command,
@@ -45,7 +45,7 @@ public record Exchange<D>(
         this(topic, command, success, refusals, whyNotSkipped, Map.of(), null);
     }
 
-    /// What a command is built from; `failure` is the reason when the saga compensates, else [Failure#NONE].
+    /// The input for building a command. `failure` is the reason for compensating, or else [Failure#NONE].
     public record Ask<D>(Saga<D> saga, Failure failure) {
         public UUID sagaId() {
             return saga.id();
@@ -55,7 +55,7 @@ public record Exchange<D>(
             return saga.data();
         }
 
-        /// In a [ForEach], the place of the element in its list, from 0.
+        /// Returns the zero-based index of the element in a [ForEach] step.
         ///
         /// @throws IllegalStateException in any other step
         public int index() {
@@ -63,41 +63,41 @@ public record Exchange<D>(
         }
     }
 
-    /// Sends what `command` builds to `topic`, until a `success` comes back. Operators cannot skip it.
+    /// Creates an exchange that sends a command to `topic` and awaits a `success` reply. It is not skippable.
     public static <D> Exchange<D> ask(String topic, Function<Ask<D>, Object> command, Class<?> success) {
         return new Exchange<>(topic, command, success, Map.of(), NOT_SKIPPABLE);
     }
 
-    /// The same, with one more reply that is a refusal.
+    /// Returns a copy that also treats replies of this type as a refusal.
     public <R> Exchange<D> orRefusal(Class<R> refusal, Function<R, Failure> reason) {
         return with(replies().withRefusal(refusal, reason));
     }
 
-    /// The same, but this reply changes the data for later steps and for compensations. Steps beside this one do not
-    /// see the change, so their commands stay equal when they are sent again. A skipped step changes nothing.
+    /// Returns a copy in which this reply changes the data for later steps and compensations. Parallel steps do not
+    /// see the change, so their commands stay equal when they are resent. A skipped step changes nothing.
     ///
-    /// @param reply  the success, or a refusal that was named before
-    /// @param update returns the new data. It gets copies that it may change, and has no other effects:
-    ///               it may be called several times
+    /// @param reply the success type, or a refusal type that was already declared
+    /// @param update returns the new data. It receives copies that it may modify, and must have no other side
+    ///     effects, because it may be called several times
     public <R> Exchange<D> onReply(Class<R> reply, BiFunction<D, R, D> update) {
         return with(replies().withUpdate(reply, update));
     }
 
-    /// For the compensation of an action whose success changes the data: what to send when that reply has not come.
-    /// The action has timed out or was skipped, or the saga has begun to compensate meanwhile. It may have taken
-    /// effect, or still do so.
+    /// Returns a copy of this compensation that sends another command if the action's success reply, which changes
+    /// the data, has not arrived. In that case the action timed out, was skipped, or was still in flight when the
+    /// saga began to compensate. It may have taken effect, or may still do so.
     public Exchange<D> orWithoutReply(Function<Ask<D>, Object> otherCommand) {
         return new Exchange<>(topic, command, success, refusals, whyNotSkipped, updates, otherCommand);
     }
 
-    /// The same, but an operator who has done it by hand may go on without the reply.
+    /// Returns a copy that an operator may skip without a reply, after doing the work manually.
     public Exchange<D> skippable() {
         return new Exchange<>(topic, command, success, refusals, "", updates, withoutReply);
     }
 
-    /// The same, with a reason for operators why it cannot be skipped.
+    /// Returns a copy that cannot be skipped, with an explanation for operators.
     ///
-    /// @param why follows the name of the step: `is the only record of the booking`
+    /// @param why the text that follows the step's name, such as `is the only record of the booking`
     public Exchange<D> notSkippable(String why) {
         if (why.isBlank()) {
             throw new IllegalArgumentException("say why the command to %s cannot be skipped".formatted(topic));
@@ -105,12 +105,12 @@ public record Exchange<D>(
         return new Exchange<>(topic, command, success, refusals, why, updates, withoutReply);
     }
 
-    /// The success, then the refusals.
+    /// Returns the success type, followed by the refusal types.
     public Set<Class<?>> replyTypes() {
         return replies().types();
     }
 
-    /// @param hasReply false for a compensation, if no reply to its action has changed the data
+    /// @param hasReply false for a compensation if no reply to its action has changed the data
     Object build(Ask<D> ask, boolean hasReply) {
         var function = hasReply || withoutReply == null ? command : withoutReply;
         return Objects.requireNonNull(function.apply(ask), "a command must not be null");

@@ -1,23 +1,23 @@
 package io.highwater.saga.engine;
 
-/// Why a saga compensates.
+/// The reason why a saga compensates.
 ///
-/// @param reason upper-case code, for programs
-/// @param detail for people
+/// @param reason a machine-readable code in upper case
+/// @param detail a human-readable explanation
 public record Failure(String reason, String detail) {
-    /// The saga does not compensate.
+    /// The value for a saga that has not failed.
     public static final Failure NONE = new Failure("", "");
 
-    /// A participant stayed silent, or the saga took too long.
+    /// A reply or signal did not arrive in time, or the saga's deadline passed.
     public static final String TIMED_OUT = "TIMED_OUT";
 
     /// An operator, or the service that started the saga, cancelled it.
     public static final String CANCELLED = "CANCELLED";
 
-    /// A participant refused, and gave no reason.
+    /// A participant refused the step without a reason.
     public static final String REFUSED = "REFUSED";
 
-    /// The code of a local step, or a function that begins a step, threw at each attempt.
+    /// A local step, or a function that begins a step, threw at every attempt, or a `ForEach` list is too long.
     public static final String FAILED = "FAILED";
 
     boolean isNone() {

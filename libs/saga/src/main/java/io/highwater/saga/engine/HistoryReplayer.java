@@ -5,8 +5,8 @@ import io.highwater.saga.engine.SagaState.Awaiting;
 import java.util.List;
 import java.util.UUID;
 
-/// Replays a [SagaHistory] from the saga's start. Deadlines and operators leave no message, so the next command shows
-/// what they did.
+/// Replays a [SagaHistory] from the saga's start. Deadlines and operator actions leave no message, so their effect is
+/// inferred from the next command.
 ///
 /// Lives for one call; not thread-safe.
 final class HistoryReplayer<D> {
@@ -22,7 +22,7 @@ final class HistoryReplayer<D> {
         this.history = history;
     }
 
-    /// Sends only the commands that still lack a reply. The timeline gets `note`, and the end if it is reached.
+    /// Replays the history, and sends only unanswered commands. The timeline gets `note`, and the end if reached.
     Moved run(TimelineEntry note) {
         new SagaEventHandler<>(decision).begin();
         var hasAdvanced = true;
@@ -40,7 +40,7 @@ final class HistoryReplayer<D> {
                 decision.saga());
     }
 
-    /// Returns false at the end of the history.
+    /// Replays one transition, and returns false at the end of the history.
     private boolean advance() {
         var first = decision.first();
         var turnsBackHere = first.leg() == Leg.ACTION && !history.failure().isNone() && !hasGonePast(first);
@@ -61,7 +61,7 @@ final class HistoryReplayer<D> {
         return true;
     }
 
-    /// A reply came too late if the saga has done what it would not have done after it.
+    /// Whether a reply is applied. It arrived too late if the saga's subsequent commands contradict it.
     private boolean counts(Object reply, Awaiting awaited, boolean turnsBackHere) {
         var replies = definition.replies(awaited.leg(), awaited.step());
         return replies.isRefusal(reply)

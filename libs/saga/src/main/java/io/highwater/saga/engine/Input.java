@@ -2,17 +2,17 @@ package io.highwater.saga.engine;
 
 import java.util.UUID;
 
-/// What a received message means to a kind of saga; see [SagaDefinition#inputs].
+/// The meaning of a received message for a saga type; see [SagaDefinition#inputs].
 public sealed interface Input {
-    /// Start a saga with this data.
+    /// A request to start a saga with this data.
     record Start(String businessKey, Object data) implements Input {}
 
-    /// Cancel the saga about this key.
+    /// A request to cancel the saga with this business key.
     record Cancel(String businessKey, String reason) implements Input {}
 
-    /// A reply that names its saga.
+    /// A reply that is addressed by saga id.
     record ReplyTo(UUID sagaId) implements Input {}
 
-    /// A reply that names what its saga is about.
+    /// A reply that is addressed by business key.
     record ReplyAbout(String businessKey) implements Input {}
 }

@@ -4,8 +4,8 @@ package io.highwater.saga.engine;
 public enum Leg {
     /// A step's own command.
     ACTION,
-    /// A step is compensated.
+    /// The command that undoes a step.
     COMPENSATION,
-    /// All is compensated; the service that started the saga is told.
+    /// The final command after all compensations, which notifies the service that started the saga.
     REJECTION
 }

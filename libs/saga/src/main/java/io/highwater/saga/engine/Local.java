@@ -8,14 +8,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A step that is code of the application. Begin with [Step#local].
+/// A step that runs application code. Create one with [Step#local].
 ///
-/// The code runs in the transaction that takes the saga past the step, so what it writes to the saga's database is
-/// stored exactly once. That transaction follows the one that reached the step, on a thread of the library. The saga
-/// is locked meanwhile: keep the code short, and reach other systems by commands.
+/// The code runs in the transaction that completes the step, so its writes to the saga's database are stored exactly
+/// once. That transaction runs on a library thread, after the one that reached the step. The saga is locked meanwhile:
+/// keep the code short, and use commands to reach other systems.
 ///
-/// When the code throws, its transaction is rolled back, and it is tried again as a silent command is. After the last
-/// attempt the saga compensates as `FAILED`; where it cannot, it calls an operator.
+/// If the code throws, its transaction is rolled back, and it is retried like an unanswered command. After the last
+/// attempt the saga compensates as `FAILED`, or escalates to an operator if it cannot compensate.
 ///
 /// Thread-safety: immutable.
 public final class Local<D> implements Step<D> {
@@ -45,23 +45,23 @@ public final class Local<D> implements Step<D> {
         this.timeout = timeout;
     }
 
-    /// The same, with code that undoes it if it has run, or was skipped after an attempt. Only before the pivot.
+    /// Returns a copy with code that undoes the step if it ran or was skipped once begun. Only before the pivot.
     public Local<D> compensatedBy(Consumer<Ask<D>> undo) {
         return new Local<>(name, code, undo, exceptions, skippable, timeout);
     }
 
-    /// The same, but with this exception the saga compensates at once. Only before the pivot.
+    /// Returns a copy in which this exception makes the saga compensate at once. Only allowed before the pivot.
     public <X extends RuntimeException> Local<D> orRefusal(Class<X> exception, Function<X, Failure> reason) {
         return new Local<>(name, code, compensation, exceptions.withRefusal(exception, reason), skippable, timeout);
     }
 
-    /// The same, but an operator who has done it or its compensation by hand may let the saga go on.
+    /// Returns a copy whose code or compensation an operator may skip, after doing the work manually.
     public Local<D> skippable() {
         return new Local<>(name, code, compensation, exceptions, true, timeout);
     }
 
-    /// The same, but an attempt of the code or its compensation fails after this time: its transaction is rolled back,
-    /// and its thread is interrupted. There is no limit by default.
+    /// Returns a copy in which an attempt of the code or its compensation fails after this time: its transaction is
+    /// rolled back, and its thread is interrupted. There is no timeout by default.
     ///
     /// @throws IllegalArgumentException unless the limit is positive
     public Local<D> timeout(Duration limit) {
@@ -81,12 +81,12 @@ public final class Local<D> implements Step<D> {
         return StepKind.LOCAL;
     }
 
-    /// See [#timeout(Duration)]; empty without a limit.
+    /// Returns the limit set by [#timeout(Duration)], or empty if there is none.
     public Optional<Duration> timeout() {
         return Optional.ofNullable(timeout);
     }
 
-    /// Returns the saga's new data.
+    /// Runs the code or its compensation, and returns the saga's new data.
     D run(Leg leg, Ask<D> ask) {
         if (leg == Leg.ACTION) {
             return Objects.requireNonNull(code.apply(ask), "a local step must return the saga's data");

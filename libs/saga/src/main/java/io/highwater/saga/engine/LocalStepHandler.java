@@ -4,7 +4,7 @@ import io.highwater.saga.engine.TimelineEntry.What;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Decides when the code of a [Local] step is to run, and applies its result.
+/// Decides when the code of a [Local] step is due, and applies its result.
 ///
 /// Lives for one call; not thread-safe.
 final class LocalStepHandler<D> {

@@ -87,13 +87,13 @@ final class MermaidDiagram<D> {
                 .distinct()
                 .collect(Collectors.joining(", "));
         if (!refusals.isEmpty()) {
-            // A refused step has changed nothing, but those beside it may have.
+            // A refused step has changed nothing, but parallel steps or other elements may have.
             var isOneCommand =
                     stage.steps().size() == 1 && !isForEach(stage.steps().getFirst());
             failure(index, refusals, compensations(isOneCommand ? index - 1 : index));
         }
         if (!definition.isDecidedIn(stage)) {
-            // Only a command may have taken effect without the saga knowing.
+            // Only a command can take effect without a reply, so only then is this stage compensated too.
             failure(index, breaks(stage), compensations(stage.kind().sendsCommand() ? index : index - 1));
         }
         if (hasCompensation(index)) {
@@ -167,7 +167,7 @@ final class MermaidDiagram<D> {
         return "step" + (index + 1);
     }
 
-    /// Before the first stage comes the end.
+    /// Returns the node id of the last compensation up to this stage, or else that of the rejection or the end.
     private String compensations(int index) {
         if (index >= 0) {
             return hasCompensation(index) ? "compensation" + (index + 1) : compensations(index - 1);
@@ -175,7 +175,7 @@ final class MermaidDiagram<D> {
         return definition.rejection().isPresent() ? "rejection" : "rejected";
     }
 
-    /// Mermaid reads `#<code>;` as that character, and nothing else in it as syntax.
+    /// Quotes a label, and escapes special characters as `#<code>;` so that Mermaid does not parse them.
     private static String quoted(String text) {
         return text.codePoints()
                 .mapToObj(code -> Character.isLetterOrDigit(code) || " -_.,()".indexOf(code) >= 0

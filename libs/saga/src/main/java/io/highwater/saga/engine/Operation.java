@@ -1,12 +1,12 @@
 package io.highwater.saga.engine;
 
-/// An operator acts on a saga.
+/// An operator's action on a saga.
 ///
-/// @param step     only if this step is awaited, so that a saga that has moved on meanwhile is left alone. Of steps
-///                 that run in parallel, only this one is retried or skipped. A [ForEach] step stands for all its
-///                 awaited elements, and `book-hotel[3]` for one. Empty for any
-/// @param operator name of the operator
-/// @param reason   why, for the audit
+/// @param step the step that must be awaited, so that a saga that has advanced meanwhile is not affected; empty for
+///     any. Among parallel steps, only this one is retried or skipped. A [ForEach] step stands for all its awaited
+///     elements, and `book-hotel[3]` for one
+/// @param operator the name of the operator
+/// @param reason the justification, which is recorded in the timeline
 public record Operation(Action action, String step, String operator, String reason) {
     public Operation {
         if (operator.isBlank() || reason.isBlank()) {
@@ -18,17 +18,17 @@ public record Operation(Action action, String step, String operator, String reas
         this(action, "", operator, reason);
     }
 
-    /// What operators can do.
+    /// The actions that are available to operators.
     public enum Action {
-        /// Send the awaited commands again, with all attempts anew.
+        /// Resends the awaited commands, and resets their attempt counts.
         RETRY,
-        /// Compensate. Only until the pivot is sent.
+        /// Starts compensation. Only allowed until the pivot is sent.
         COMPENSATE,
-        /// Go on without the awaited reply, because the step was done by hand. See [Exchange#skippable].
+        /// Continues without the awaited reply, because the step was done manually. See [Exchange#skippable].
         SKIP_STEP,
-        /// Send nothing until resumed; replies still count.
+        /// Stops sending commands until the saga is resumed. Replies are still applied.
         SUSPEND,
-        /// Go on.
+        /// Resumes a suspended saga.
         RESUME
     }
 }

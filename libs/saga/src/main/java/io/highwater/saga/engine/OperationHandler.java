@@ -61,7 +61,7 @@ final class OperationHandler<D> {
             return new Refused("%s waits until %s: there is nothing to repeat".formatted(wait.step(), wait.dueAt()));
         }
         meant.forEach(awaited -> decision.note(What.OPERATOR_RETRIED, awaited.step(), operation));
-        // Without a suspension, a step is held only if it has failed to begin and an earlier release has stored it.
+        // In a saga that is not suspended, a held step is one that failed to begin, stored by an earlier release.
         proceed(meant, awaited -> awaited.isHeld() || decision.failedToBegin(awaited));
         return decision.moved();
     }
@@ -122,7 +122,7 @@ final class OperationHandler<D> {
         return decision.moved();
     }
 
-    /// A person wants it to go on: it gets all its attempts and its whole deadline again.
+    /// Restarts the steps with their first attempt, and restarts the saga's deadline. Running waits are unchanged.
     private void proceed(List<Awaiting> meant, Predicate<Awaiting> failedToBegin) {
         var notBegun = meant.stream().filter(failedToBegin).toList();
         meant.stream().filter(awaited -> !isWaiting(awaited)).forEach(awaited -> {
@@ -134,7 +134,8 @@ final class OperationHandler<D> {
         sequencer.reachAgain(notBegun, attempt -> 1);
     }
 
-    /// A wait that goes on without a message has had its time: what follows it has called the operator.
+    /// Restarts a step. A wait that continues on timeout is due at once: its time has already elapsed, and the
+    /// escalation came from the work that follows it.
     private void beginAgain(Awaiting awaited) {
         if (definition.waitOf(awaited.step()).filter(Wait::continuesOnTimeout).isPresent()) {
             decision.await(new Awaiting(awaited.leg(), awaited.step(), 1, decision.now()));
@@ -143,7 +144,7 @@ final class OperationHandler<D> {
         }
     }
 
-    /// A wait keeps its end, unless that has passed and called the operator.
+    /// Whether this is a running wait, which keeps its end time. A wait that has escalated is not running.
     private boolean isWaiting(Awaiting awaited) {
         return definition.waitOf(awaited.step()).isPresent()
                 && awaited.dueAt() != null

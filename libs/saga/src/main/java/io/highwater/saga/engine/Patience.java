@@ -8,7 +8,7 @@ import java.time.Duration;
 @Deprecated
 public record Patience(Duration first, Duration longest, int attempts) {
     public Patience {
-        var unused = new RetryPolicy(first, longest, attempts); // It checks the values.
+        var unused = new RetryPolicy(first, longest, attempts); // Validates the arguments.
     }
 
     static Patience of(RetryPolicy policy) {

@@ -9,9 +9,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The messages that end an [Exchange] or a [Wait], and what each of them means.
+/// The message types that end an [Exchange] or a [Wait], with their failure reasons and data updates.
 ///
-/// @param success null for a wait that time alone ends
+/// @param success the success type; null for a wait that ends only by time
 record ReplyTypes<D>(
         @Nullable Class<?> success,
         Map<Class<?>, Function<Object, Failure>> refusals,
@@ -51,7 +51,7 @@ record ReplyTypes<D>(
         }
     }
 
-    /// The success, then the refusals.
+    /// Returns the success type, followed by the refusal types.
     Set<Class<?>> types() {
         var types = new LinkedHashSet<Class<?>>();
         if (success != null) {
@@ -69,7 +69,7 @@ record ReplyTypes<D>(
         return refusals.keySet().stream().anyMatch(type -> type.isInstance(reply));
     }
 
-    /// Never [Failure#NONE], which would let a compensated saga end as completed.
+    /// Returns a refusal's reason. Never returns [Failure#NONE], which would end a compensated saga as completed.
     Failure reasonOf(Object reply) {
         return refusals.entrySet().stream()
                 .filter(refusal -> refusal.getKey().isInstance(reply))

@@ -2,12 +2,12 @@ package io.highwater.saga.engine;
 
 import java.time.Duration;
 
-/// Retries a command with exponential backoff. Its reply is awaited for `first`, then twice as long each time, up to
-/// `longest`.
+/// A policy for resending a command with exponential back-off. The reply timeout starts at `first`, and doubles with
+/// each attempt up to `longest`.
 ///
-/// @param attempts how often the command is sent before we give up, at least 1
+/// @param attempts the maximum number of times that the command is sent, at least 1
 public record RetryPolicy(Duration first, Duration longest, int attempts) {
-    /// 2^30 times the first wait is beyond any `longest`, and still far from overflow.
+    /// Caps the exponent: 2^30 times `first` exceeds any realistic `longest`, and is still far from overflow.
     private static final int MAX_DOUBLINGS = 30;
 
     public RetryPolicy {
@@ -20,13 +20,13 @@ public record RetryPolicy(Duration first, Duration longest, int attempts) {
         }
     }
 
-    /// How long to wait after sending the command for the `attempt`th time, counted from 1.
+    /// Returns the reply timeout of an attempt. Attempts are counted from 1.
     public Duration wait(int attempt) {
         var doubled = first.multipliedBy(1L << Math.min(attempt - 1, MAX_DOUBLINGS));
         return doubled.compareTo(longest) < 0 ? doubled : longest;
     }
 
-    /// From the first sending to giving up.
+    /// Returns the sum of the timeouts of all attempts.
     public Duration total() {
         var total = Duration.ZERO;
         for (int attempt = 1; attempt <= attempts; attempt++) {

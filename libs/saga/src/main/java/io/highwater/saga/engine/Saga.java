@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 
 /// One running saga.
 ///
-/// @param id          its own id: key of its commands
-/// @param businessKey what it is about, unique among the sagas of a type: an order id
-/// @param data        what it knew when its current stage began
-/// @param replies     those that change the data, and early messages for waits; by leg and step: `ACTION/book-hotel`.
-///                    The engine also keeps the elements of a [ForEach] here
+/// @param id the saga id, which is the record key of its commands
+/// @param businessKey identifies the saga's subject, such as an order; unique among the sagas of a type
+/// @param data the saga's data as of the beginning of its current stage
+/// @param replies the replies that change the data, and early messages for waits, keyed by leg and step:
+///     `ACTION/book-hotel`. The engine also keeps the elements of a [ForEach] here
 public record Saga<D>(UUID id, String businessKey, D data, Map<String, Object> replies) {
     private static final String MOVE = "MOVE/";
     private static final String INDEX = "INDEX";
@@ -24,7 +24,7 @@ public record Saga<D>(UUID id, String businessKey, D data, Map<String, Object> r
         replies = Map.copyOf(replies);
     }
 
-    /// At its start.
+    /// Creates a saga that has no replies yet.
     public Saga(UUID id, String businessKey, D data) {
         this(id, businessKey, data, Map.of());
     }
@@ -43,7 +43,7 @@ public record Saga<D>(UUID id, String businessKey, D data, Map<String, Object> r
         return new Saga<>(id, businessKey, data, fewer);
     }
 
-    /// The messages that wait for the end of the stage to move a wait, in the order of their arrival.
+    /// Returns the `movedBy` messages that are kept until the current stage ends, in arrival order.
     List<Object> earlyMoves() {
         return Stream.iterate(0, number -> replies.containsKey(MOVE + number), number -> number + 1)
                 .map(number -> Objects.requireNonNull(replies.get(MOVE + number)))
@@ -68,7 +68,7 @@ public record Saga<D>(UUID id, String businessKey, D data, Map<String, Object> r
         return with(ElementValues.keyOf(step), values);
     }
 
-    /// What the functions of one element see.
+    /// Returns the view of the saga for one element's functions, in which the element is the data.
     <E> Saga<E> forElement(int index, E element) {
         return new Saga<>(id, businessKey, element, Map.of(INDEX, index));
     }

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/// One version of what a saga does: compensatable steps, then at most one pivot, then retriable steps. [Local]
-/// steps and [waits][Wait] may stand anywhere. [ForEach] runs a step for each element of a list.
+/// One version of a saga type: compensatable steps, then at most one pivot, then retriable steps. [Local] steps and
+/// [waits][Wait] may appear anywhere. [ForEach] runs a step for each element of a list.
 ///
 /// ```java
 /// SagaDefinition.of("trip", 1, Trip.class)
@@ -36,14 +36,14 @@ import tools.jackson.databind.node.ObjectNode;
 /// Once the pivot (or without one the first retriable step) is sent, the saga cannot be cancelled and does not time
 /// out. Only a refusal of the pivot still compensates it.
 ///
-/// **A saga runs to its end under the version that it started with.** To add, remove, rename or move a step, define
-/// the next version, and keep this one until its sagas have ended.
+/// **A saga runs to its end under the version that it started with.** To add, remove, rename or move a step, define the
+/// next version, and keep this one until its sagas have ended.
 ///
 /// Thread-safety: immutable.
 ///
-/// @param <D> what a saga knows: stored as JSON, and replaced by replies and local steps. Each function gets a copy
+/// @param <D> the saga's data: stored as JSON, and replaced by replies and local steps. Each function gets a copy
 public final class SagaDefinition<D> {
-    /// Name of the rejection in timelines and in states.
+    /// The step name that stands for the rejection command in timelines and states.
     public static final String REJECTION = "rejection";
 
     private static final int MAX_TYPE_CHARS = 32;
@@ -92,10 +92,10 @@ public final class SagaDefinition<D> {
                 .toList();
     }
 
-    /// Begins a definition.
+    /// Returns a builder for a definition.
     ///
-    /// @param type    name of this kind of saga, 1 to 32 characters; stored with each saga
-    /// @param version from 1; new sagas start under the highest one
+    /// @param type the name of the saga type, 1 to 32 characters; stored with each saga
+    /// @param version at least 1; new sagas start under the highest version
     public static <D> Builder<D> of(String type, int version, Class<D> dataType) {
         DefinitionValidator.requireName("a saga's type", type, MAX_TYPE_CHARS);
         if (version < 1) {
@@ -117,34 +117,34 @@ public final class SagaDefinition<D> {
         return dataType;
     }
 
-    /// See [Builder#migrateData].
+    /// Returns the migrations that were added with [Builder#migrateData].
     public List<Consumer<ObjectNode>> dataMigrations() {
         return dataMigrations;
     }
 
-    /// In the order in which they are taken.
+    /// Returns the stages in execution order.
     public List<Stage<D>> stages() {
         return stages;
     }
 
-    /// The steps of all stages.
+    /// Returns the steps of all stages, in order.
     public List<Step<D>> steps() {
         return steps;
     }
 
-    /// The step of that name, or the one that has an element of that name.
+    /// Returns the step with this name. For the name of an element, returns its `ForEach` step.
     public Optional<Step<D>> step(String name) {
         return Optional.ofNullable(stepsByName.get(stepName(name)));
     }
 
-    /// By name, the class of the elements of each [ForEach] step.
+    /// Returns the element class of each [ForEach] step, by step name.
     public Map<String, Class<?>> elementTypes() {
         var types = new LinkedHashMap<String, Class<?>>();
         elementSteps.forEach((name, step) -> types.put(name, step.elementType()));
         return types;
     }
 
-    /// What is sent last when everything is compensated.
+    /// Returns the exchange that is sent after all compensations, if one is defined.
     public Optional<Exchange<D>> rejection() {
         return Optional.ofNullable(rejection);
     }
@@ -153,17 +153,17 @@ public final class SagaDefinition<D> {
         return timing;
     }
 
-    /// What must stay the same within a version: `book-flight + book-hotel (compensatable), charge-card (pivot)`.
+    /// Returns the step structure, fixed within a version: `flight + hotel (compensatable), charge (pivot)`.
     public String outline() {
         return outline;
     }
 
-    /// The steps, their replies and their compensations as a [Mermaid](https://mermaid.js.org) flowchart.
+    /// Returns a [Mermaid](https://mermaid.js.org) flowchart of the steps, their replies and their compensations.
     public String toMermaid() {
         return new MermaidDiagram<>(this).draw();
     }
 
-    /// By topic, the types of the messages that start, cancel or reply to such a saga.
+    /// Returns the types of the messages that start, cancel or reply to such a saga, by topic.
     public Map<String, Set<Class<?>>> messageTypes() {
         var types = new LinkedHashMap<String, Set<Class<?>>>();
         routes.forEach(route -> types.computeIfAbsent(route.topic(), topic -> new LinkedHashSet<>())
@@ -171,10 +171,10 @@ public final class SagaDefinition<D> {
         return types;
     }
 
-    /// What a message means to sagas of this definition; often nothing.
+    /// Returns the inputs that a message represents for sagas of this definition. The list is often empty.
     ///
-    /// @param key of its record
-    /// @throws IllegalArgumentException when the key should be the id of a saga, and is none
+    /// @param key the key of the message's record
+    /// @throws IllegalArgumentException if the route expects a saga id as the key, and the key is not a UUID
     public List<Input> inputs(String topic, String key, Object message) {
         return routes.stream()
                 .filter(route -> route.topic().equals(topic) && route.type().isInstance(message))
@@ -182,15 +182,15 @@ public final class SagaDefinition<D> {
                 .toList();
     }
 
-    /// What is sent and awaited in that leg of that step.
+    /// Returns the exchange of a step's leg.
     ///
-    /// @throws IllegalArgumentException when there is no such step, or it has no such leg
+    /// @throws IllegalArgumentException if there is no such step, or it sends no command in that leg
     public Exchange<D> exchange(Leg leg, String step) {
         return findExchange(leg, step)
                 .orElseThrow(() -> new IllegalArgumentException("%s has no %s of step %s".formatted(this, leg, step)));
     }
 
-    /// The topic to which that leg of that step sends its command; empty if it sends none.
+    /// Returns the command topic of a step's leg, or empty if that leg sends no command.
     public Optional<String> topicOf(Leg leg, String step) {
         return findExchange(leg, step).map(Exchange::topic);
     }
@@ -208,21 +208,21 @@ public final class SagaDefinition<D> {
         return CommandIds.contain(commandId, sagaId, steps.stream().map(Step::name));
     }
 
-    /// The types of the messages or exceptions that refuse this step.
+    /// Returns the types of the messages or exceptions that refuse this step.
     ///
-    /// @throws IllegalArgumentException when there is no such step
+    /// @throws IllegalArgumentException if there is no such step
     public Set<Class<?>> refusalsOf(String step) {
         return Collections.unmodifiableSet(replies(Leg.ACTION, step).refusals().keySet());
     }
 
-    /// The types of the messages that its waits take, whether a topic brings them or not.
+    /// Returns the message types that the waits accept, including those that have no route from a topic.
     public Set<Class<?>> signalTypes() {
         var types = new LinkedHashSet<Class<?>>();
         waits.values().forEach(wait -> types.addAll(wait.signalTypes()));
         return types;
     }
 
-    /// Only those of the waits that a saga in this state is at, or may still reach.
+    /// Returns the message types of the waits that a saga in this state is at, or may still reach.
     public Set<Class<?>> signalTypes(SagaState state) {
         return state.steps().stream()
                 .filter(step -> step.status() == StepStatus.WAITING
@@ -233,12 +233,12 @@ public final class SagaDefinition<D> {
                 .collect(Collectors.toSet());
     }
 
-    /// Whether one of its waits takes this message.
+    /// Whether a wait of this definition accepts this message.
     public boolean isSignal(Object message) {
         return waits.values().stream().anyMatch(wait -> wait.messages().takes(message) || wait.isMovedBy(message));
     }
 
-    /// `saga trip version 2`
+    /// Returns a string such as `saga trip version 2`.
     @Override
     public String toString() {
         return "saga %s version %s".formatted(type, version);
@@ -252,14 +252,14 @@ public final class SagaDefinition<D> {
         return Optional.ofNullable(elementSteps.get(step));
     }
 
-    /// Empty unless it is the name of an element.
+    /// Parses the name of an element of one of this definition's steps. Returns empty for any other name.
     Optional<ElementName> element(String name) {
         return elementSteps.isEmpty()
                 ? Optional.empty()
                 : ElementName.parse(name).filter(element -> elementSteps.containsKey(element.step()));
     }
 
-    /// For the name of an element, that of its step. Any other name stays as it is.
+    /// Returns the step name for the name of an element, and any other name unchanged.
     String stepName(String name) {
         return element(name).map(ElementName::step).orElse(name);
     }
@@ -282,12 +282,12 @@ public final class SagaDefinition<D> {
         return Optional.ofNullable(locals.get(step));
     }
 
-    /// Also for the [#REJECTION].
+    /// Whether the step is neither a wait nor a local step. True for the [#REJECTION].
     boolean sendsCommand(String step) {
         return !waits.containsKey(step) && !locals.containsKey(step);
     }
 
-    /// The steps that are awaited together with this one, which may be the [#REJECTION].
+    /// Returns the names of all steps in this step's stage. The [#REJECTION] counts as a stage of its own.
     List<String> namesInStageOf(String step) {
         return step.equals(REJECTION) ? List.of(REJECTION) : stageOf(step).names();
     }
@@ -303,7 +303,7 @@ public final class SagaDefinition<D> {
         return localOf(step).map(Local::hasCompensation).orElse(stageOf(step).kind() == StepKind.COMPENSATABLE);
     }
 
-    /// Whether a saga in this stage is at or beyond the step that decides it.
+    /// Whether this stage is, or follows, the pivot or the first retriable step.
     boolean isDecidedIn(Stage<D> stage) {
         return stages.subList(0, stages.indexOf(stage) + 1).stream()
                 .anyMatch(it -> it.kind().decides());
@@ -315,7 +315,7 @@ public final class SagaDefinition<D> {
                 : timing.mustSucceedPolicy();
     }
 
-    /// Of its commands.
+    /// Returns the reply types of all commands, including compensations and the rejection.
     Set<Class<?>> replyTypes() {
         var types = new LinkedHashSet<Class<?>>();
         steps.stream().filter(step -> step.kind().sendsCommand()).forEach(step -> {
@@ -332,7 +332,7 @@ public final class SagaDefinition<D> {
                 : Optional.empty();
     }
 
-    /// On each topic, the first route that fits.
+    /// Returns the first matching route of each topic for a reply type.
     private List<Route> routesOf(Class<?> reply, List<Route> declared) {
         var byTopic = new LinkedHashMap<String, Route>();
         declared.stream()
@@ -345,7 +345,7 @@ public final class SagaDefinition<D> {
         return List.copyOf(byTopic.values());
     }
 
-    /// Collects the steps in their order, and the messages that the saga reads. Not thread-safe.
+    /// A builder that collects the steps in order, and the routes of the saga's messages. Not thread-safe.
     public static final class Builder<D> {
         private final String type;
         private final int version;
@@ -363,14 +363,14 @@ public final class SagaDefinition<D> {
             this.dataType = dataType;
         }
 
-        /// The next step.
+        /// Appends a step.
         public Builder<D> step(Step<D> step) {
             stages.add(new Stage<>(List.of(step)));
             return this;
         }
 
-        /// The next steps, which begin together: all compensatable, all retriable, or all waits. When one of them
-        /// fails, the others are compensated at once, whether they have replied or not.
+        /// Appends steps that run in parallel: all compensatable, all retriable, or all waits. If one fails,
+        /// the others are compensated at once, whether or not they have replied.
         @SafeVarargs
         public final Builder<D> parallel(Step<D>... steps) {
             var together = new ArrayList<Step<D>>();
@@ -389,7 +389,7 @@ public final class SagaDefinition<D> {
             return parallel(steps);
         }
 
-        /// Sent last when everything is compensated, to tell whoever started the saga. Optional.
+        /// Sets an optional command that is sent after all compensations, to notify the saga's initiator.
         public Builder<D> rejection(Exchange<D> exchange) {
             if (exchange.canBeRefused()) {
                 throw new IllegalArgumentException("the rejection of saga %s must not be refusable".formatted(type));
@@ -398,41 +398,41 @@ public final class SagaDefinition<D> {
             return this;
         }
 
-        /// [Timing#DEFAULT] unless given.
+        /// Sets the deadline and the retry policies. The default is [Timing#DEFAULT].
         public Builder<D> timing(Timing given) {
             timing = given;
             return this;
         }
 
-        /// Changes the stored JSON to fit the current class of the data. Migrations run in this order whenever data is
-        /// loaded, on any thread. So each must leave data that has the current shape as it is. A saga for
-        /// which one throws is stranded.
+        /// Adds a migration that adapts the stored JSON to the current data class. Migrations run in order
+        /// whenever data is loaded, on any thread, so each must leave up-to-date data unchanged. A saga whose
+        /// migration throws is stranded.
         public Builder<D> migrateData(Consumer<ObjectNode> migration) {
             dataMigrations.add(migration);
             return this;
         }
 
-        /// Replies arrive on this topic, and the key of each is the id of its saga.
+        /// Reads replies from this topic. The record key of each must be its saga id.
         public Builder<D> repliesOn(String topic) {
             replies.add(Route.of(topic, Object.class, (key, reply) -> new Input.ReplyTo(sagaIdOf(key, reply))));
             return this;
         }
 
-        /// Replies of this type or its subtypes arrive on this topic, and contain the id of their saga.
+        /// Reads replies of this type or its subtypes from this topic, and routes them by the saga id in them.
         public <R> Builder<D> repliesBySagaId(String topic, Class<R> replyType, Function<R, UUID> sagaId) {
             replies.addFirst(Route.of(topic, replyType, (key, reply) -> new Input.ReplyTo(sagaId.apply(reply))));
             return this;
         }
 
-        /// Replies of this type or its subtypes arrive on this topic, and contain the business key of their saga: for
-        /// a participant that replies with its ordinary events.
+        /// Reads replies of this type or its subtypes from this topic, and routes them by the business key in
+        /// them. This suits a participant that replies with its ordinary events.
         public <R> Builder<D> repliesByBusinessKey(String topic, Class<R> replyType, Function<R, String> businessKey) {
             replies.addFirst(
                     Route.of(topic, replyType, (key, reply) -> new Input.ReplyAbout(businessKey.apply(reply))));
             return this;
         }
 
-        /// Each such message starts a saga, as long as this is the highest version. Optional: code can start one, too.
+        /// Starts a saga for each such message, while this is the highest version. Code can start sagas too.
         public <M> Builder<D> startedBy(
                 String topic, Class<M> messageType, Function<M, String> businessKey, Function<M, D> data) {
             requests.add(Route.of(
@@ -442,7 +442,7 @@ public final class SagaDefinition<D> {
             return this;
         }
 
-        /// Each such message cancels its saga, unless it is too late. Optional: code can cancel one, too.
+        /// Cancels the saga that such a message names, unless its pivot is sent. Code can cancel sagas too.
         public <M> Builder<D> cancelledBy(
                 String topic, Class<M> messageType, Function<M, String> businessKey, Function<M, String> reason) {
             requests.add(Route.of(
@@ -452,8 +452,8 @@ public final class SagaDefinition<D> {
             return this;
         }
 
-        /// @throws IllegalArgumentException when a name is taken, the kinds of steps are out of order, a reply has no
-        ///     topic, or the message of a wait also means something else
+        /// @throws IllegalArgumentException if a step name is not unique, the kinds of steps are out of order,
+        ///     a reply has no topic, or a wait's message type is also used by another step
         public SagaDefinition<D> build() {
             return new SagaDefinition<>(this);
         }

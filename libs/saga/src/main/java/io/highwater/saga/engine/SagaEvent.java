@@ -2,14 +2,14 @@ package io.highwater.saga.engine;
 
 import java.util.UUID;
 
-/// What can happen to a running saga.
+/// An event that the state machine applies to a saga.
 public sealed interface SagaEvent {
-    /// A participant replied, or a message for a [Wait] has come.
+    /// A participant replied, or a message for a [Wait] arrived.
     ///
-    /// @param message  the decoded reply
-    /// @param causedBy id of the command that it replies to, or [#UNSTATED]
+    /// @param message the decoded reply
+    /// @param causedBy the id of the command that the message replies to, or [#UNSTATED]
     record Replied(Object message, UUID causedBy) implements SagaEvent {
-        /// The reply does not name its command; its type decides.
+        /// The `causedBy` of a reply without a causation id. Such a reply is matched by its type.
         public static final UUID UNSTATED = new UUID(0, 0);
 
         public String name() {
@@ -17,14 +17,14 @@ public sealed interface SagaEvent {
         }
     }
 
-    /// [SagaState#wakeUp] has come. Harmless when it has not.
+    /// The time of [SagaState#wakeUp] has been reached. The event has no effect if it is early.
     record DeadlinePassed() implements SagaEvent {}
 
-    /// The service that started the saga wants it to compensate. It does, unless the pivot is sent.
+    /// A request to cancel the saga, which compensates unless its pivot is sent.
     ///
-    /// @param reason for people
+    /// @param reason a human-readable explanation
     record CancelRequested(String reason) implements SagaEvent {}
 
-    /// The saga was started once more.
+    /// A start was requested for a saga that already exists.
     record StartedAgain() implements SagaEvent {}
 }

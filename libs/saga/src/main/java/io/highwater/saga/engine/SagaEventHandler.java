@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/// Applies an event to a saga that has not ended. [StepSequencer] knows where that leads.
+/// Applies an event to a saga that has not ended. [StepSequencer] determines the next steps.
 ///
 /// Lives for one call; not thread-safe.
 final class SagaEventHandler<D> {
@@ -50,7 +50,7 @@ final class SagaEventHandler<D> {
         }
     }
 
-    /// Of a step's elements, only the one whose index is in the id can have this command.
+    /// Finds the awaited command with this id. For a `ForEach` step, the index in the id selects the element.
     private Optional<Awaiting> awaitedWith(UUID commandId) {
         return definition.namesInStageOf(decision.first().step()).stream()
                 .map(step -> definition.elementStep(step).isPresent()
@@ -62,7 +62,7 @@ final class SagaEventHandler<D> {
                 .findFirst();
     }
 
-    /// Also the steps of the stage that are done count: the reply may be a repetition of theirs.
+    /// Matches a reply by its type. The stage's finished steps are candidates too, since it may be a duplicate.
     private void takeByType(SagaEvent.Replied reply) {
         var leg = decision.first().leg();
         var fitting = definition.namesInStageOf(decision.first().step()).stream()
@@ -106,7 +106,7 @@ final class SagaEventHandler<D> {
         }
         var step = due.getFirst().step();
         var notBegun = due.stream().filter(decision::failedToBegin).toList();
-        if (!notBegun.isEmpty()) { // The others stay due.
+        if (!notBegun.isEmpty()) { // The other steps stay due.
             beginAgain(notBegun);
         } else if (definition.waitOf(step).isPresent()) {
             new WaitStepHandler<>(decision).timeIsOver(due);

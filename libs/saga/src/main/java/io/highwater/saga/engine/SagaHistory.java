@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/// What the topics know of a saga.
+/// The commands and replies of a saga, as read from its topics.
 ///
-/// @param commands ids of the commands that it has sent. Other ids do no harm
-/// @param replies  those that count, by the id of their command
-/// @param failure  why it has begun to compensate, for the case that no refusal tells; [Failure#NONE] if it has not
+/// @param commands the ids of the commands that the saga has sent. Other ids are ignored
+/// @param replies the replies to apply, by the id of their command
+/// @param failure why the saga began to compensate, used if no refusal explains it; [Failure#NONE] if it did not
 public record SagaHistory(Instant startedAt, Set<UUID> commands, Map<UUID, Object> replies, Failure failure) {
     public SagaHistory {
         commands = Set.copyOf(commands);

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The state machine that moves sagas along their [SagaDefinition]. Pure: the same saga, state, event and time give the
-/// same decision. The next call takes its [Moved#state] and [Moved#sagaAfter].
+/// The state machine that moves sagas through their [SagaDefinition]. It is pure: the same saga, state, event and time
+/// give the same decision. Pass a decision's [Moved#state] and [Moved#sagaAfter] to the next call.
 ///
 /// Thread-safety: stateless.
 public final class SagaMachine<D> {
     private final SagaDefinition<D> definition;
     private final Copier<D> copier;
 
-    /// For data and replies that no function changes.
+    /// Creates a state machine that makes no copies, so no function may modify the data or a reply.
     public SagaMachine(SagaDefinition<D> definition) {
         this(definition, new Copier<>() {});
     }
@@ -29,17 +29,17 @@ public final class SagaMachine<D> {
         return definition;
     }
 
-    /// Begins a saga: the commands of its first stage go out. Throws what a function of that stage throws.
+    /// Starts a saga by beginning its first stage. Propagates exceptions from the functions of that stage.
     ///
-    /// @throws IllegalArgumentException when the list of a [ForEach] is too long
+    /// @throws IllegalArgumentException if the list of a [ForEach] is too long
     public Moved start(Saga<D> saga, Instant now) {
         var decision = new DecisionBuilder<>(definition, copier, saga, initial(now, now), now);
         new SagaEventHandler<>(decision).begin();
         return decision.moved();
     }
 
-    /// Takes one event. Events that do not fit the state are noted and change nothing else. If the function that takes
-    /// a reply into the data throws, so does this, and the reply does not count.
+    /// Applies one event. An event that does not fit the state is only recorded in the timeline. If a reply's
+    /// update function throws, the exception is propagated and the reply is not applied.
     public Moved on(Saga<D> saga, SagaState state, SagaEvent event, Instant now) {
         if (state.status().isFinal()) {
             return EndedSaga.on(state, event, now);
@@ -55,39 +55,39 @@ public final class SagaMachine<D> {
         return decision.moved();
     }
 
-    /// As a [SagaEvent.DeadlinePassed], for a caller that has read the messages only up to some time. Later deadlines
-    /// do not count yet.
+    /// Applies a [SagaEvent.DeadlinePassed] to the deadlines up to `upTo` only, for a caller that has consumed the
+    /// messages only up to that time.
     public Moved passDeadlines(Saga<D> saga, SagaState state, Instant upTo, Instant now) {
         var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
         new SagaEventHandler<>(decision).deadlinesPassed(upTo);
         return decision.moved();
     }
 
-    /// The code of the [Local] step that is due, if one is. The caller runs it in place of a
-    /// [SagaEvent.DeadlinePassed], and reports by [#ran] or [#failed] with the same arguments.
+    /// Returns the code of the [Local] step that is due, if any. The caller runs it instead of applying a
+    /// [SagaEvent.DeadlinePassed], and then calls [#ran] or [#failed] with the same arguments.
     public Optional<Supplier<D>> dueCode(Saga<D> saga, SagaState state, Instant now) {
         return new LocalStepHandler<>(new DecisionBuilder<>(definition, copier, saga, state, now)).dueCode();
     }
 
-    /// The due code has returned this data.
+    /// Completes the due local step with the data that its code returned.
     ///
-    /// @throws IllegalStateException when none is due
+    /// @throws IllegalStateException if no local step is due
     public Moved ran(Saga<D> saga, SagaState state, D data, Instant now) {
         var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
         new LocalStepHandler<>(decision).ran(data);
         return decision.moved();
     }
 
-    /// The due code has thrown, and nothing of its work remains.
+    /// Records that the code of the due local step threw, and that its work was rolled back.
     ///
-    /// @throws IllegalStateException when none is due
+    /// @throws IllegalStateException if no local step is due
     public Moved failed(Saga<D> saga, SagaState state, Throwable thrown, Instant now) {
         var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
         new LocalStepHandler<>(decision).failed(thrown);
         return decision.moved();
     }
 
-    /// Does what an operator asks for, if the state allows it.
+    /// Applies an operator's action, or refuses it if the state does not allow it.
     public Decision operate(Saga<D> saga, SagaState state, Operation operation, Instant now) {
         return state.status().isFinal()
                 ? EndedSaga.REFUSAL
@@ -95,7 +95,7 @@ public final class SagaMachine<D> {
                         .operated(operation);
     }
 
-    /// Takes the message of a [Wait] from an operator, unless it would be ignored or its function throws.
+    /// Applies an operator's message for a [Wait]. Refuses it if it would be ignored, or its function throws.
     public Decision signal(Saga<D> saga, SagaState state, Object message, String operator, String reason, Instant now) {
         return state.status().isFinal()
                 ? EndedSaga.REFUSAL
@@ -103,7 +103,7 @@ public final class SagaMachine<D> {
                         .signalled(message, operator, reason);
     }
 
-    /// Stops the timers that are due and calls an operator, for a saga whose transaction keeps failing. Runs no
+    /// Stops the due timers and escalates to an operator, for a saga whose transaction keeps failing. Runs no
     /// function of the definition.
     public Moved callOperator(Saga<D> saga, SagaState state, String why, Instant now) {
         var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
@@ -114,11 +114,10 @@ public final class SagaMachine<D> {
         return decision.moved();
     }
 
-    /// Makes the state of a saga anew from its history. Commands without a reply go out again, with all their attempts
-    /// and a whole deadline. Refused if the definition has local steps or waits, which no topic knows of, or a
-    /// [ForEach].
+    /// Rebuilds a saga's state from its history. Unanswered commands are resent, with their attempts and the
+    /// deadline reset. Refuses a definition with a [ForEach], or with local steps or waits, which no topic records.
     ///
-    /// @param saga as it was at its start
+    /// @param saga the saga with its initial data
     public Decision replay(Saga<D> saga, SagaHistory history, String operator, String reason, Instant now) {
         if (!definition.steps().stream().allMatch(step -> definition.sendsCommand(step.name()))) {
             return new Decision.Refused("%s has local steps or waits, which are not in the log".formatted(definition));

@@ -10,27 +10,27 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Where a saga stands. It waits for the steps of one stage, or it has ended.
+/// The state of a saga, which either awaits the steps of one stage or has ended.
 ///
 /// ```
 ///              all actions done
 ///   RUNNING ───────────────────────▶ COMPLETED
-///      │ refused; or silent or cancelled before the pivot is sent
+///      │ refused; or timed out or cancelled before the pivot is sent
 ///      ▼
 ///   COMPENSATING ──────────────────▶ REJECTED
 ///              all compensated, rejection confirmed
 ///
-///   RUNNING ⇄ WAITING                        for a time or a message from outside; it ends as RUNNING does
-///   RUNNING, COMPENSATING ⇄ NEEDS_OPERATOR   silent where there is no other way out; a reply or a retry goes on
-///   RUNNING, COMPENSATING ⇄ SUSPENDED        by operators: replies count, nothing is sent
+///   RUNNING ⇄ WAITING                        waits for a time or a signal; can end in the same ways as RUNNING
+///   RUNNING, COMPENSATING ⇄ NEEDS_OPERATOR   out of attempts and cannot compensate; a reply or a retry continues
+///   RUNNING, COMPENSATING ⇄ SUSPENDED        by an operator: replies are applied, but nothing is sent
 /// ```
 ///
-/// @param steps     each step's progress, in the definition's order. A [ForEach] that has begun is followed by ranges
-///                  of its elements, such as `book-hotel[0..41]`
-/// @param awaiting  the commands whose replies are awaited, all of one leg; empty when the saga has ended
-/// @param suspended whether an operator has stopped it from sending
-/// @param failure   why the saga compensates, or [Failure#NONE]
-/// @param expiresAt when it compensates by itself, unless the pivot is sent
+/// @param steps each step's progress, in the definition's order. A [ForEach] that has begun is followed by ranges of
+///     its elements, such as `book-hotel[0..41]`
+/// @param awaiting the commands whose replies are awaited, all of one leg; empty if the saga has ended
+/// @param suspended whether an operator has suspended the saga
+/// @param failure why the saga compensates, or [Failure#NONE]
+/// @param expiresAt the saga's deadline, at which it compensates unless the pivot is sent
 public record SagaState(
         List<StepState> steps,
         List<Awaiting> awaiting,
@@ -43,13 +43,13 @@ public record SagaState(
         awaiting = List.copyOf(awaiting);
     }
 
-    /// A command that has no reply yet, code that is to run, or a wait. An action that has an attempt while its step is
-    /// `PENDING` could not begin, because a function of the definition threw.
+    /// An unanswered command, a local step that has yet to run, or a wait. An action with `attempt > 0` whose step
+    /// is `PENDING` failed to begin, because a function of the definition threw.
     ///
-    /// @param step    the step's name, that of an element such as `book-hotel[3]`, or [SagaDefinition#REJECTION]
-    /// @param attempt how often it was sent in this round; 0 while it is held back
-    /// @param dueAt   when the reply is overdue, the code runs or the wait ends. Null when an operator is needed,
-    ///                and except for a wait when the saga is suspended
+    /// @param step the step's name, an element's name such as `book-hotel[3]`, or [SagaDefinition#REJECTION]
+    /// @param attempt the number of the current attempt, which an operator's retry resets; 0 while it is held back
+    /// @param dueAt when the reply times out, the code runs or the wait ends. Null if an operator is needed and,
+    ///     except for a wait, while the saga is suspended
     public record Awaiting(
             Leg leg, String step, int attempt, @Nullable Instant dueAt) {
         boolean isHeld() {
@@ -65,10 +65,9 @@ public record SagaState(
         }
     }
 
-    /// One step's progress.
     public record StepState(String name, StepStatus status) {}
 
-    /// The state in one word.
+    /// Returns the status that summarizes this state.
     public SagaStatus status() {
         if (awaiting.isEmpty()) {
             return failure.isNone() ? SagaStatus.COMPLETED : SagaStatus.REJECTED;
@@ -85,14 +84,14 @@ public record SagaState(
         return failure.isNone() ? SagaStatus.RUNNING : SagaStatus.COMPENSATING;
     }
 
-    /// The awaited commands, those that need an operator first.
+    /// Returns the awaited commands, beginning with those that need an operator.
     public List<Awaiting> awaitingByUrgency() {
         return awaiting.stream()
                 .sorted(Comparator.comparing(awaited -> awaited.dueAt() != null))
                 .toList();
     }
 
-    /// When the machine wants a [SagaEvent.DeadlinePassed]; empty when it waits for others only.
+    /// Returns when the next [SagaEvent.DeadlinePassed] is due, or empty if no timer is running.
     public Optional<Instant> wakeUp() {
         Instant earliest = null;
         for (var awaited : awaiting) {
@@ -103,7 +102,7 @@ public record SagaState(
         return suspended ? Optional.empty() : Optional.ofNullable(earliest);
     }
 
-    /// The ids of the awaited commands, which their replies name as the cause.
+    /// Returns the ids of the awaited commands, which their replies carry as the causation id.
     public Set<UUID> awaitedCommands(UUID sagaId) {
         return awaiting.stream()
                 .map(awaited -> ElementName.parse(awaited.step())
@@ -114,7 +113,7 @@ public record SagaState(
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// As [SagaDefinition#hasCommand], for an instance that lacks the definition.
+    /// Checks a command id like [SagaDefinition#hasCommand], but without needing the definition.
     public boolean hasCommand(UUID sagaId, UUID commandId) {
         return CommandIds.contain(commandId, sagaId, steps.stream().map(StepState::name));
     }

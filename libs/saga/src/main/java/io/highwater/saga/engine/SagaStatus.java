@@ -1,6 +1,6 @@
 package io.highwater.saga.engine;
 
-/// A saga's state in one word; the diagram is at [SagaState].
+/// The summary of a saga's state. See [SagaState] for the transitions.
 public enum SagaStatus {
     RUNNING,
     COMPENSATING,
@@ -8,10 +8,10 @@ public enum SagaStatus {
     NEEDS_OPERATOR,
     COMPLETED,
     REJECTED,
-    /// In a [Wait], for as long as the definition says: no sign of trouble.
+    /// The saga is in a [Wait] of its definition. This does not indicate a problem.
     WAITING;
 
-    /// True when the saga will never move again.
+    /// Whether the saga has ended, so that its status never changes again.
     public boolean isFinal() {
         return this == COMPLETED || this == REJECTED;
     }

@@ -28,7 +28,7 @@ public record Stage<D>(List<Step<D>> steps) {
         return steps.stream().map(Step::name).toList();
     }
 
-    /// `book-flight + book-hotel[*] (compensatable)`, where the second is a [ForEach]
+    /// Returns a string such as `book-flight + book-hotel[*] (compensatable)`, where `[*]` marks a [ForEach].
     String outline() {
         var names = steps.stream()
                 .map(step -> step.name() + ElementStep.of(step).map(it -> "[*]").orElse(""))

@@ -9,32 +9,32 @@ import java.util.function.Predicate;
 public sealed interface Step<D> permits Step.Compensatable, Step.Pivot, Step.Retriable, Step.Conditional, Local, Wait {
     String name();
 
-    /// What is asked, and which answers it has.
+    /// Returns the step's command and its possible replies.
     ///
-    /// @throws UnsupportedOperationException unless its kind [sends a command][StepKind#sendsCommand]
+    /// @throws UnsupportedOperationException unless the step's kind [sends a command][StepKind#sendsCommand]
     default Exchange<D> action() {
         throw new UnsupportedOperationException("step %s sends no command".formatted(name()));
     }
 
     StepKind kind();
 
-    /// The same, but only if the data meets the condition when the saga gets there. Otherwise the step is `OMITTED`,
-    /// and is not compensated. An omitted pivot decides the saga as its success would.
+    /// Returns a step that runs only if the data meets the condition when the saga reaches it. Otherwise it is
+    /// `OMITTED`, and is not compensated. After an omitted pivot, the saga can no longer compensate.
     default Step<D> onlyIf(Predicate<D> condition) {
         return new Conditional<>(this, condition);
     }
 
-    /// Whether this data meets its conditions.
+    /// Whether this data meets the step's conditions.
     default boolean appliesTo(D data) {
         return true;
     }
 
-    /// The same without its conditions.
+    /// Returns this step without its conditions.
     default Step<D> unconditional() {
         return this;
     }
 
-    /// Can be compensated: `compensation` undoes the action, and blocks it if it arrives later than the compensation.
+    /// A step that can be undone. Its `compensation` undoes the action, or blocks an action that arrives later.
     record Compensatable<D>(String name, Exchange<D> action, Exchange<D> compensation) implements Step<D> {
         public Compensatable {
             requireNoRefusal(name, compensation);
@@ -56,7 +56,7 @@ public sealed interface Step<D> permits Step.Compensatable, Step.Pivot, Step.Ret
         }
     }
 
-    /// Decides the saga: its success means forward only, its refusal compensates all steps before it.
+    /// The point of no return: after its success the saga only moves forward. A refusal compensates earlier steps.
     record Pivot<D>(String name, Exchange<D> action) implements Step<D> {
         @Override
         public StepKind kind() {
@@ -64,7 +64,7 @@ public sealed interface Step<D> permits Step.Compensatable, Step.Pivot, Step.Ret
         }
     }
 
-    /// Comes after the decision, so it cannot be refused; it is asked until it is done.
+    /// A step after the point of no return. It cannot be refused, and is retried until it succeeds.
     record Retriable<D>(String name, Exchange<D> action) implements Step<D> {
         public Retriable {
             requireNoRefusal(name, action);
@@ -76,7 +76,7 @@ public sealed interface Step<D> permits Step.Compensatable, Step.Pivot, Step.Ret
         }
     }
 
-    /// See [#onlyIf].
+    /// A step with a condition; see [#onlyIf].
     record Conditional<D>(Step<D> step, Predicate<D> condition) implements Step<D> {
         @Override
         public String name() {
@@ -116,27 +116,27 @@ public sealed interface Step<D> permits Step.Compensatable, Step.Pivot, Step.Ret
         return new Retriable<>(name, action);
     }
 
-    /// @param code returns the saga's data, changed or not
+    /// Creates a local step, whose `code` returns the saga's data, changed or not.
     static <D> Local<D> local(String name, Function<Exchange.Ask<D>, D> code) {
         return new Local<>(name, code);
     }
 
-    /// Lets this time pass: from 0 to 36,500 days.
+    /// Creates a step that waits for a duration of 0 to 36,500 days.
     static <D> Wait<D> waitFor(String name, Duration time) {
         return new Wait<>(name, Wait.Limit.after(time), null);
     }
 
-    /// Waits for a message of this type, at most so long: from 0 to 36,500 days.
+    /// Creates a step that waits for a message of this type, with a timeout of 0 to 36,500 days.
     static <D> Wait<D> waitFor(String name, Class<?> message, Duration within) {
         return new Wait<>(name, Wait.Limit.after(within), message);
     }
 
-    /// Waits for a message of this type, at most until a time from the data.
+    /// Creates a step that waits for a message of this type, until a deadline computed from the saga's data.
     static <D> Wait<D> waitFor(String name, Class<?> message, Function<D, Instant> deadline) {
         return new Wait<>(name, Wait.Limit.at(deadline), message);
     }
 
-    /// Waits until a time from the data, which may have passed.
+    /// Creates a step that waits until a time computed from the saga's data. The time may be in the past.
     static <D> Wait<D> waitUntil(String name, Function<D, Instant> time) {
         return new Wait<>(name, Wait.Limit.at(time), null);
     }

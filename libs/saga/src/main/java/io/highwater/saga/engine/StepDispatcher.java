@@ -6,7 +6,7 @@ import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
 import java.util.List;
 
-/// Starts a step: sends its command, makes its code due, or begins its wait.
+/// Starts a step: sends its command, schedules its local code, or begins its wait.
 ///
 /// Lives for one call; not thread-safe.
 final class StepDispatcher<D> {
@@ -43,7 +43,7 @@ final class StepDispatcher<D> {
         steps.forEach(step -> begin(leg, step));
     }
 
-    /// With all its attempts, and without asking its condition.
+    /// Begins a leg of a step with its first attempt, without evaluating the step's condition.
     void begin(Leg leg, String step) {
         if (isPending(leg, step)) {
             beginAction(step, 1, () -> dispatch(leg, step));
@@ -52,7 +52,7 @@ final class StepDispatcher<D> {
         }
     }
 
-    /// The next attempt: of a command at once, of code after a pause.
+    /// Starts the next attempt: resends a command at once, or schedules local code after the back-off.
     void repeat(Awaiting last) {
         var leg = last.leg();
         var step = last.step();
@@ -76,7 +76,7 @@ final class StepDispatcher<D> {
         }
     }
 
-    /// No reply can come for a last attempt that has failed here, so it is over at once.
+    /// Schedules the retry of a step that failed to begin. A last attempt is due at once, as no reply can arrive.
     private Awaiting afterFailure(Awaiting failed) {
         var due = decision.isLastAttempt(failed)
                 ? decision.now()
@@ -88,7 +88,7 @@ final class StepDispatcher<D> {
         return leg == Leg.ACTION && decision.status(step) == StepStatus.PENDING;
     }
 
-    /// A suspended saga holds commands and code back.
+    /// Starts the first attempt. While the saga is suspended, commands and local code are held back.
     private void dispatch(Leg leg, String step) {
         var wait = definition.waitOf(step);
         if (wait.isPresent()) {
@@ -105,7 +105,7 @@ final class StepDispatcher<D> {
         }
     }
 
-    /// Also gives a wait that has begun another end.
+    /// Begins a wait, or changes the end time of a running wait.
     void beginWait(Wait<D> wait, Instant end) {
         decision.mark(wait.name(), StepStatus.WAITING);
         decision.await(new Awaiting(Leg.ACTION, wait.name(), 1, end));
@@ -116,7 +116,7 @@ final class StepDispatcher<D> {
         decision.note(What.WAIT_BEGAN, wait.name(), forWhat + "until " + end);
     }
 
-    /// A command that cannot be built counts as one without a reply, unless its step has yet to begin.
+    /// Sends a command. A failure to build it counts as an unanswered attempt, unless the step has not begun.
     private void send(Leg leg, String step, int attempt) {
         var awaited = new Awaiting(leg, step, attempt, attemptDeadline(leg, step, attempt));
         if (isPending(leg, step)) {

@@ -1,6 +1,6 @@
 package io.highwater.saga.engine;
 
-/// The kinds of steps. A saga has the first three only in this order; local steps and waits may stand anywhere.
+/// The kinds of steps. The first three must appear in this order; local steps and waits may appear anywhere.
 public enum StepKind {
     COMPENSATABLE,
     PIVOT,

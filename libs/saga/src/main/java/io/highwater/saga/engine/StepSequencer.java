@@ -10,8 +10,8 @@ import java.util.function.IntUnaryOperator;
 
 /// Moves a saga through its definition: forward from stage to stage, and back through the compensations.
 ///
-/// Replies change the data when their stage ends, in the order of its steps. So a command that is sent again is built
-/// from the same data, and the order in which replies arrive does not matter.
+/// Replies change the data only when their stage ends, in the order of its steps. A resent command is therefore built
+/// from the same data, and the arrival order of replies does not matter.
 ///
 /// Lives for one call; not thread-safe.
 final class StepSequencer<D> {
@@ -35,16 +35,16 @@ final class StepSequencer<D> {
         }
     }
 
-    /// Says which of these steps has too many elements in the current data, if one has.
+    /// Returns an error message for the first of these steps whose list is too long in the current data, if any.
     Optional<String> listAboveLimit(Collection<String> steps) {
         return steps.stream()
                 .flatMap(step -> ElementHandler.of(decision, step).flatMap(ElementHandler::whyTooLong).stream())
                 .findFirst();
     }
 
-    /// Another attempt for steps of the current stage that have [failed to begin][DecisionBuilder#failedToBegin].
+    /// Retries steps of the current stage that have [failed to begin][DecisionBuilder#failedToBegin].
     ///
-    /// @param next the number of that attempt, from that of the last one
+    /// @param next maps the number of the last attempt to that of the next one
     void reachAgain(List<Awaiting> failed, IntUnaryOperator next) {
         if (!failed.isEmpty()) {
             failed.forEach(it -> dispatcher.reach(it.step(), next.applyAsInt(it.attempt())));
@@ -65,7 +65,8 @@ final class StepSequencer<D> {
         }
     }
 
-    /// An early message must not fail the event that has led to its wait. Its sender can send a better one.
+    /// Drops an early message whose update throws, so that it does not fail the event that began its wait. The
+    /// sender can then send a corrected message.
     private void dropUnusableMessage(String wait) {
         var replies = definition.replies(Leg.ACTION, wait);
         decision.saga().reply(Leg.ACTION, wait).ifPresent(message -> {
@@ -96,7 +97,7 @@ final class StepSequencer<D> {
                 .ifPresent(element -> elementsOf(element).update(awaited.leg(), element.index(), message));
         if (replies.changesData(message)) {
             if (decision.awaited().size() > 1) {
-                // If the update throws, this message is to fail, not the one that ends the stage.
+                // Trial run: if the update throws, this message fails, not the one that ends the stage.
                 decision.dataAfter(replies, message);
             }
             decision.change(decision.saga().withReply(awaited.leg(), awaited.step(), message));
@@ -123,7 +124,7 @@ final class StepSequencer<D> {
         advancePast(awaited, awaited.leg() == Leg.ACTION ? StepStatus.SUCCEEDED : StepStatus.COMPENSATED);
     }
 
-    /// A refusal counts even if the function for its reason throws.
+    /// Applies a refusal, even if the function for its reason throws.
     void refused(String step, Object refusal) {
         var reply = refusal.getClass().getSimpleName();
         var reason = decision.attempt(
@@ -165,8 +166,8 @@ final class StepSequencer<D> {
         }
     }
 
-    /// Compensates from within the stage of this step. Does not wait for the actions in flight: a compensation blocks
-    /// an action that it overtakes.
+    /// Starts compensation from the stage of this step. Does not wait for actions in flight, because a compensation
+    /// blocks an action that it overtakes.
     void abort(String step, Failure reason) {
         decision.awaited().forEach(decision::markUnanswered);
         applyReplies(Leg.ACTION, step, true);
@@ -177,7 +178,7 @@ final class StepSequencer<D> {
         abort(step, noteExpiry(step));
     }
 
-    /// Compensates, or else calls an operator.
+    /// Compensates after the last attempt has failed, or escalates to an operator if that is impossible.
     void failedAtEachAttempt(Awaiting awaited) {
         if (decision.canCompensate()) {
             abort(awaited.step(), new Failure(Failure.FAILED, awaited.step() + " failed at each attempt"));
@@ -221,7 +222,7 @@ final class StepSequencer<D> {
         }
     }
 
-    /// The early message of a wait that has not begun must not change the data.
+    /// Whether the step has begun. The early message of a wait that has not begun must not change the data.
     private boolean hasBegun(String step) {
         return decision.status(step) != StepStatus.OMITTED && decision.status(step) != StepStatus.PENDING;
     }
@@ -244,7 +245,7 @@ final class StepSequencer<D> {
         compensateNextStage();
     }
 
-    /// Compensates the latest stage that may have left traces. When none is left, the saga is rejected.
+    /// Compensates the latest stage that may have taken effect. If none is left, the saga is rejected.
     private void compensateNextStage() {
         for (var stage : definition.stages().reversed()) {
             stage.names().stream()
@@ -261,7 +262,7 @@ final class StepSequencer<D> {
         }
     }
 
-    /// The step itself, the next of its elements, or nothing.
+    /// Returns the names to compensate next: the step itself, its next elements, or none.
     private List<String> toCompensate(String step) {
         return ElementHandler.of(decision, step)
                 .map(elements -> elements.next(Leg.COMPENSATION))

@@ -1,24 +1,24 @@
 package io.highwater.saga.engine;
 
-/// How far one step has come.
+/// The progress of one step.
 public enum StepStatus {
-    /// Its command was never sent.
+    /// The step has not begun, and its command was never sent.
     PENDING(false),
     IN_FLIGHT(true),
-    /// No reply in time: it may have happened or not, now or later.
+    /// No reply arrived in time. The action may have taken effect, or may still do so.
     UNKNOWN(true),
     SUCCEEDED(true),
-    /// Refused: nothing happened, so there is nothing to undo.
+    /// The step was refused and had no effect, so there is nothing to undo.
     REFUSED(false),
-    /// An operator went on without a reply: it may have happened or not, now or later.
+    /// An operator skipped the step without a reply. The action may have taken effect, or may still do so.
     SKIPPED(true),
     COMPENSATING(true),
     COMPENSATED(false),
-    /// An operator saw to it by hand: there is nothing left to undo.
+    /// An operator resolved the step manually, so there is nothing to undo.
     SETTLED(false),
-    /// Its condition was not met.
+    /// The step's condition was not met, or its `ForEach` list was empty.
     OMITTED(false),
-    /// A wait has begun.
+    /// The step is a wait that has begun.
     WAITING(false),
     /// The saga has left a wait without its message, or a local step whose code has not succeeded.
     ABANDONED(false);
@@ -29,7 +29,7 @@ public enum StepStatus {
         this.leavesTraces = leavesTraces;
     }
 
-    /// True when a saga that fails has to compensate the step.
+    /// Whether a failing saga has to compensate a step with this status.
     boolean leavesTraces() {
         return leavesTraces;
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The statuses of a saga's steps and of their elements, by name: [SagaState#steps] in a form that can be changed.
+/// The statuses of a saga's steps and their elements, by name: a mutable form of [SagaState#steps].
 ///
 /// Lives for one call; not thread-safe.
 final class StepStatuses {

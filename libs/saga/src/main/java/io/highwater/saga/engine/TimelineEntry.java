@@ -2,16 +2,16 @@ package io.highwater.saga.engine;
 
 import java.time.Instant;
 
-/// One line of a saga's history.
+/// One entry in a saga's timeline.
 ///
-/// @param actor  [#SAGA], or the operator
-/// @param step   name of the step that it is about, empty when it is about the whole saga
-/// @param detail for people
+/// @param actor [#SAGA], or the operator's name
+/// @param step the name of the step concerned; empty if the entry concerns the whole saga
+/// @param detail a human-readable explanation
 public record TimelineEntry(Instant at, What what, String actor, String step, String detail) {
-    /// The machine acted by itself.
+    /// The actor of entries that no operator has caused.
     public static final String SAGA = "saga";
 
-    /// What happened. The names are stored, and shown to operators.
+    /// The kind of an entry. The names are stored in the database, and shown to operators.
     public enum What {
         STARTED,
         START_IGNORED,
@@ -40,13 +40,13 @@ public record TimelineEntry(Instant at, What what, String actor, String step, St
         STEP_OMITTED,
         WAIT_BEGAN,
         WAIT_ENDED,
-        /// It is for a wait that has not begun.
+        /// A message arrived early, and is kept for a wait that has not begun.
         MESSAGE_KEPT,
         CODE_RAN,
-        /// Local code, a function of the definition or a listener of the saga's end threw.
+        /// A local step, a function of the definition or a `SagaEnded` listener threw an exception.
         CODE_FAILED,
         OPERATOR_SIGNALLED,
-        /// Its state was made from its commands and replies, after a restore of the database.
+        /// The saga's state was rebuilt from its commands and replies after a database restore.
         REBUILT
     }
 }

@@ -6,15 +6,14 @@ import java.util.stream.Collectors;
 
 /// The deadline of a saga and the [retry policies][RetryPolicy] of its steps.
 ///
-/// @param deadline    of the whole saga until its pivot is sent; when it passes, the saga compensates. It begins
-///                    anew after a [Wait]
-/// @param undecided   for actions and local steps before the pivot
-/// @param mustSucceed for the pivot, what follows it, compensations and the rejection: there is no other way out
-/// @param steps       by step name, for actions whose policy differs from the above. Definitions may share a
-///                    timing, so a name that one of them lacks is no error
-@SuppressWarnings("deprecation") // The types of the components are released.
+/// @param deadline the time within which the pivot must be sent, or the saga compensates. It restarts after a [Wait]
+/// @param undecided the policy for actions and local steps before the pivot
+/// @param mustSucceed the policy for the pivot, later steps, compensations and the rejection, which have no fallback
+/// @param steps the policies that override the above for individual actions, by step name. Definitions may share a
+///     timing, so unknown names are allowed
+@SuppressWarnings("deprecation") // The component types are part of the released API.
 public record Timing(Duration deadline, Patience undecided, Patience mustSucceed, Map<String, Patience> steps) {
-    /// Five minutes in all; four attempts in 130 seconds for an undecided action; else twenty in about 80 minutes.
+    /// A five-minute deadline, 4 attempts in 130 seconds before the pivot, and otherwise 20 in about 80 minutes.
     public static final Timing DEFAULT = new Timing(
             Duration.ofMinutes(5),
             new RetryPolicy(Duration.ofSeconds(10), Duration.ofSeconds(60), 4),
@@ -27,12 +26,12 @@ public record Timing(Duration deadline, Patience undecided, Patience mustSucceed
         }
     }
 
-    /// With the same policies for all steps.
+    /// Creates a timing without policies for individual steps.
     public Timing(Duration deadline, RetryPolicy undecided, RetryPolicy mustSucceed) {
         this(deadline, undecided, mustSucceed, Map.of());
     }
 
-    /// With policies of their own for the actions of some steps.
+    /// Creates a timing with separate policies for the actions of some steps, by step name.
     public Timing(Duration deadline, RetryPolicy undecided, RetryPolicy mustSucceed, Map<String, RetryPolicy> steps) {
         this(
                 deadline,
@@ -49,12 +48,12 @@ public record Timing(Duration deadline, Patience undecided, Patience mustSucceed
         this(deadline, undecided, mustSucceed, Map.of());
     }
 
-    /// The policy for actions and local steps before the pivot.
+    /// Returns the policy for actions and local steps before the pivot.
     public RetryPolicy undecidedPolicy() {
         return undecided.policy();
     }
 
-    /// The policy for the pivot, what follows it, compensations and the rejection.
+    /// Returns the policy for the pivot, later steps, compensations and the rejection.
     public RetryPolicy mustSucceedPolicy() {
         return mustSucceed.policy();
     }

@@ -12,20 +12,20 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A step that sends nothing, and waits for a time or for a message from outside. Begin with [Step#waitFor] or
-/// [Step#waitUntil].
+/// A step that sends nothing, and waits for a time or for an external message (a signal). Create one with
+/// [Step#waitFor] or [Step#waitUntil].
 ///
-/// The message comes by the routes of replies, or by `Sagas.signal`. Its type alone tells which wait it is for. One
-/// that comes early is kept until the wait begins. The first one counts.
+/// The message arrives through the reply routes or `Sagas.signal`. Its type alone identifies the wait. An early message
+/// is kept until the wait begins. Only the first message is applied.
 ///
-/// When the message has not come in time, the saga compensates as `TIMED_OUT`; after the pivot it calls an operator.
-/// The saga's own [deadline][Timing#deadline] does not run during a wait, and begins anew after it.
+/// If the message does not arrive in time, the saga compensates as `TIMED_OUT`, or after the pivot escalates to an
+/// operator. The saga's own [deadline][Timing#deadline] does not run during a wait, and restarts after it.
 ///
 /// Another message can [move][#movedBy] the end of the wait.
 ///
 /// Thread-safety: immutable.
 public final class Wait<D> implements Step<D> {
-    /// A hundred years: still a time that a database knows.
+    /// The longest wait: a hundred years, which keeps its end within the database's timestamp range.
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
     private final String name;
@@ -35,9 +35,9 @@ public final class Wait<D> implements Step<D> {
     private final boolean continuesOnTimeout;
     private final boolean skippable;
 
-    /// @param text for people
-    /// @param isDuration whether it depends on the beginning, and not on the data
-    /// @param end  from the data and the beginning
+    /// @param text a description for diagrams
+    /// @param isDuration whether the end depends on the wait's start time rather than on the data
+    /// @param end computes the end from the data and the wait's start time
     record Limit<D>(String text, boolean isDuration, BiFunction<D, Instant, Instant> end) {
         static <D> Limit<D> after(Duration time) {
             if (time.isNegative() || time.compareTo(LONGEST) > 0) {
@@ -74,25 +74,25 @@ public final class Wait<D> implements Step<D> {
         this.skippable = skippable;
     }
 
-    /// The same, with one more message that makes the saga compensate. Only before the pivot.
+    /// Returns a copy in which a message of this type makes the saga compensate. Only allowed before the pivot.
     public <M> Wait<D> orRefusal(Class<M> refusal, Function<M, Failure> reason) {
         return new Wait<>(name, limit, messages.withRefusal(refusal, reason), moves, continuesOnTimeout, skippable);
     }
 
-    /// The same, but this message changes the saga's data, as [Exchange#onReply] does.
+    /// Returns a copy in which this message changes the saga's data, as for [Exchange#onReply].
     public <M> Wait<D> onMessage(Class<M> message, BiFunction<D, M, D> update) {
         return new Wait<>(name, limit, messages.withUpdate(message, update), moves, continuesOnTimeout, skippable);
     }
 
-    /// The same, but each such message changes the saga's data, and the wait goes on until its new time. A time from
-    /// the data is read again, also by other waits. A duration begins anew.
+    /// Returns a copy in which each such message changes the saga's data and reschedules the wait. An end time that
+    /// comes from the data is recomputed, also by other waits. A duration restarts.
     ///
-    /// A message that comes early changes the data at once if the saga is in another wait, and otherwise when the
-    /// current steps have ended. One that comes after the last wait that it moves is ignored.
+    /// An early message changes the data at once if the saga is in another wait, and otherwise when the current
+    /// steps have ended. A message that arrives after the last wait that it moves is ignored.
     ///
-    /// @param update returns the new data, as for [Exchange#onReply]. If several waits name the message, only the
-    ///               function of the first one that has not ended is called
-    /// @throws IllegalArgumentException when such a message moves this wait already
+    /// @param update returns the new data, as for [Exchange#onReply]. If several waits declare the message, only
+    ///     the function of the first one that has not ended is called
+    /// @throws IllegalArgumentException if such a message already moves this wait
     public <M> Wait<D> movedBy(Class<M> message, BiFunction<D, M, D> update) {
         if (moves.keySet().stream().anyMatch(type -> ReplyTypes.overlap(type, message))) {
             throw new IllegalArgumentException("%s moves %s twice".formatted(message.getSimpleName(), name));
@@ -102,7 +102,7 @@ public final class Wait<D> implements Step<D> {
         return new Wait<>(name, limit, messages, more, continuesOnTimeout, skippable);
     }
 
-    /// The same, but the saga goes on when the message has not come in time.
+    /// Returns a copy in which the saga continues if the message does not arrive in time.
     public Wait<D> continueOnTimeout() {
         return new Wait<>(name, limit, messages, moves, true, skippable);
     }
@@ -114,7 +114,7 @@ public final class Wait<D> implements Step<D> {
         return continueOnTimeout();
     }
 
-    /// The same, but an operator may let the saga go on at once.
+    /// Returns a copy that an operator may skip, so that the saga continues at once.
     public Wait<D> skippable() {
         return new Wait<>(name, limit, messages, moves, continuesOnTimeout, true);
     }
@@ -129,7 +129,7 @@ public final class Wait<D> implements Step<D> {
         return StepKind.WAIT;
     }
 
-    /// The type of the message that lets the saga go on; empty when it waits for a time.
+    /// Returns the type of the awaited message, or empty if the step only waits for a time.
     public Optional<Class<?>> message() {
         return Optional.ofNullable(messages.success());
     }
@@ -139,7 +139,7 @@ public final class Wait<D> implements Step<D> {
         return moves().changesData(message);
     }
 
-    /// From `begin` to a hundred years later, in whole milliseconds.
+    /// Returns the end time in whole milliseconds, clamped to between `begin` and a hundred years later.
     Instant end(D data, Instant begin) {
         var end = Objects.requireNonNull(limit.end().apply(data, begin), () -> name + " has no time to wait until");
         var latest = begin.plus(LONGEST);
@@ -154,12 +154,12 @@ public final class Wait<D> implements Step<D> {
         return messages;
     }
 
-    /// None of them ends the wait.
+    /// Returns the message types that move the wait, with their updates. None of them ends the wait.
     ReplyTypes<D> moves() {
         return new ReplyTypes<>(null, Map.of(), moves);
     }
 
-    /// The types of the messages that end or move it.
+    /// Returns the types of the messages that end or move the wait.
     Set<Class<?>> signalTypes() {
         var types = messages.types();
         types.addAll(moves.keySet());

@@ -5,8 +5,8 @@ import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Applies the messages that [move a wait][Wait#movedBy]. The data must not change while a command may be sent again,
-/// so outside of waits such a message is kept until its stage ends.
+/// Applies the messages that [move a wait][Wait#movedBy]. The data must not change while a command may be resent, so
+/// outside a wait such a message is kept until the current stage ends.
 ///
 /// Lives for one call; not thread-safe.
 final class WaitMover<D> {
@@ -18,7 +18,7 @@ final class WaitMover<D> {
         this.decision = decision;
     }
 
-    /// Throws what the update or the time of a current wait throws.
+    /// Applies or keeps a message. Propagates exceptions from its update and from a current wait's time function.
     void signalled(SagaEvent.Replied signal) {
         var wait = waitMovedBy(signal.message()).orElse(null);
         if (wait == null) {
@@ -34,8 +34,8 @@ final class WaitMover<D> {
         }
     }
 
-    /// Call it between two stages. A message whose update throws is dropped, so that it does not fail the event that
-    /// has ended the stage.
+    /// Applies the kept messages; call it between two stages. A message whose update throws is dropped, so that it
+    /// does not fail the event that ended the stage.
     void applyEarlyMoves() {
         var messages = decision.saga().earlyMoves();
         if (!messages.isEmpty()) {
@@ -51,7 +51,7 @@ final class WaitMover<D> {
         }
     }
 
-    /// The first one that the saga is at, or may still reach.
+    /// Returns the first current or future wait that this message moves.
     private Optional<Wait<D>> waitMovedBy(Object message) {
         return definition.waits().stream()
                 .filter(wait -> wait.isMovedBy(message) && decision.failure().isNone())
@@ -75,7 +75,7 @@ final class WaitMover<D> {
         }
     }
 
-    /// A wait whose time is over, or that has called an operator, goes on only if its new end lies ahead.
+    /// Whether the wait must be rescheduled. One that has expired or escalated resumes only for a future end time.
     private boolean isAnotherEnd(Awaiting awaited, Instant end) {
         var isOver = awaited.dueAt() == null || awaited.isDue(decision.now());
         return isOver ? end.isAfter(decision.now()) : !end.equals(awaited.dueAt());

@@ -34,7 +34,7 @@ final class WaitStepHandler<D> {
                 .ifPresentOrElse(awaited -> sequencer.answered(awaited, signal.message()), () -> keep(signal, fitting));
     }
 
-    /// For each wait ahead, because any of them may be omitted.
+    /// Keeps an early signal for every matching future wait, because any of them may be omitted.
     private void keep(SagaEvent.Replied signal, List<String> waits) {
         var ahead = waits.stream()
                 .filter(wait -> decision.failure().isNone() && decision.status(wait) == StepStatus.PENDING)

@@ -1,7 +1,7 @@
-/// The saga engine: a declarative definition over a pure state machine. Event in, new state and commands out; nothing
-/// here knows Spring, Kafka, a database or the time of day.
+/// The saga engine: declarative definitions, and a pure state machine that maps an event to a new state and commands.
+/// Nothing here depends on Spring, Kafka, a database or a clock.
 ///
-/// Start with [SagaDefinition], then [SagaMachine], whose rules live in [SagaEventHandler], [OperationHandler] and
+/// Start with [SagaDefinition], then [SagaMachine], whose rules are in [SagaEventHandler], [OperationHandler] and
 /// [StepSequencer].
 @NullMarked
 package io.highwater.saga.engine;

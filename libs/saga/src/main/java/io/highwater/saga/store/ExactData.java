@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/// A saga's data with all that the column `data` drops. As `jsonb`, that sorts the keys of maps, expands exponents,
-/// and cannot hold a NUL.
+/// A saga's data, including the details that the `jsonb` column `data` loses: `jsonb` sorts the keys of maps, expands
+/// exponents, and cannot hold a NUL.
 ///
-/// @param json  as it was written
-/// @param types by JSON pointer, the classes of values in fields that declare none: a `Long` in a `Map<String, Object>`
-/// @param isLegacy whether the application's mapper has written it, as releases up to `a98b8572` do
+/// @param json the JSON exactly as it was written
+/// @param types the classes of values in untyped fields, such as a `Long` in a `Map<String, Object>`, by JSON pointer
+/// @param isLegacy whether the application's own mapper wrote the JSON, as versions before 1.0.0 did
 public record ExactData(String json, Map<String, String> types, boolean isLegacy) {
-    /// For [StoredSaga#exactData]: the column says it all.
+    /// The [StoredSaga#exactData] of a saga whose column `data` holds the data exactly.
     public static final ExactData IN_COLUMN = new ExactData("");
 
-    /// For [StoredSaga#exactData]: it is among the [ExactDataRows]. Earlier releases find that it matches no column.
+    /// The [StoredSaga#exactData] if the data is in [ExactDataRows]. Earlier releases ignore it as a mismatch.
     static final ExactData SET_ASIDE = new ExactData("null");
 
     public ExactData {
@@ -27,7 +27,7 @@ public record ExactData(String json, Map<String, String> types, boolean isLegacy
         this(json, Map.of(), false);
     }
 
-    /// [#IN_COLUMN] when the column was changed by hand, because then the column counts.
+    /// Returns this, or [#IN_COLUMN] if the column was edited manually, because the column then takes precedence.
     ExactData checkedAgainst(String column) {
         return isPlaceholder() || matches(column) ? this : IN_COLUMN;
     }

@@ -6,15 +6,15 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Keeps a saga's [ExactData] in `saga_element` while elements are awaited. Its usual place is the state, but that is
-/// written for the reply to each element, so it must not contain the list.
+/// Stores a saga's [ExactData] in `saga_element` while elements are awaited. It is normally part of the state, but the
+/// state is written for each element's reply, so it must not contain the list.
 ///
 /// Thread-safety: any thread.
 record ExactDataRows(JdbcClient jdbc, Tables tables) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final TypeReference<Map<String, String>> TYPES = new TypeReference<>() {};
 
-    /// Returns the saga with [ExactData#SET_ASIDE] in its place. The caller has the saga locked.
+    /// Stores the exact data, and replaces it with [ExactData#SET_ASIDE]. The caller must hold the saga's lock.
     StoredSaga setAside(StoredSaga saga) {
         var exact = saga.exactData();
         if (exact == null || exact.isPlaceholder()) {
@@ -29,7 +29,7 @@ record ExactDataRows(JdbcClient jdbc, Tables tables) {
         return saga.with(saga.data(), ExactData.SET_ASIDE, saga.replies());
     }
 
-    /// Undoes [#setAside] for a saga that has its data. Without a lock, the saga may have ended and lost the row.
+    /// Undoes [#setAside] once the data is loaded. Without a lock, the saga may have ended and the row be deleted.
     StoredSaga restore(StoredSaga saga) {
         if (!ExactData.SET_ASIDE.equals(saga.exactData())) {
             return saga;

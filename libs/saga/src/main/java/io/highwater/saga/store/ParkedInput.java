@@ -7,22 +7,22 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A message or a cancellation that waits in the database, for its saga or for an instance that has its definition.
+/// A message or cancellation that waits in the database for its saga, or for an instance that has its definition.
 ///
-/// @param envelope only its topic, key, type, cause and payload are stored
+/// @param envelope the message, of which only the topic, key, type, causation id and payload are stored
 public record ParkedInput(Kind kind, Address address, Envelope envelope) {
-    /// The names are stored.
+    /// The kind of a parked input. The names are stored in the database.
     public enum Kind {
-        /// The payload is the reason.
+        /// A cancellation, whose payload is the reason.
         CANCELLATION,
         REPLY,
-        /// A saga of another type may be meant. It counts only if it names a command of this one.
+        /// A reply that may be for a saga of another type. It applies only if it names a command of this saga.
         SHARED_REPLY,
-        /// Its reader did not know what it means to this type of saga. The address has only the type.
+        /// A message that the receiving instance has no route for. The address has only the saga type.
         UNREAD
     }
 
-    /// A saga by its id, or else by its type and business key.
+    /// Identifies a saga by its id or, if that is null, by its type and business key.
     public record Address(@Nullable UUID sagaId, String type, String businessKey) {
         public static Address of(UUID sagaId) {
             return new Address(sagaId, "", "");
@@ -42,7 +42,7 @@ public record ParkedInput(Kind kind, Address address, Envelope envelope) {
         return new ParkedInput(Kind.CANCELLATION, address, envelope("", "", "", "", reason.getBytes(UTF_8)));
     }
 
-    /// One that code has given, not a topic.
+    /// Creates the input for a signal that comes from application code rather than from a topic.
     public static ParkedInput signal(Address address, StoredSaga.Reply message) {
         return new ParkedInput(
                 Kind.REPLY,
@@ -50,7 +50,7 @@ public record ParkedInput(Kind kind, Address address, Envelope envelope) {
                 envelope("", "", message.type(), "", message.json().getBytes(UTF_8)));
     }
 
-    /// Of a cancellation.
+    /// Returns the reason of a cancellation.
     public String reason() {
         return new String(envelope.payload(), UTF_8);
     }

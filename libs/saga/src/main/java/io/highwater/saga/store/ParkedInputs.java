@@ -17,12 +17,12 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `saga_input`. Inputs are numbered in the order in which they were parked. To avoid deadlocks, lock a
-/// saga before its inputs.
+/// Accesses the table `saga_input`. Inputs are numbered in the order in which they were parked. To avoid deadlocks,
+/// lock a saga before its inputs.
 ///
 /// Thread-safety: any thread.
 public final class ParkedInputs {
-    /// Of an input `i` and a saga `s`.
+    /// SQL condition that input `i` is addressed to saga `s`.
     static final String IS_FOR_SAGA =
             "(i.saga_id = s.saga_id OR i.saga_type = s.type AND i.business_key = s.business_key)";
 
@@ -30,12 +30,12 @@ public final class ParkedInputs {
     private final Tables tables;
     private final BooleanSupplier canDefer;
 
-    /// Defers no input.
+    /// Creates an instance that never defers inputs.
     public ParkedInputs(DataSource database, Tables tables) {
         this(database, tables, () -> false);
     }
 
-    /// @param store resumes the deferred inputs of the sagas that it adds
+    /// @param store the store that resumes a saga's deferred inputs when it inserts the saga
     public ParkedInputs(DataSource database, Tables tables, SagaStore store) {
         this(database, tables, store::canDefer);
     }
@@ -46,16 +46,16 @@ public final class ParkedInputs {
         this.tables = tables;
     }
 
-    /// An input and its place in the order.
+    /// A parked input and its sequence number.
     public record Entry(long number, ParkedInput input) {}
 
-    /// @param sagaId null for an [unread][Kind#UNREAD] one
+    /// @param sagaId null for an [unread][Kind#UNREAD] input
     public record Deliverable(long number, @Nullable UUID sagaId) {}
 
-    /// So many inputs are held up.
+    /// A group of delayed inputs.
     ///
-    /// @param saga    their type, and their version if it is known
-    /// @param failure of one of them; null when none was tried
+    /// @param saga their saga type, and its version if known
+    /// @param failure the delivery failure of one of them; null if none has failed
     public record Held(long count, String saga, @Nullable String failure) {}
 
     public void add(ParkedInput input, Instant now) {
@@ -85,7 +85,7 @@ public final class ParkedInputs {
                 .single();
     }
 
-    /// Those of a saga up to this number, in their order. One that has failed comes only under its own number.
+    /// Locks and returns a saga's inputs up to `upTo`, in order. Skips failed inputs, except number `upTo` itself.
     public List<Entry> lock(UUID sagaId, long upTo) {
         return jdbc.sql(tables.in("""
             SELECT i.* FROM saga_input i JOIN saga_instance s ON %s
@@ -97,7 +97,7 @@ public final class ParkedInputs {
                 .list();
     }
 
-    /// Removes one. Empty when another transaction was faster.
+    /// Deletes and returns an input. Returns empty if another transaction has already deleted it.
     public Optional<Entry> take(long number) {
         return jdbc.sql(tables.in("DELETE FROM saga_input WHERE n = ? RETURNING *"))
                 .param(number)
@@ -105,7 +105,7 @@ public final class ParkedInputs {
                 .optional();
     }
 
-    /// The first of those that an instance with these versions and routes can deliver.
+    /// Returns the oldest inputs that an instance with these versions and routes can deliver.
     public List<Deliverable> deliverable(
             Set<Version> versions, Set<SharedRoutes.Route> routes, Instant now, int limit) {
         return jdbc.sql(tables.in("""
@@ -127,10 +127,10 @@ public final class ParkedInputs {
                 .list();
     }
 
-    /// Puts off one whose delivery has failed: for as long as it has waited, from a second to five minutes. Does
-    /// nothing if another transaction is delivering it.
+    /// Postpones an input whose delivery failed by as long as it has been parked, from one second to five minutes.
+    /// Does nothing if another transaction is delivering it.
     ///
-    /// @param failure null when the input is not at fault; then later ones do not pass it
+    /// @param failure the error, or null if the input did not cause it; later inputs then do not overtake it
     public void postpone(long number, @Nullable String failure, Instant now) {
         jdbc.sql(tables.in("""
             UPDATE saga_input SET failure = left(:failure, 500),
@@ -150,7 +150,7 @@ public final class ParkedInputs {
         postpone(number, failure, now);
     }
 
-    /// Those that were parked before then, unless they only wait for their saga to start.
+    /// Counts the inputs parked before this time, except those that only wait for their saga to start.
     public List<Held> held(Instant before) {
         return jdbc.sql(tables.in("""
             SELECT count(*), coalesce(s.type || ' version ' || s.version, saga_type) AS saga, min(failure) AS failure
@@ -161,9 +161,9 @@ public final class ParkedInputs {
                 .list();
     }
 
-    /// Deletes those that were parked before then and still have no saga, or that no definition reads any more.
+    /// Deletes the inputs parked before this time that still have no saga, or that no definition reads any more.
     ///
-    /// @return how many
+    /// @return the number of deleted inputs
     public int deleteUnclaimed(Instant before) {
         return jdbc.sql(tables.in("""
             DELETE FROM saga_input WHERE n = ANY (ARRAY(
@@ -176,16 +176,16 @@ public final class ParkedInputs {
                 .update();
     }
 
-    /// Leaves inputs that were parked before then, and whose saga has not started, out of the scans. The start resumes
-    /// them, unless it was under way when they were parked. So they are looked at again whenever their
-    /// age has doubled. Needs a transaction.
+    /// Excludes inputs from scans if they were parked before `before` and their saga has not started. The saga's
+    /// start resumes them, unless it was in progress when they were parked. They are therefore checked again
+    /// whenever their age has doubled. Needs a transaction.
     ///
-    /// @param keep the age at which they are looked at in any case
+    /// @param keep the age at which an input is checked again at the latest
     public void deferEarly(Instant before, Instant now, Duration keep) {
         if (!canDefer.getAsBoolean()) {
             return;
         }
-        // Locked first: a start then comes after this transaction, or the next statement sees it.
+        // Lock first, so that a concurrent start either waits for this transaction or is seen by the update.
         var numbers = jdbc.sql(tables.in("""
             SELECT n FROM %s WHERE parked_at < ? AND kind <> 'UNREAD' AND s.saga_id IS NULL
             FOR UPDATE OF i SKIP LOCKED\
@@ -206,7 +206,7 @@ public final class ParkedInputs {
         }
     }
 
-    /// Returns the deferred inputs whose time has come to the scans.
+    /// Includes deferred inputs in scans again once their deferral has expired.
     public void resumeDue(Instant now) {
         if (canDefer.getAsBoolean()) {
             jdbc.sql(tables.in("""
@@ -216,8 +216,8 @@ public final class ParkedInputs {
         }
     }
 
-    /// The inputs `i` that are not deferred, each with its saga `s`. The limit makes that a look-up for each input,
-    /// whatever the planner believes of this mostly empty table.
+    /// Returns SQL that joins the non-deferred inputs `i` to their sagas `s`. The `LIMIT` forces one lookup per
+    /// input, whatever the planner estimates for this mostly empty table.
     private String withSagas() {
         var inputs = canDefer.getAsBoolean() ? "(SELECT * FROM saga_input WHERE deferred_until IS NULL)" : "saga_input";
         return "%s i LEFT JOIN LATERAL (SELECT * FROM saga_instance s WHERE %s LIMIT 1) s ON true"

@@ -14,15 +14,15 @@ import java.util.regex.Pattern;
 final class SagaColumns {
     static final String SAGA = "saga_id, type, version, outline, business_key, data, state, traceparent, updated_at";
 
-    /// The same, but the data of a saga with a `ForEach` step is empty. It contains the list, and most replies do not
-    /// need it.
+    /// The columns of [#SAGA], but with empty data for a saga with a `ForEach` step. That data contains the list,
+    /// and most replies do not need it.
     static final String SAGA_WITHOUT_LISTS =
             SAGA.replace("data", "CASE WHEN outline LIKE '%[*]%' THEN '' ELSE data::text END AS data");
 
     static final String SELECT_SAGA = "SELECT " + SAGA + " FROM saga_instance ";
 
-    /// Whether a saga has [released][SagaStore#releaseKey] the key `:key`. The range is for the index: in the next 500
-    /// years an id begins with 0, and collations sort digits either one by one or as numbers.
+    /// SQL condition that a saga has [released][SagaStore#releaseKey] the key `:key`. The range enables the index:
+    /// ids begin with 0 for the next 500 years, and collations sort digits either one by one or as numbers.
     static final String HAD_KEY =
             "business_key > :key || ' 0' AND business_key < :key || ' 999999999' AND business_key = :key || ' ' || saga_id";
 
@@ -30,7 +30,7 @@ final class SagaColumns {
 
     private SagaColumns() {}
 
-    /// A row of [#SELECT_SAGA].
+    /// Maps a row of [#SELECT_SAGA].
     static StoredSaga saga(ResultSet row, int number) throws SQLException {
         return saga(row, false);
     }
@@ -54,7 +54,7 @@ final class SagaColumns {
                 exact == null || data.isEmpty() ? exact : exact.checkedAgainst(data));
     }
 
-    /// Without the id that [SagaStore#releaseKey] has appended.
+    /// Returns the business key without the id that [SagaStore#releaseKey] appends.
     static String businessKey(ResultSet row) throws SQLException {
         var key = row.getString("business_key");
         var suffix = " " + row.getString("saga_id");
@@ -69,12 +69,12 @@ final class SagaColumns {
         return time.atOffset(ZoneOffset.UTC);
     }
 
-    /// A reason may come from anybody, and must not stop its saga by the one character that PostgreSQL refuses.
+    /// Replaces NUL, which PostgreSQL rejects, so that a string from outside cannot block its saga.
     static String text(String text) {
         return text.replace('\0', '\uFFFD');
     }
 
-    /// The same for JSON.
+    /// Replaces escaped NUL characters in JSON, which `jsonb` rejects.
     static String json(String json) {
         return JSON_ESCAPE.matcher(json).replaceAll(escape -> escape.group(1).length() > 1 ? "\uFFFD" : "$0");
     }

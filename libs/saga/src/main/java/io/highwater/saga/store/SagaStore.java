@@ -29,10 +29,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Writes sagas. What it reads stays locked until the end of the caller's transaction.
+/// Writes sagas, and locks those that it reads until the caller's transaction ends.
 ///
-/// While a listener handles a batch, changes wait for its end and are written together. A saga that is read again
-/// before that is written first.
+/// While a listener handles a batch, changes are buffered and written together at its end. They are flushed earlier if
+/// a changed saga is read again.
 ///
 /// Thread-safety: any thread.
 public final class SagaStore {
@@ -60,7 +60,7 @@ public final class SagaStore {
     private static final int WITH_PARKING = 3;
     private static final int WITH_DEFERRAL = 4;
 
-    /// What has waited for a new saga is delivered by the next scan.
+    /// SQL that resumes the deferred inputs of a new saga, so that the next scan delivers them.
     private static final String RESUME_INPUTS =
             ", resumed AS (UPDATE saga_input i SET deferred_until = NULL FROM s WHERE " + ParkedInputs.IS_FOR_SAGA
                     + ")";
@@ -72,7 +72,7 @@ public final class SagaStore {
     private final BatchWriter<SqlParameterSource> states = new BatchWriter<>(this::update);
     private final BatchWriter<Line> timelines = new BatchWriter<>(this::insert);
 
-    /// 0 before the first look.
+    /// The version of the database schema; 0 until it is first queried.
     private volatile int schemaVersion;
 
     public SagaStore(DataSource database) {
@@ -88,9 +88,9 @@ public final class SagaStore {
 
     private record Line(UUID sagaId, TimelineEntry entry) {}
 
-    /// Adds a saga, unless its type and business key have one. Waits for a transaction that is adding the same.
+    /// Inserts a saga unless one with its type and business key exists. Waits for a concurrent insert of that key.
     ///
-    /// @return whether it was added
+    /// @return whether the saga was inserted
     public boolean add(StoredSaga saga) {
         var row = columnsOf(saga)
                 .addValue("type", saga.type())
@@ -113,7 +113,7 @@ public final class SagaStore {
                 .single();
     }
 
-    /// A saga with a `ForEach` step comes without its data: see [#withData].
+    /// Locks and returns a saga. The data of a saga with a `ForEach` step is not loaded; see [#withData].
     public Optional<StoredSaga> lock(UUID sagaId) {
         if (changed().contains(sagaId)) {
             states.flush();
@@ -128,7 +128,7 @@ public final class SagaStore {
         var params = Map.of("type", type, "key", businessKey);
         var exists = tables.in("SELECT EXISTS (SELECT FROM saga_instance WHERE %s)".formatted(HAS_KEY));
         Optional<StoredSaga> saga;
-        // A statement that has waited while the key passed to a new saga finds neither the old row nor the new one.
+        // A statement that waited for the lock while the key passed to a new saga finds neither row, so retry.
         do {
             saga = current(locking(HAS_KEY).params(params));
         } while (saga.isEmpty()
@@ -136,7 +136,7 @@ public final class SagaStore {
         return saga;
     }
 
-    /// Loads the data of a saga that the caller has locked, if the lock has left it out.
+    /// Loads the data of a saga that the caller has locked, if the locking query omitted it.
     public StoredSaga withData(StoredSaga saga) {
         if (!saga.data().isEmpty()) {
             return saga;
@@ -149,14 +149,14 @@ public final class SagaStore {
         return exactRows.restore(saga.with(data, exact == null ? null : exact.checkedAgainst(data), saga.replies()));
     }
 
-    /// What to store for a saga that waits for elements, so that its state stays small. The caller has it locked.
+    /// Moves the exact data out of the state of a locked saga that awaits elements, to keep the state small.
     public StoredSaga setExactDataAside(StoredSaga saga) {
         return exactRows.setAside(saga);
     }
 
-    /// Frees the business key of an ended saga, which the caller has locked, and drops what is parked under that key.
-    /// The row gets its id appended to the key, because running instances of earlier releases need the unique
-    /// constraint as it is.
+    /// Frees the business key of an ended saga, which the caller has locked, and deletes the inputs parked under
+    /// that key. The saga id is appended to the row's key, because running instances of earlier releases rely on
+    /// the existing unique constraint.
     public void releaseKey(StoredSaga ended) {
         if (canPark()) {
             jdbc.sql(tables.in("DELETE FROM saga_input WHERE saga_type = ? AND business_key = ?"))
@@ -168,7 +168,7 @@ public final class SagaStore {
                 .update();
     }
 
-    /// The id of the saga that has sent this command, among those that had the business key before this one.
+    /// Returns the id of the earlier saga with the same business key that this command belongs to, if any.
     public Optional<UUID> predecessorWith(UUID commandId, StoredSaga saga) {
         return jdbc
                 .sql(tables.in(SagaColumns.SELECT_SAGA + "WHERE type = :type AND " + SagaColumns.HAD_KEY))
@@ -182,9 +182,9 @@ public final class SagaStore {
                 .findFirst();
     }
 
-    /// Locks a saga without waiting.
+    /// Tries to lock a saga without waiting.
     ///
-    /// @return its last committed state if another transaction has it locked; else empty
+    /// @return the saga as last committed if another transaction holds its lock; otherwise empty
     public Optional<StoredSaga> lockedByOther(ParkedInput.Address address) {
         var condition = address.sagaId() == null ? HAS_KEY : "saga_id = :id";
         return jdbc.sql(tables.in(SagaColumns.SELECT_SAGA + """
@@ -197,8 +197,8 @@ public final class SagaStore {
                 .optional();
     }
 
-    /// Locks a saga if that is possible within this time. Either way the caller's transaction goes on,
-    /// with its settings.
+    /// Waits up to `limit` to lock a saga. In either case the caller's transaction continues, with its
+    /// `lock_timeout` unchanged.
     public void awaitLock(UUID sagaId, Duration limit) {
         jdbc.sql(tables.in("""
             DO $wait$ DECLARE usual text := current_setting('lock_timeout'); BEGIN
@@ -210,12 +210,12 @@ public final class SagaStore {
             """.formatted(limit.toMillis(), sagaId))).update();
     }
 
-    /// Whether the tables of [ParkedInputs] and [SharedRoutes] are there. Tables made by hand may lack them.
+    /// Whether the tables of [ParkedInputs] and [SharedRoutes] exist. A manually managed schema may lack them.
     public boolean canPark() {
         return schemaVersion == 0 ? lookForParking() : schemaVersion >= WITH_PARKING;
     }
 
-    /// As [#canPark], but asks the database again if they were missing.
+    /// Checks like [#canPark], but queries the database again if the tables were missing.
     public boolean lookForParking() {
         if (schemaVersion < WITH_PARKING) {
             schemaVersion = new Catalog(jdbc, tables).versionOf(SCHEMA);
@@ -223,7 +223,7 @@ public final class SagaStore {
         return schemaVersion >= WITH_PARKING;
     }
 
-    /// Whether those tables had the column for [ParkedInputs#deferEarly] when they were found.
+    /// Whether `saga_input` had the column for [ParkedInputs#deferEarly] when the table was detected.
     boolean canDefer() {
         return canPark() && schemaVersion >= WITH_DEFERRAL;
     }
@@ -241,7 +241,7 @@ public final class SagaStore {
                         .single();
     }
 
-    /// By version, since when the first of its sagas is due.
+    /// Returns the earliest due time of each version that has due sagas.
     public Map<Version, Instant> dueSince(Instant now) {
         var due = new HashMap<Version, Instant>();
         jdbc.sql(tables.in("SELECT type, version, min(wake_at) FROM saga_instance WHERE wake_at <= ? GROUP BY 1, 2"))
@@ -252,12 +252,12 @@ public final class SagaStore {
         return due;
     }
 
-    /// The saga that is due for the longest time, passing over those that others have locked.
+    /// Locks the saga that has been due the longest, skipping locked sagas, and returns its id.
     public Optional<UUID> lockNextDue(Instant now) {
         return lockNextDue(now, dueSince(now).keySet());
     }
 
-    /// The same among the sagas of these versions.
+    /// Locks the saga of these versions that has been due the longest, skipping locked sagas, and returns its id.
     public Optional<UUID> lockNextDue(Instant now, Set<Version> versions) {
         return jdbc.sql(tables.in("""
             SELECT saga_id FROM saga_instance WHERE wake_at <= :now
@@ -282,13 +282,13 @@ public final class SagaStore {
         states.add(List.of(columnsOf(after).addValue("data", data, Types.VARCHAR)));
     }
 
-    /// Adds to a saga's timeline.
+    /// Appends entries to a saga's timeline.
     public void note(UUID sagaId, List<TimelineEntry> entries) {
         timelines.add(entries.stream().map(entry -> new Line(sagaId, entry)).toList());
     }
 
-    /// Adds to the timeline of a saga that may not exist, unless only entries of this kind have followed the same
-    /// text. Needs no lock.
+    /// Appends a timeline entry, unless the latest consecutive entries of its kind include the same detail. Does
+    /// nothing if the saga does not exist. Needs no lock.
     public void noteOnce(UUID sagaId, TimelineEntry entry) {
         jdbc.sql(tables.in("""
             INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
@@ -305,21 +305,21 @@ public final class SagaStore {
                 .update();
     }
 
-    /// Writes the changes that wait for the end of a listener's batch.
+    /// Writes the changes that are buffered until the end of a listener's batch.
     public void flush() {
         states.flush();
         timelines.flush();
     }
 
-    /// Notes that an input was parked for a saga that the caller has locked. A transaction that waits for this lock
-    /// gets the changed row, but its snapshot lacks the input.
+    /// Marks a locked saga's row as having a parked input. A transaction that waits for the lock sees the updated
+    /// row, but its snapshot lacks the input.
     public void markParked(UUID sagaId) {
         jdbc.sql(tables.in("UPDATE saga_instance SET failed_turns = greatest(failed_turns, 1) WHERE saga_id = ?"))
                 .param(sagaId)
                 .update();
     }
 
-    /// Puts off a due saga whose transaction failed: by a second, and twice as long each time, up to five minutes.
+    /// Postpones a due saga whose transaction failed, with a back-off that doubles from 1 second to 5 minutes.
     public void postpone(UUID sagaId, Instant now) {
         jdbc.sql(tables.in("""
             UPDATE saga_instance SET failed_turns = failed_turns + 1,
@@ -331,7 +331,7 @@ public final class SagaStore {
                 .update();
     }
 
-    /// Those of these sagas that were [put off][#postpone] at least so often since they last moved.
+    /// Returns the given sagas that were [postponed][#postpone] at least `times` times since they last advanced.
     public Set<UUID> postponedAmong(Set<UUID> sagaIds, int times) {
         return Set.copyOf(jdbc.sql(tables.in(
                         "SELECT saga_id FROM saga_instance WHERE saga_id = ANY (:ids) AND failed_turns >= :times"))
@@ -355,7 +355,7 @@ public final class SagaStore {
         return postponedAmong(sagaIds, times);
     }
 
-    /// Hides a due saga, which the caller has locked, from the scans until then or until it moves.
+    /// Hides a due saga, which the caller has locked, from scans until this time or its next state change.
     public void wakeAt(UUID sagaId, Instant time) {
         jdbc.sql(tables.in("UPDATE saga_instance SET wake_at = ? WHERE saga_id = ?"))
                 .params(SagaColumns.time(time), sagaId)
@@ -370,12 +370,12 @@ public final class SagaStore {
                 .update();
     }
 
-    /// Deletes the oldest sagas that ended before then, with their timelines.
+    /// Deletes the oldest sagas that ended before this time, with their timelines.
     ///
-    /// @return how many; fewer than `limit` when none is left
+    /// @return the number of deleted sagas; less than `limit` if none is left
     public int deleteEndedBefore(Instant before, int limit) {
         new Catalog(jdbc, tables).requireOwn(SCHEMA);
-        // Ids begin with the time, so the search ends at the first one that is kept.
+        // Ids begin with a timestamp, so the index scan ends at the first id to keep.
         return jdbc.sql(tables.in("""
             DELETE FROM saga_instance WHERE saga_id = ANY (ARRAY(
                 SELECT saga_id FROM saga_instance
@@ -410,8 +410,8 @@ public final class SagaStore {
         return SagaColumns.saga(row, row.getBoolean("has_parked"));
     }
 
-    /// The sagas that this thread's transaction has changed. One too many costs only a query, so inner transactions
-    /// and savepoints need no care.
+    /// Returns the ids of the sagas changed in this thread's transaction. A surplus id only costs a query, so inner
+    /// transactions and savepoints need no special handling.
     private Set<UUID> changed() {
         if (TransactionSynchronizationManager.getResource(this) instanceof Changed changed) {
             return changed.sagaIds;
@@ -431,7 +431,7 @@ public final class SagaStore {
                 .addValue("status", state.status().name())
                 .addValue("step", awaited.isEmpty() ? "" : awaited.getFirst().step())
                 .addValue("reason", SagaColumns.text(state.failure().reason()))
-                // As text: for a null of no known type, Spring would ask the database which type it wants.
+                // Bound as text: for an untyped null, Spring would query the database for the parameter's type.
                 .addValue("wakeAt", state.wakeUp().map(Instant::toString).orElse(null), Types.VARCHAR)
                 .addValue("now", SagaColumns.time(saga.updatedAt()));
     }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Reads sagas, for applications and operators. Takes no locks. A transaction sees what it has changed.
+/// Reads sagas for applications and operators, without locking them. A transaction sees its own changes.
 ///
 /// Thread-safety: any thread.
 public final class SagaViews {
@@ -48,11 +48,11 @@ public final class SagaViews {
         this.exactRows = new ExactDataRows(jdbc, tables);
     }
 
-    /// Which sagas to find; whatever is empty does not restrict.
+    /// The criteria for finding sagas. An empty criterion matches all sagas.
     ///
-    /// @param step          only sagas that wait for this step, or for one of its elements
-    /// @param startedBefore only sagas that started before then
-    /// @param after         the last saga of the page before
+    /// @param step matches sagas that await this step, or one of its elements
+    /// @param startedBefore matches sagas that started before this time
+    /// @param after the id of the last saga on the previous page
     public record Filter(
             Set<SagaStatus> states,
             Optional<String> businessKey,
@@ -80,14 +80,12 @@ public final class SagaViews {
             Instant startedAt,
             Instant updatedAt) {}
 
-    /// The sagas in one state.
+    /// The number of sagas with one status.
     ///
-    /// @param oldest when the first of them started
+    /// @param oldest the start time of the oldest of these sagas
     public record Load(long count, Instant oldest) {}
 
-    /// Sagas that have not ended, and that started under the same definition.
-    ///
-    /// @param oldest the first of them
+    /// A group of sagas that have not ended and that started under the same definition, with its oldest saga.
     public record Cohort(long count, StoredSaga oldest) {}
 
     public Optional<StoredSaga> get(UUID sagaId) {
@@ -98,7 +96,7 @@ public final class SagaViews {
                 .map(exactRows::restore);
     }
 
-    /// The latest one, if the key was [reused][io.highwater.saga.Sagas#startIfNotRunning].
+    /// Returns the saga with this key: the latest if it was [reused][io.highwater.saga.Sagas#startIfNotRunning].
     public Optional<StoredSaga> get(String type, String businessKey) {
         return select(SagaColumns.SELECT_SAGA + "WHERE type = :type AND business_key = :key")
                 .param("type", type)
@@ -108,7 +106,7 @@ public final class SagaViews {
                 .map(exactRows::restore);
     }
 
-    /// Oldest first.
+    /// Returns a saga's timeline, oldest entry first.
     public List<TimelineEntry> timeline(UUID sagaId) {
         return select("SELECT at, what, actor, step, detail FROM saga_log WHERE saga_id = :id ORDER BY n")
                 .param("id", sagaId)
@@ -121,11 +119,11 @@ public final class SagaViews {
                 .list();
     }
 
-    /// Youngest first.
+    /// Returns the sagas that match the filter, newest first.
     public List<Summary> find(Filter filter) {
         var conditions = new Conditions();
         if (!filter.states().isEmpty()) {
-            // No parameter: a plan for any state could not use the small indexes of what is not completed.
+            // Inlined, because a generic plan could not use the partial indexes on sagas that are not completed.
             conditions.add(filter.states().stream()
                     .sorted()
                     .map("'%s'"::formatted)
@@ -146,7 +144,7 @@ public final class SagaViews {
         });
         filter.startedBefore().ifPresent(time -> {
             conditions.add("started_at < :before", "before", SagaColumns.time(time));
-            // An id is made just before its saga starts. So the search can begin there, not at the youngest saga.
+            // An id is generated just before its saga starts, so this bound lets the scan skip newer sagas.
             conditions.add("saga_id < :nextId", "nextId", UuidV7.firstAt(time.plusMillis(1)));
         });
         filter.after().ifPresent(id -> conditions.add("saga_id < :after", "after", id));
@@ -160,7 +158,7 @@ public final class SagaViews {
                 .list();
     }
 
-    /// The sagas that have not ended, by state.
+    /// Counts the sagas that have not ended, by status.
     public Map<SagaStatus, Load> load() {
         var load = new EnumMap<SagaStatus, Load>(SagaStatus.class);
         select("SELECT status, count(*), min(started_at) FROM saga_instance WHERE %s GROUP BY status"
@@ -173,7 +171,7 @@ public final class SagaViews {
         return load;
     }
 
-    /// The sagas that have not ended, by type, version and steps.
+    /// Groups the sagas that have not ended by type, version and steps.
     public List<Cohort> cohorts() {
         return cohorts("""
             SELECT saga_instance.*, count FROM saga_instance JOIN (
@@ -184,8 +182,8 @@ public final class SagaViews {
             """.formatted(NOT_ENDED));
     }
 
-    /// The sagas that have not ended, by type, version and the name of a field that has a value in their data. Only
-    /// the 1,000 largest groups, because the keys of maps count as names.
+    /// Groups the sagas that have not ended by type, version and the name of each non-null field in their data.
+    /// Returns only the 1,000 largest groups, because map keys count as field names.
     public List<Cohort> cohortsByField() {
         return cohorts("""
             SELECT saga_instance.*, count FROM saga_instance JOIN (

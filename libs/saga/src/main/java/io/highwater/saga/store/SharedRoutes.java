@@ -7,7 +7,7 @@ import java.util.Set;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `saga_route`: what the definitions of all instances read.
+/// Accesses the table `saga_route`, which lists the message types that the definitions of all instances read.
 ///
 /// Thread-safety: any thread.
 public final class SharedRoutes {
@@ -19,7 +19,7 @@ public final class SharedRoutes {
         this.tables = tables;
     }
 
-    /// Sagas of a type read messages of this name on this topic.
+    /// A message type that a saga type reads from a topic.
     public record Route(String sagaType, String topic, String messageType) {}
 
     public Set<Route> all() {
@@ -28,7 +28,7 @@ public final class SharedRoutes {
                 .set();
     }
 
-    /// Sorted, so that instances that start together do not deadlock.
+    /// Upserts a version's routes in sorted order, so that instances that start together do not deadlock.
     public void announce(Version version, List<Route> routes, Instant now) {
         jdbc.sql(tables.in("""
             INSERT INTO saga_route (saga_type, version, topic, message_type, seen_at)
@@ -44,7 +44,7 @@ public final class SharedRoutes {
                 .update();
     }
 
-    /// Forgets the routes that were last announced before then, unless sagas of their version still run.
+    /// Deletes the routes that were last announced before this time, unless sagas of their version still run.
     public void deleteUnused(Instant before) {
         jdbc.sql(tables.in("""
             DELETE FROM saga_route WHERE ctid = ANY (ARRAY(

@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes and reads the JSON of the column `state`. Stored sagas have this shape, so fields may only be added.
+/// The JSON format of the column `state`. Stored sagas have this format, so fields may only be added.
 ///
-/// @param awaiting  the most urgent of the awaited commands; null when the saga has ended
+/// @param awaiting the most urgent of the awaited commands; null if the saga has ended
 /// @param alongside the other awaited commands
-/// @param hold      `NONE`, `SUSPENDED` or `NEEDS_OPERATOR`
-/// @param wakeAt    the earliest time at which a command is due
-/// @param replies   absent when there are none
-/// @param exactData empty when the column `data` says it all; absent when an earlier release has written the saga
+/// @param hold `NONE`, `SUSPENDED` or `NEEDS_OPERATOR`
+/// @param wakeAt the earliest time at which a command is due
+/// @param replies the stored replies; absent if there are none
+/// @param exactData empty if the column `data` holds the data exactly; absent if an earlier release wrote the saga
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record StateJson(
         List<StepState> steps,
@@ -36,13 +36,12 @@ record StateJson(
         @Nullable Instant wakeAt,
         @Nullable Map<String, StoredSaga.Reply> replies,
         @Nullable Exact exactData) {
-    /// Not the application's, whose settings may change.
+    /// A separate mapper, because the settings of the application's mapper may change.
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /// @param dueAt    a single one is due at `wakeAt`, if there is one
-    /// @param notBegun the real values of a step that has failed to begin. Earlier releases would take
-    ///                 it for begun, and end its wait or skip its condition. They see a held step instead,
-    ///                 and call an operator
+    /// @param dueAt the due time; for a single awaited command, `wakeAt` takes precedence if present
+    /// @param notBegun the real values of a step that failed to begin. Earlier releases would treat it as begun,
+    ///     and end its wait or skip its condition. They see a held step instead, and escalate to an operator
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Awaited(
             Leg leg,
@@ -61,7 +60,7 @@ record StateJson(
         }
     }
 
-    /// See [ExactData].
+    /// The stored form of [ExactData].
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Exact(@Nullable String json, @Nullable Map<String, String> types) {
         ExactData toExactData() {

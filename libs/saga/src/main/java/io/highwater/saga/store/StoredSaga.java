@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A saga as it is stored.
 ///
-/// @param version     of the definition that it started with
-/// @param outline     of that definition; empty when it was not recorded
-/// @param data        what its commands are built from, as JSON; empty if [SagaStore#lock(UUID)] has left it out
-/// @param traceparent trace in which it started; empty when it was not traced
-/// @param replies     see [io.highwater.saga.engine.Saga#replies]
-/// @param hasParked   whether parked inputs may wait for it, as of its lock; false when it was only read
-/// @param exactData   null when the data is [legacy][ExactData#isLegacy]
+/// @param version the version of the definition that the saga started with
+/// @param outline the outline of that definition; empty if it was not recorded
+/// @param data the saga's data as JSON; empty if [SagaStore#lock(UUID)] did not load it
+/// @param traceparent the trace in which the saga started; empty if it was not traced
+/// @param replies see [io.highwater.saga.engine.Saga#replies]
+/// @param hasParked whether the saga may have had parked inputs when it was locked; false if read without a lock
+/// @param exactData null if the data is [legacy][ExactData#isLegacy]
 public record StoredSaga(
         UUID id,
         String type,
@@ -32,7 +32,7 @@ public record StoredSaga(
         replies = Map.copyOf(replies);
     }
 
-    /// Without exact data.
+    /// Creates a saga without exact data.
     public StoredSaga(
             UUID id,
             String type,
@@ -48,7 +48,7 @@ public record StoredSaga(
         this(id, type, version, outline, businessKey, data, state, traceparent, updatedAt, replies, hasParked, null);
     }
 
-    /// At its start.
+    /// Creates a saga without replies, parked inputs or exact data.
     public StoredSaga(
             UUID id,
             String type,
@@ -62,10 +62,10 @@ public record StoredSaga(
         this(id, type, version, outline, businessKey, data, state, traceparent, updatedAt, Map.of(), false);
     }
 
-    /// @param type its name on the wire
+    /// @param type the reply's `@MessageType` name
     public record Reply(String type, String json) {}
 
-    /// What its data is read from.
+    /// Returns the JSON to deserialize: the exact data if there is any, and otherwise the column `data`.
     public ExactData fullData() {
         return exactData == null || exactData.isPlaceholder()
                 ? new ExactData(data, Map.of(), exactData == null)

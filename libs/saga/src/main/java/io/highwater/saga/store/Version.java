@@ -2,9 +2,9 @@ package io.highwater.saga.store;
 
 import java.util.Set;
 
-/// Names a definition.
+/// Identifies a saga definition by its type and version number.
 public record Version(String type, int number) {
-    /// `trip version 2`. Queries compare this text.
+    /// Returns a string such as `trip version 2`. SQL queries rely on this format.
     @Override
     public String toString() {
         return type + " version " + number;

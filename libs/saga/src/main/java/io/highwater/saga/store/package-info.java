@@ -1,4 +1,4 @@
-/// Sagas and their timelines in PostgreSQL, by JDBC in the caller's transaction.
+/// Stores sagas and their timelines in PostgreSQL, using JDBC in the caller's transaction.
 @NullMarked
 package io.highwater.saga.store;
 

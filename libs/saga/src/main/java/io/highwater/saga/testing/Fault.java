@@ -2,15 +2,15 @@ package io.highwater.saga.testing;
 
 import io.highwater.saga.engine.Leg;
 
-/// What goes wrong with one command, wait or local step of a saga.
+/// A simulated failure of one command, wait or local step of a saga.
 public sealed interface Fault {
     Leg leg();
 
-    /// The name of the step, that of an element such as `book-hotel[0]`, or
+    /// Returns the name of the step, an element's name such as `book-hotel[0]`, or
     /// [io.highwater.saga.engine.SagaDefinition#REJECTION].
     String step();
 
-    /// The step is refused with a message of this type; a local one with such an exception.
+    /// The step is refused with a message of this type or, for a local step, with an exception of this type.
     record Refused(String step, Class<?> reply) implements Fault {
         @Override
         public Leg leg() {
@@ -26,14 +26,14 @@ public sealed interface Fault {
         }
     }
 
-    /// The participant is down until the saga has ended or calls an operator. Then it replies. For as long, the
-    /// message of a wait does not come, and local code fails.
+    /// The participant is down until the saga ends or escalates to an operator, and then replies. For the same
+    /// period, a wait's message does not arrive, or a local step fails.
     record Down(Leg leg, String step) implements Fault {}
 
-    /// The first reply is lost, or the first run of local code is rolled back.
+    /// The first reply is lost, or the first attempt of a local step is rolled back.
     record ReplyLost(Leg leg, String step) implements Fault {}
 
-    /// The message of a wait comes right after the saga's start.
+    /// The message of a wait arrives right after the saga starts.
     record Early(String step) implements Fault {
         @Override
         public Leg leg() {

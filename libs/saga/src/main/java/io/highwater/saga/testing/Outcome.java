@@ -8,13 +8,13 @@ import io.highwater.saga.engine.TimelineEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How one run of a saga ended.
+/// The result of one simulated run of a saga.
 ///
-/// @param faults   what went wrong in it
-/// @param status   `COMPLETED` or `REJECTED`
-/// @param failure  why it was rejected, or [Failure#NONE]
-/// @param commands in the order in which they were first sent, each once
-/// @param data     the saga's at its end
+/// @param faults the faults that were injected
+/// @param status `COMPLETED` or `REJECTED`
+/// @param failure why the saga was rejected, or [Failure#NONE]
+/// @param commands the distinct commands, in the order in which they were first sent
+/// @param data the saga's final data
 public record Outcome(
         List<Fault> faults,
         SagaStatus status,
@@ -28,7 +28,7 @@ public record Outcome(
         timeline = List.copyOf(timeline);
     }
 
-    /// Without the data.
+    /// Creates an outcome whose data is null.
     public Outcome(
             List<Fault> faults,
             SagaStatus status,
@@ -46,7 +46,7 @@ public record Outcome(
                         && entry.detail().equals(leg.name()));
     }
 
-    /// The messages of the [#commands].
+    /// Returns the messages of the [#commands].
     public List<Object> messages() {
         return commands.stream().map(Command::message).toList();
     }
@@ -61,7 +61,7 @@ public record Outcome(
         return timeline.stream().anyMatch(entry -> entry.what() == TimelineEntry.What.OPERATOR_NEEDED);
     }
 
-    /// Short, for the message of a failed assertion.
+    /// Returns a short summary for assertion messages.
     @Override
     public String toString() {
         return "%s under %s, after %s".formatted(status, faults, messages());

@@ -23,17 +23,17 @@ import tools.jackson.databind.json.JsonMapper;
 /// }
 /// ```
 ///
-/// A run throws an [AssertionError] that names its faults when
+/// A run throws an [AssertionError] that names its faults if
 ///
-/// - a part of the data is lost: it is stored as JSON and loaded for each function;
-/// - a function of the definition throws, or a command differs when it is sent again;
+/// - a part of the data is lost in the JSON round trip that precedes each function call;
+/// - a function of the definition throws, or a command differs when it is resent;
 /// - a command or a reply has no `@MessageType`;
-/// - a reply would not find its saga by the definition's routes;
+/// - the definition's routes would not deliver a reply to its saga;
 /// - the code of a local step throws anything but a refusal;
 /// - the saga does not end.
 ///
-/// The clock starts at 2026-01-01T00:00Z. Local code really runs, so give the definition fakes. Conditions see this
-/// test's data: make a tester for each case.
+/// The clock starts at 2026-01-01T00:00Z. Local steps are really executed, so build the definition with fakes.
+/// Conditions are evaluated on the tester's data, so create a tester for each case.
 ///
 /// Thread-safety: none. The same calls give the same outcomes.
 public final class SagaTester<D> {
@@ -55,37 +55,37 @@ public final class SagaTester<D> {
         this.storage = new SimulatedStorage<>(definition, null);
     }
 
-    /// For a saga that starts with this key and data.
+    /// Creates a tester for a saga that starts with this business key and data.
     public static <D> SagaTester<D> of(SagaDefinition<D> definition, String businessKey, D data) {
         return new SagaTester<>(definition, businessKey, storage -> data);
     }
 
-    /// For data that an earlier release has stored as this JSON. It is migrated and checked as a running saga's is.
+    /// Creates a tester from JSON that an earlier release stored. It is migrated and checked as in a running saga.
     public static <D> SagaTester<D> ofStored(SagaDefinition<D> definition, String businessKey, String json) {
         return new SagaTester<>(definition, businessKey, storage -> storage.load(json));
     }
 
-    /// The application's mapper. Without it, data that Jackson's defaults cannot read at all only gets a warning.
+    /// Sets the application's mapper. Without it, data that the default mapper cannot read only causes a warning.
     public SagaTester<D> jsonMapper(JsonMapper mapper) {
         storage = new SimulatedStorage<>(definition, mapper);
         return this;
     }
 
-    /// One possible reply to commands of this type. Give each command its success and each of its refusals; the
-    /// definition tells which is which. `reply` may be called at any time, so it must have no effects.
+    /// Registers a possible reply to commands of this type. Register each command's success and all its refusals;
+    /// the definition distinguishes them. `reply` may be called at any time, so it must have no side effects.
     public <C> SagaTester<D> replies(Class<C> commandType, Function<C, Object> reply) {
         participants.add(commandType, reply);
         return this;
     }
 
-    /// A message from outside. Give each wait its message and each of its refusals. A message that moves a wait is
-    /// optional: it comes right after the wait has begun, or under [Fault.Early] after the saga's start.
+    /// Registers a signal. Register each wait's message and all its refusals. A message that moves a wait is
+    /// optional: it arrives right after the wait begins or, under [Fault.Early], after the saga starts.
     public SagaTester<D> signals(Object message) {
         participants.addExample(message);
         return this;
     }
 
-    /// What a local step throws when it is refused. Give one for each of its refusals.
+    /// Registers the exception with which a local step is refused. Register one for each refusal type.
     public SagaTester<D> refusesWith(RuntimeException exception) {
         participants.addExample(exception);
         return this;
@@ -93,7 +93,7 @@ public final class SagaTester<D> {
 
     /// Runs the saga to its end. Without faults, every step succeeds.
     ///
-    /// @throws AssertionError also when the saga never gets to the step of a fault
+    /// @throws AssertionError if a check fails, or the saga never reaches the step of a fault
     public Outcome run(Fault... faults) {
         var run = play(List.of(faults));
         var outcome = run.outcome();
@@ -105,11 +105,11 @@ public final class SagaTester<D> {
         return outcome;
     }
 
-    /// Runs the saga without a fault, with each [Fault] of each step, and with each pair of them. So each
-    /// compensation fails in each way, after each failure that leads to it.
+    /// Runs the saga without a fault, with each [Fault] of each step, and with each pair of faults. Each
+    /// compensation thus fails in every way, after every failure that leads to it.
     ///
-    /// Only the first five elements of a step fail, because the pairs grow with the square of their number.
-    /// [#run] takes a fault for any element.
+    /// Only the first five elements of a step get faults, because the number of pairs grows quadratically. [#run]
+    /// accepts a fault for any element.
     public List<Outcome> runUnderEveryFailure() {
         var faultless = play(List.of());
         var outcomes = new ArrayList<>(List.of(faultless.outcome()));
@@ -130,7 +130,7 @@ public final class SagaTester<D> {
     private SimulatedRun<D> play(List<Fault> faults) {
         try {
             var saga = new Saga<>(SAGA_ID, businessKey, data.apply(storage));
-            storage.copyData(saga.data()); // A start checks it, even if no function reads it.
+            storage.copyData(saga.data()); // A real start checks the data, even if no function reads it.
             return new SimulatedRun<>(definition, storage, saga, participants, faults).toTheEnd();
         } catch (RuntimeException e) {
             throw new AssertionError("%s fails under %s: %s".formatted(definition, faults, e.getMessage()), e);

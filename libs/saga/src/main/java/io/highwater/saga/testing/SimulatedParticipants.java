@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// The replies, messages from outside and exceptions that a test has given.
+/// The replies, signals and exceptions that a test has registered.
 final class SimulatedParticipants {
     private final List<Reply> replies = new ArrayList<>();
     private final List<Object> examples = new ArrayList<>();
@@ -23,7 +23,7 @@ final class SimulatedParticipants {
         return List.copyOf(examples);
     }
 
-    /// @throws IllegalStateException when the test has given none
+    /// @throws IllegalStateException if the test has registered no signal or exception of this type
     Object exampleOf(Class<?> type) {
         var method = Throwable.class.isAssignableFrom(type) ? "refusesWith" : "signals";
         return examples.stream()
@@ -33,7 +33,7 @@ final class SimulatedParticipants {
                         "the test lacks %s(new %s(…))".formatted(method, type.getSimpleName())));
     }
 
-    /// @throws IllegalStateException when the test has given none of this type
+    /// @throws IllegalStateException if the test has registered no reply of this type for the command
     Object replyTo(Object command, Class<?> replyType) {
         return replies.stream()
                 .filter(reply -> reply.commandType().isInstance(command))

@@ -28,11 +28,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.util.ReflectionUtils;
 
-/// One saga from its start to its end, under some faults. Time passes only when no message is under way.
+/// Simulates one saga from start to end under the given faults. Time advances only when no message is in flight.
 final class SimulatedRun<D> {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-    /// A participant that is down is asked as often as the timing says, which may be without end.
+    /// Bounds a run, because the retry policy may resend a command to an unavailable participant almost forever.
     private static final int MAX_EVENTS = 100_000;
 
     private final SagaDefinition<D> definition;
@@ -71,7 +71,7 @@ final class SimulatedRun<D> {
         apply(started);
     }
 
-    /// What the saga has begun, in that order.
+    /// Returns the tasks that the saga has begun, in order.
     Set<Task> tasks() {
         return begun;
     }
@@ -106,7 +106,7 @@ final class SimulatedRun<D> {
         throw new IllegalStateException("it is still %s after %s events".formatted(state.status(), MAX_EVENTS));
     }
 
-    /// The operator also asks for a missing message from outside.
+    /// Simulates an operator who retries the saga, and has the missing signals sent again.
     private void retry() {
         apply((Moved) machine.operate(saga, state, new Operation(Operation.Action.RETRY, "test", "stuck"), now));
         awaited().filter(task -> task.kindIn(definition) == StepKind.WAIT).forEach(underWay::add);
@@ -120,7 +120,7 @@ final class SimulatedRun<D> {
         answer(task);
     }
 
-    /// Each message of the test moves a wait once, even if several waits take it.
+    /// Delivers the registered messages that move this wait. Each is sent once, even if several waits accept it.
     private void move(Task task) {
         var due = unsent.stream().filter(it -> task.isMovedBy(it, definition)).toList();
         unsent.removeAll(due);
@@ -142,7 +142,7 @@ final class SimulatedRun<D> {
                 });
     }
 
-    /// Code whose transaction would be rolled back is not called: a test's fakes have no rollback.
+    /// Runs a local step. Code that would be rolled back is not called, because a test's fakes cannot roll back.
     private void run(Supplier<D> code) {
         var task = awaited().findFirst().orElseThrow();
         var refusal = refusalOf(task).map(participants::exampleOf);

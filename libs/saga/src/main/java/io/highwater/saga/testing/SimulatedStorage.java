@@ -13,11 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Stores and loads as the library does, without a database.
+/// Performs the library's JSON round trip of saga data, without a database.
 final class SimulatedStorage<D> implements Copier<D> {
     private static final Logger LOG = LoggerFactory.getLogger(SagaTester.class);
 
-    /// With the modules on the class path, as in Spring Boot.
+    /// The default mapper, which registers the Jackson modules on the class path, as Spring Boot does.
     private static final SagaJson DEFAULT_JSON =
             new SagaJson(JsonMapper.builder().findAndAddModules().build(), false);
 
@@ -51,7 +51,7 @@ final class SimulatedStorage<D> implements Copier<D> {
         return copyOf(message, () -> JsonCopier.copyMessage(json, message));
     }
 
-    /// What the default mapper cannot read at all may only need a module of the application.
+    /// Returns a copy, or the original if the default mapper fails, since it may only lack an application module.
     private <T> T copyOf(T value, Supplier<T> copy) {
         try {
             return copy.get();
@@ -69,7 +69,7 @@ final class SimulatedStorage<D> implements Copier<D> {
         }
     }
 
-    /// Commands are built from copies, and not every class has an `equals`.
+    /// Whether two commands are equal. Also compares their fields, because a class may not implement `equals`.
     boolean isSame(Object command, Object repeated) {
         return command.equals(repeated) || json.differences(command, repeated).isEmpty();
     }

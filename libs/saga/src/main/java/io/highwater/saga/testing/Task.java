@@ -16,12 +16,12 @@ record Task(Leg leg, String step) {
         return new Task(fault.leg(), fault.step());
     }
 
-    /// The rejection is sent as a retriable step is.
+    /// Returns the kind of the step. The rejection counts as a retriable step.
     StepKind kindIn(SagaDefinition<?> definition) {
         return definition.step(step).map(Step::kind).orElse(StepKind.RETRIABLE);
     }
 
-    /// That of its element; 0 for a step without elements.
+    /// Returns the element's index, or 0 for a step without elements.
     int indexIn(SagaDefinition<?> definition) {
         return ElementName.parse(step)
                 .filter(element -> definition.elementTypes().containsKey(element.step()))
@@ -29,7 +29,7 @@ record Task(Leg leg, String step) {
                 .orElse(0);
     }
 
-    /// The type of the message that it waits for from outside, if it does.
+    /// Returns the type of the signal that this task waits for, if any.
     Optional<Class<?>> signalIn(SagaDefinition<?> definition) {
         return waitIn(definition).flatMap(Wait::message);
     }
@@ -42,9 +42,9 @@ record Task(Leg leg, String step) {
         return definition.step(step).map(it -> it.unconditional() instanceof Wait<?> wait ? wait : null);
     }
 
-    /// What can go wrong with it.
+    /// Returns the faults that can be injected into this task.
     ///
-    /// @param messages those that the test has given
+    /// @param messages the signals that the test has registered
     List<Fault> faultsIn(SagaDefinition<?> definition, List<Object> messages) {
         var faults = new ArrayList<Fault>();
         if (leg == Leg.ACTION) {

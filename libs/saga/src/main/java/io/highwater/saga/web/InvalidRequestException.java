@@ -13,12 +13,12 @@ import org.springframework.validation.FieldError;
 import org.springframework.web.bind.MethodArgumentNotValidException;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
 
-/// A request is refused because of one field.
+/// Thrown to reject a request because of one field.
 final class InvalidRequestException extends RuntimeException {
-    /// Enough to recognise it; a problem is no echo of a megabyte.
+    /// Limit for a rejected value in the response: enough to recognize it without echoing a large input.
     private static final int MAX_VALUE_CHARS = 100;
 
-    /// Validators find violations in any order. This one is the same each time: missing, too long, unstorable.
+    /// Sorts violations, which validators report in any order: missing, then too long, then containing a NUL.
     private static final Comparator<MessageSourceResolvable> BY_MESSAGE =
             Comparator.comparing(error -> String.valueOf(error.getDefaultMessage()));
 
@@ -27,8 +27,8 @@ final class InvalidRequestException extends RuntimeException {
     private final String reason;
     private final transient @Nullable Object value;
 
-    /// @param reason follows the name of the field
-    /// @param value  as it was sent
+    /// @param reason the text that follows the field's name in the message
+    /// @param value the rejected value
     InvalidRequestException(HttpStatus status, String field, String reason, @Nullable Object value) {
         super(field + " " + reason, null, false, false);
         this.status = status;
@@ -37,7 +37,7 @@ final class InvalidRequestException extends RuntimeException {
         this.value = reason.equals(Text.MISSING) ? null : value;
     }
 
-    /// For the first of these fields that is wrong.
+    /// Creates the exception for the first invalid field, in the order of `fields`.
     static InvalidRequestException of(MethodArgumentNotValidException e, List<String> fields) {
         var first = Collections.min(
                 e.getFieldErrors(),
@@ -46,9 +46,9 @@ final class InvalidRequestException extends RuntimeException {
         return invalid(first.getField(), first, first.getRejectedValue());
     }
 
-    /// For the first parameter that is wrong.
+    /// Creates the exception for the first invalid parameter.
     ///
-    /// @param nameInTheQuery of a parameter of the method
+    /// @param nameInTheQuery maps the name of a method parameter to that of its query parameter
     static InvalidRequestException of(HandlerMethodValidationException e, UnaryOperator<String> nameInTheQuery) {
         var first = Collections.min(
                 e.getParameterValidationResults(),
@@ -58,7 +58,7 @@ final class InvalidRequestException extends RuntimeException {
         return invalid(name, Collections.min(first.getResolvableErrors(), BY_MESSAGE), first.getArgument());
     }
 
-    /// As RFC 9457 says, with the list `violations`.
+    /// Returns an RFC 9457 problem detail with the additional list `violations`.
     ProblemDetail problem() {
         var violation = new LinkedHashMap<String, Object>();
         violation.put("field", field);

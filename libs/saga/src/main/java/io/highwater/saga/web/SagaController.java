@@ -39,10 +39,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.method.annotation.HandlerMethodValidationException;
 
-/// Serves the REST endpoints with which operators find sagas and act on them. Each action needs a reason and ends up in
-/// the saga's timeline; it is answered with the saga as it is then.
+/// Serves the REST endpoints with which operators find sagas and act on them. Each action needs a reason, is recorded
+/// in the saga's timeline, and returns the updated saga.
 ///
-/// The exception handlers are this controller's own. What Spring cannot read at all is left to the application's.
+/// The exception handlers apply only to this controller. Requests that Spring cannot parse go to the application's.
 @RestController
 @RequestMapping("${highwater.saga.endpoints.path:/sagas}")
 class SagaController {
@@ -50,7 +50,7 @@ class SagaController {
     private static final int MAX_LIMIT = 500;
     private static final String BAD_LIMIT = "must be between 1 and " + MAX_LIMIT;
 
-    /// A hundred years: far older than any saga, and still a time the database knows.
+    /// Upper limit of `olderThan`: a hundred years, older than any saga and within the database's timestamp range.
     private static final Duration OLDEST = Duration.ofDays(36_500);
 
     private final Sagas sagas;
@@ -67,8 +67,8 @@ class SagaController {
         this.clock = clock;
     }
 
-    /// @param state     one or more states; all when absent
-    /// @param olderThan only sagas that started at least so long ago, `PT5M` or `5m`
+    /// @param state one or more states; all if absent
+    /// @param olderThan the minimum time since the saga started, such as `PT5M` or `5m`
     @GetMapping
     SagaPage find(
             @RequestParam(defaultValue = "") Set<SagaStatus> state,
@@ -87,7 +87,7 @@ class SagaController {
                     @Min(value = 1, message = BAD_LIMIT)
                     @Max(value = MAX_LIMIT, message = BAD_LIMIT)
                     int limit) {
-        // Spring reads a blank as the absence of a state.
+        // Spring converts a blank state to null.
         if (state.stream().anyMatch(Objects::isNull)) {
             throw new InvalidRequestException(
                     HttpStatus.BAD_REQUEST, "state", "must be some of " + Arrays.toString(SagaStatus.values()), null);
@@ -114,7 +114,7 @@ class SagaController {
                 businessKeyName);
     }
 
-    /// A route of its own, so that access to what may be personal data can be guarded and is logged.
+    /// Returns a saga's data. It may be personal, so it has a separate route that can be secured and is logged.
     @GetMapping("/{sagaId}/data")
     SagaDataResource data(@PathVariable UUID sagaId, @Nullable Principal login) {
         var saga = views.get(sagaId).orElseThrow(() -> unknown(sagaId));
@@ -153,7 +153,6 @@ class SagaController {
         return operate(sagaId, request.operation(Action.COMPENSATE, login));
     }
 
-    /// Goes on without the awaited reply.
     @PostMapping("/{sagaId}/skip-step")
     SagaResource skipStep(
             @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {

@@ -5,5 +5,5 @@ import java.util.UUID;
 
 /// The data of a saga.
 ///
-/// @param data its JSON as it is stored, before any migration
+/// @param data the JSON as it is stored, before any migration
 record SagaDataResource(UUID sagaId, @JsonRawValue Object data) {}

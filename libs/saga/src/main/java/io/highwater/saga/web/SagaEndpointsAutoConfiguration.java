@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.ClassUtils;
 
-/// The operator endpoints, for an application that asks for them.
+/// Auto-configures the operator endpoints if `highwater.saga.endpoints.enabled` is true.
 @AutoConfiguration(after = SagaAutoConfiguration.class)
 @ConditionalOnBooleanProperty("highwater.saga.endpoints.enabled")
 @ConditionalOnBean(Sagas.class)
@@ -32,7 +32,7 @@ public final class SagaEndpointsAutoConfiguration {
     private static final String VALIDATORS = "classpath:META-INF/services/jakarta.validation.spi.ValidationProvider";
 
     SagaEndpointsAutoConfiguration(ResourceLoader resources) {
-        // Without a validator, Spring would let every request pass.
+        // Without a validator, Spring would skip the validation of requests.
         if (!ClassUtils.isPresent(MVC, resources.getClassLoader())
                 || !resources.getResource(VALIDATORS).exists()) {
             throw new SetupException("The saga endpoints need Spring MVC and Jakarta Validation: add"
@@ -41,7 +41,7 @@ public final class SagaEndpointsAutoConfiguration {
         }
     }
 
-    /// Apart, so that the check above runs without these classes.
+    /// A separate configuration, so that the constructor's class path check can run without MVC and validation.
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = {MVC, "jakarta.validation.Validator"})
     static final class Controller {
@@ -60,7 +60,7 @@ public final class SagaEndpointsAutoConfiguration {
         }
     }
 
-    /// For applications with springdoc, which cannot see the name of the business key.
+    /// Adds the configured name of the business key to the OpenAPI schemas, because springdoc cannot detect it.
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(GlobalOpenApiCustomizer.class)
     static final class Description {

@@ -9,11 +9,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/// The body of an operator's action.
+/// The request body of an operator's action.
 ///
-/// @param reason   why
-/// @param operator name of the operator, for a request without a login; "operator" when absent
-/// @param step     act only if the saga waits for this step; whatever it waits for when absent
+/// @param reason the justification, which is recorded in the timeline
+/// @param operator the operator's name, used if the request has no principal; "operator" if absent
+/// @param step the step that the saga must be awaiting; any step if absent
 record SagaOperationRequest(
         @NotNull(message = Text.MISSING) @Size(max = 1_000, message = Text.TOO_LONG) @Text(blank = false)
         String reason,
@@ -23,7 +23,7 @@ record SagaOperationRequest(
 
         @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text @Nullable
         String step) {
-    /// Of several wrong fields, the first of these is reported. Also for a [SagaSignalRequest].
+    /// The order that selects which of several invalid fields is reported, also for a [SagaSignalRequest].
     static final List<String> FIELDS = List.of("type", "step", "operator", "reason");
 
     Operation operation(Operation.Action action, @Nullable Principal login) {
@@ -34,7 +34,7 @@ record SagaOperationRequest(
         return login == null ? Objects.requireNonNullElse(operator, "operator") : nameOf(login);
     }
 
-    /// Cut to what the timeline holds.
+    /// Returns the principal's name, truncated to the width of the timeline's `actor` column.
     private static String nameOf(Principal login) {
         String name = login.getName();
         if (name == null || name.isBlank()) {

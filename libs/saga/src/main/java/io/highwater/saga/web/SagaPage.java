@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A page of sagas, youngest first.
+/// A page of sagas, newest first.
 ///
-/// @param nextCursor for the next page; absent on the last one
+/// @param nextCursor the cursor of the next page; absent on the last page
 record SagaPage(List<SagaSummary> items, @Nullable String nextCursor) {
     /// One saga of the list.
     ///
-    /// @param businessKey one field, under the name that the application has chosen
+    /// @param businessKey a single entry, keyed by the configured name of the business key
     record SagaSummary(
             UUID sagaId,
             String type,
@@ -40,7 +40,7 @@ record SagaPage(List<SagaSummary> items, @Nullable String nextCursor) {
         }
     }
 
-    /// Of `found`, which holds one saga more than `limit` when there are more pages.
+    /// Creates a page from `found`, which has one saga more than `limit` if there is a next page.
     static SagaPage of(List<Summary> found, int limit, String businessKeyName) {
         var items = found.stream()
                 .limit(limit)

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /// One saga with its steps and its timeline.
 ///
-/// @param businessKey one field, under the name that the application has chosen
-/// @param wakeAt      when it acts by itself; absent while it only waits for others
-/// @param traceId     trace in which it started; empty when it was not traced
-/// @param awaiting    the command whose reply is awaited, the most urgent of several; absent when the saga has ended
-/// @param alongside   the other awaited commands, where steps run in parallel
-/// @param signals     the types of the messages that its current and later waits take
+/// @param businessKey a single entry, keyed by the configured name of the business key
+/// @param wakeAt when the saga's next timer is due; absent if no timer is running
+/// @param traceId the trace in which the saga started; empty if it was not traced
+/// @param awaiting the command whose reply is awaited, the most urgent of several; absent if the saga has ended
+/// @param alongside the other awaited commands, if steps run in parallel
+/// @param signals the message types that the saga's current and later waits accept
 record SagaResource(
         UUID sagaId,
         String type,
@@ -47,15 +47,15 @@ record SagaResource(
         List<TimelineEntry> timeline) {
     /// An awaited command, and how often it was sent.
     ///
-    /// @param topic of the command; absent for a wait, a local step, or a version that is not defined
+    /// @param topic the command's topic; absent for a wait, a local step, or a version that is not defined
     record AwaitingResource(
             String step, String leg, int attempt, @Nullable String topic) {}
 
     /// One step's kind and progress.
     ///
-    /// @param kind absent when the saga's version is no longer defined
-    /// @param topic of its command; absent then too, and for a step without a command
-    /// @param elements of a `ForEach` step that has begun, in their order
+    /// @param kind absent if the saga's version is not defined
+    /// @param topic the command's topic; absent if the version is not defined, or the step sends no command
+    /// @param elements the element ranges of a `ForEach` step that has begun, in order
     record StepResource(
             String name,
             @Nullable StepKind kind,
@@ -63,10 +63,7 @@ record SagaResource(
             @Nullable String topic,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ElementsResource> elements) {}
 
-    /// Adjacent elements of a step that are in the same state.
-    ///
-    /// @param first index in the step's list, from 0
-    /// @param last inclusive
+    /// Adjacent elements of a step that are in the same state, by zero-based index. `last` is inclusive.
     record ElementsResource(int first, int last, StepStatus state) {}
 
     static SagaResource of(
@@ -118,7 +115,7 @@ record SagaResource(
                 .toList();
     }
 
-    /// The outline tells a range from a step with such a name, also where the definition is gone.
+    /// Parses an element range. The outline distinguishes it from a step with such a name, without the definition.
     private static Optional<ElementRange> rangeOf(StepState state, StoredSaga saga) {
         return ElementRange.parse(state.name()).filter(range -> saga.outline().contains(range.step() + "[*]"));
     }
@@ -131,7 +128,7 @@ record SagaResource(
         return definition == null ? null : definition.topicOf(leg, step).orElse(null);
     }
 
-    /// The second part of `00-<trace id>-<span id>-<flags>`.
+    /// Extracts the trace id from `00-<trace id>-<span id>-<flags>`.
     private static String traceId(String traceparent) {
         var parts = traceparent.split("-", -1);
         return parts.length == 4 ? parts[1] : "";

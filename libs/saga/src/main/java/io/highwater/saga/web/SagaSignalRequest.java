@@ -17,12 +17,12 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The body of an operator's signal.
+/// The request body of an operator's signal.
 ///
-/// @param type     the message's name on the wire: `Approved.v1`
-/// @param message  its payload; `{}` when absent
-/// @param reason   why
-/// @param operator name of the operator, for a request without a login; "operator" when absent
+/// @param type the message's `@MessageType` name, such as `Approved.v1`
+/// @param message the payload; `{}` if absent
+/// @param reason the justification, which is recorded in the timeline
+/// @param operator the operator's name, used if the request has no principal; "operator" if absent
 record SagaSignalRequest(
         @NotNull(message = Text.MISSING) @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text(blank = false)
         String type,
@@ -34,10 +34,10 @@ record SagaSignalRequest(
 
         @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text(blank = false) @Nullable
         String operator) {
-    /// What the outbox takes as a payload.
+    /// The maximum payload size that the outbox accepts.
     private static final int MAX_MESSAGE_BYTES = 900_000;
 
-    /// By the rules of a listener.
+    /// Decodes the message by the same rules as a listener.
     Object read(PayloadReader payloads, Class<?> as) {
         var payload = Objects.toString(message, "{}").getBytes(StandardCharsets.UTF_8);
         if (payload.length > MAX_MESSAGE_BYTES) {

@@ -10,7 +10,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.jspecify.annotations.Nullable;
 
-/// Text that PostgreSQL can store, or none.
+/// Constrains a string to characters that PostgreSQL can store. Null is valid.
 @Constraint(validatedBy = Text.Check.class)
 @Target({ElementType.FIELD, ElementType.PARAMETER})
 @Retention(RetentionPolicy.RUNTIME)
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
     String MISSING = "must be given";
     String TOO_LONG = "must have at most {max} characters";
 
-    /// Whether it may be blank. Unlike `@NotBlank`, this leaves it optional.
+    /// Whether the string may be blank. Unlike with `@NotBlank`, null stays valid if this is false.
     boolean blank() default true;
 
     String message() default "must not hold a NUL character";
@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 
     Class<? extends Payload>[] payload() default {};
 
-    /// The validator.
     final class Check implements ConstraintValidator<Text, String> {
         private boolean mayBeBlank;
 

@@ -1,4 +1,4 @@
-/// What operators see and do over HTTP. Off unless `highwater.saga.endpoints.enabled` is set.
+/// The HTTP endpoints for operators, which are disabled unless `highwater.saga.endpoints.enabled` is true.
 @NullMarked
 package io.highwater.saga.web;
 

@@ -7,18 +7,17 @@ import java.util.random.RandomGeneratorFactory;
 
 /// Decides what happens next in a simulated world.
 interface Chooser {
-    /// A number from 0 to `options - 1`; 0 is the ordinary course of things.
+    /// Returns a number from 0 to `options - 1`, where 0 is the choice without a fault.
     int choose(int options);
 
-    /// Chooses by a seed, which also decides how good the network is: from one to nine times of ten the ordinary
-    /// course.
+    /// Returns a seeded random chooser. The seed also sets how often the fault-free choice is forced: 10% to 90%.
     static Chooser random(long seed) {
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         int ordinary = random.nextInt(1, 10);
         return options -> random.nextInt(10) < ordinary ? 0 : random.nextInt(options);
     }
 
-    /// Goes through every sequence of choices: call [#next] after each run until it says false.
+    /// Enumerates every sequence of choices. Call [#next] after each run until it returns false.
     final class Exhaustive implements Chooser {
         private final List<int[]> path = new ArrayList<>();
         private int position;
@@ -31,7 +30,7 @@ interface Chooser {
             return path.get(position++)[0];
         }
 
-        /// Moves to the next sequence; false when all were played.
+        /// Advances to the next sequence, and returns false if none is left.
         boolean next() {
             position = 0;
             while (!path.isEmpty()) {

@@ -10,8 +10,8 @@ import java.util.HashSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Steps for each element on two instances, over a bad network. The rules are in [SimulatedTour]. `-Dsim.seed=` replays
-/// one random run, and `-Dsim.seeds=` sets their number.
+/// Simulates `ForEach` steps on two instances over an unreliable network. The invariants are in [SimulatedTour].
+/// `-Dsim.seed=` replays one random run, and `-Dsim.seeds=` sets the number of runs.
 class ForEachSimulationTest {
     @Test
     void inRandomSchedulesEachElementTakesEffectOnceOrIsCompensatedOnce() {

@@ -79,7 +79,7 @@ class ForEachTest {
         assertThat(timeline).extracting(TimelineEntry::step).containsExactly("", "stay[0]", "stay[1]");
     }
 
-    /// The participant library relies on this layout.
+    /// The participant library relies on this layout of the command id.
     @Test
     void theIdOfAnElementsCommandEndsWithItsIndex() {
         start(TOUR, stays().step(stay()));

@@ -156,7 +156,7 @@ class MovedWaitTest {
         return wait.movedBy(Postponed.class, (trip, it) -> trip.plus(String.valueOf(Integer.parseInt(it.days()))));
     }
 
-    /// The 10th of January, plus the days that follow the traveller's name.
+    /// Returns January 10, plus the numbers of days that are appended to the traveller's name.
     private static Instant departure(Trip trip) {
         return day(10
                 + Stream.of(trip.traveller().split("\\+"))

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What operators can do, and when.
+/// Tests which operator actions are allowed in which state, and their effects.
 class OperationTest {
     private final SagaDriver trip = SagaDriver.started();
 

@@ -27,7 +27,7 @@ import io.highwater.saga.engine.TripSaga.TicketPrinted;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// A room and a car are booked side by side, after the seat; the ticket and the map are sent side by side.
+/// Tests parallel steps: a room and a car are booked after the seat, and the ticket and the map are sent together.
 class ParallelStepsTest {
     private final SagaDriver trip = new SagaDriver(TripSaga.parallel(TripSaga.TIMING)).replied(new SeatBooked());
 

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/// Plays events to one saga under a clock of its own, and remembers what went out.
+/// Applies events to one saga under a simulated clock, and records its commands and timeline.
 final class SagaDriver {
     final SagaMachine<Trip> machine;
     Saga<Trip> saga = TripSaga.saga();
@@ -35,7 +35,7 @@ final class SagaDriver {
         return new SagaDriver(TripSaga.TIMING);
     }
 
-    /// Each reply names the command that was sent last as its cause.
+    /// Applies the replies, each with the most recent command's id as its causation id.
     SagaDriver replied(Object... replies) {
         for (var reply : replies) {
             on(new SagaEvent.Replied(reply, lastCommand().id()));
@@ -51,7 +51,7 @@ final class SagaDriver {
         return on(new SagaEvent.Replied(reply, causedBy));
     }
 
-    /// Lets the time of the next wake-up come, `times` times.
+    /// Advances the clock to the next deadline and fires it, `times` times.
     SagaDriver silentFor(int times) {
         for (int i = 0; i < times; i++) {
             now = state.wakeUp().orElseThrow();
@@ -70,7 +70,7 @@ final class SagaDriver {
         return this;
     }
 
-    /// At each of its next attempts.
+    /// Fails the next `times` attempts of the local step.
     SagaDriver codeThrew(int times, RuntimeException thrown) {
         for (int i = 0; i < times; i++) {
             now = state.wakeUp().orElseThrow();
@@ -108,7 +108,7 @@ final class SagaDriver {
         return sent.getLast();
     }
 
-    /// The commands sent so far, and forgets them.
+    /// Returns and clears the commands sent so far.
     List<Object> takeSent() {
         var messages = sent.stream().map(Command::message).toList();
         sent.clear();

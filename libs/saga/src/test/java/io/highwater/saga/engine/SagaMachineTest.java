@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// What answers and their absence do. Operators: [OperationTest].
+/// Tests the effects of replies and timeouts. Operator actions are covered by [OperationTest].
 class SagaMachineTest {
     private final SagaDriver trip = SagaDriver.started();
 

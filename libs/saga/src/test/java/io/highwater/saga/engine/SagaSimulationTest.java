@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Sagas against simulated participants over a bad network: all schedules with few faults, and random ones with many.
-/// The rules are in [SimulatedWorld]. `-Dsim.seed=` replays one random run, `-Dsim.seeds=` sets their number,
-/// `-Dsim.faults=` how many faults every schedule may have: one fewer where steps run side by side, which has many
-/// more schedules.
+/// Runs sagas against simulated participants over an unreliable network: all schedules with few faults, and random ones
+/// with many. The invariants are in [SimulatedWorld]. `-Dsim.seed=` replays one random run, and `-Dsim.seeds=` sets the
+/// number of runs. `-Dsim.faults=` sets the faults per exhaustive schedule, which is one fewer for parallel steps,
+/// because they have many more schedules.
 @ParameterizedClass
 @ValueSource(ints = {1, 2, 3})
 class SagaSimulationTest {

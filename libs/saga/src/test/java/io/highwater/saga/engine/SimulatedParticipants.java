@@ -19,8 +19,8 @@ import io.highwater.saga.engine.TripSaga.TripCommand;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The other side of the trip saga, as participants have to be: idempotent, and with a fence, so that a cancel that
-/// overtakes its booking blocks it.
+/// The participants of the trip saga. As required of real ones, they are idempotent, and a compensation that overtakes
+/// its booking blocks it.
 final class SimulatedParticipants {
     enum Effect {
         DONE,
@@ -35,7 +35,7 @@ final class SimulatedParticipants {
         this.chooser = chooser;
     }
 
-    /// Handles a command, whether for the first time or again, and answers.
+    /// Handles a new or repeated command, and returns the reply.
     Object handle(TripCommand command) {
         return switch (command) {
             case BookSeat _ -> act("seat", true, new SeatBooked());
@@ -51,7 +51,7 @@ final class SimulatedParticipants {
         };
     }
 
-    /// Local code has no fence, and is not idempotent. Returns false for a refusal.
+    /// Runs a local step, which unlike a command must never be repeated or overtaken. Returns false for a refusal.
     boolean run(Leg leg, String step, boolean mayRefuse) {
         if (effects.get(step) != (leg == Leg.ACTION ? null : Effect.DONE)) {
             throw new AssertionError("the %s of %s runs when it is %s".formatted(leg, step, effects.get(step)));

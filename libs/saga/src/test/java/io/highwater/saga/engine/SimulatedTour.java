@@ -22,15 +22,15 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// One [TourSaga], two instances that take turns at its stored state, its participants, and a network between them. A
-/// [Chooser] picks the faults. Checks the rules at each decision and at the end.
+/// Simulates one [TourSaga] with two instances that share its stored state, its participants, and a network. A
+/// [Chooser] picks the faults. The invariants are checked at each decision and at the end.
 final class SimulatedTour {
     enum Fault {
         LOST,
         DOUBLED,
-        /// The youngest message overtakes the others.
+        /// The newest message overtakes the others.
         REORDERED,
-        /// Timers fire while messages are under way, so these are late.
+        /// Timers fire while messages are in flight, so the messages arrive late.
         LATE,
         /// A reply names a command that was not sent yet.
         EARLY,
@@ -58,7 +58,7 @@ final class SimulatedTour {
     private final Chooser chooser;
     private final Set<Fault> faultsSeen = EnumSet.noneOf(Fault.class);
 
-    /// Commands and replies.
+    /// The commands and replies in flight.
     private final List<Object> network = new ArrayList<>();
 
     private final Map<UUID, Command> sent = new HashMap<>();
@@ -81,7 +81,7 @@ final class SimulatedTour {
         commit(decide((machine, time) -> machine.start(saga, time)));
     }
 
-    /// To the saga's end, and until the last message has arrived. Operators retry what is stuck.
+    /// Runs until the saga has ended and all messages have arrived. An operator retries stuck steps.
     Failure run() {
         for (int events = 0; !network.isEmpty() || !state.status().isFinal(); events++) {
             check(events < MAX_EVENTS, "the saga ends");
@@ -135,7 +135,7 @@ final class SimulatedTour {
         }
     }
 
-    /// As the participant library: each step once, and never after its compensation.
+    /// Executes a command like the participant library: each step once, and never after its compensation.
     private Object execute(Command command) {
         var step = command.step();
         if (command.leg() == Leg.COMPENSATION) {
@@ -165,7 +165,7 @@ final class SimulatedTour {
                 .ifPresent(id -> on(new Replied(new StayBooked("early"), id)));
     }
 
-    /// Both instances find the saga due.
+    /// Fires the next deadline twice, as if both instances found the saga due.
     private void wakeUp() {
         state.wakeUp().ifPresent(time -> {
             now = time.isAfter(now) ? time : now;

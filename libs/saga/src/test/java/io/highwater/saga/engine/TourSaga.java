@@ -7,7 +7,7 @@ import io.highwater.saga.engine.TripSaga.Sorry;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A saga for tests of [ForEach]: a stay in each town of a tour, a bus beside them, the payment, and a voucher for each
+/// A saga for tests of [ForEach]: a stay in each town of a tour, a bus in parallel, the payment, and a voucher for each
 /// stay.
 public final class TourSaga {
     private TourSaga() {}
@@ -54,7 +54,7 @@ public final class TourSaga {
                 .build();
     }
 
-    /// All but the steps.
+    /// Returns a builder that lacks only the steps.
     public static SagaDefinition.Builder<Tour> builder(Timing timing) {
         return SagaDefinition.of("tour", 1, Tour.class)
                 .repliesOn("trip_replies")

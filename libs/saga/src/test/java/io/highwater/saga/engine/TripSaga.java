@@ -20,7 +20,7 @@ public final class TripSaga {
     private TripSaga() {}
 
     public record Trip(String traveller) {
-        /// Each command has the traveller, and so shows which data it was built from.
+        /// Appends to the traveller's name. Each command contains the name, and so reveals its source data.
         public Trip plus(String news) {
             return new Trip(traveller + "+" + news);
         }
@@ -98,11 +98,11 @@ public final class TripSaga {
     @MessageType("CalledOff.v1")
     public record CalledOff() {}
 
-    /// Refusal of a seat, a room or the payment: which one only the cause tells.
+    /// The refusal of a seat, a room or the payment. Only the causation id identifies the step.
     @MessageType("Sorry.v1")
     public record Sorry(String reason) {}
 
-    /// One step after the other.
+    /// Returns version 1, whose steps run sequentially.
     public static SagaDefinition<Trip> definition(Timing timing) {
         return version(1, timing)
                 .step(seat())
@@ -112,7 +112,7 @@ public final class TripSaga {
                 .build();
     }
 
-    /// The next version: a car beside the room, and a map beside the ticket.
+    /// Returns version 2, which adds a car in parallel with the room, and a map in parallel with the ticket.
     public static SagaDefinition<Trip> parallel(Timing timing) {
         return version(2, timing)
                 .step(seat())
@@ -122,7 +122,7 @@ public final class TripSaga {
                 .build();
     }
 
-    /// Every kind of step. Only `bob` needs a seat.
+    /// Returns version 3, which has every kind of step. Only `bob` needs a seat.
     public static SagaDefinition<Trip> business(Timing timing) {
         return version(3, timing)
                 .step(Step.<Trip>local("budget", it -> it.data().plus("budget"))
@@ -146,7 +146,7 @@ public final class TripSaga {
                 .onMessage(Approved.class, (trip, approved) -> trip.plus(approved.by()));
     }
 
-    /// The same, but its success adds its name to the data. Without that, it is compensated for `nobody`.
+    /// Returns a copy whose success appends its name to the data. Without a reply, it is compensated for `nobody`.
     public static Step<Trip> remembered(Step<Trip> step) {
         var undo = ((Step.Compensatable<Trip>) step).compensation();
         return compensatable(
@@ -156,7 +156,7 @@ public final class TripSaga {
                         .apply(new Exchange.Ask<>(it.saga().withData(new Trip("nobody")), it.failure()))));
     }
 
-    /// All but the steps.
+    /// Returns a builder that lacks only the steps.
     public static SagaDefinition.Builder<Trip> version(int version, Timing timing) {
         return SagaDefinition.of("trip", version, Trip.class)
                 .rejection(ask(

@@ -3,13 +3,13 @@ package io.highwater.saga.engine.internal;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Names one element of a step in commands, timelines and operations: `book-hotel[3]`.
+/// The name of one element of a step in commands, timelines and operations, such as `book-hotel[3]`.
 ///
-/// @param index in the step's list, from 0
+/// @param index the zero-based index in the step's list
 public record ElementName(String step, int index) {
     private static final Pattern FORMAT = Pattern.compile("(?s)(.+)\\[(0|[1-9]\\d{0,3})]");
 
-    /// An ordinary step may have such a name too, so the caller must rule that out.
+    /// Parses an element's name. An ordinary step may have such a name too, which the caller must rule out.
     public static Optional<ElementName> parse(String name) {
         if (!name.endsWith("]")) { // Most names are those of ordinary steps, and need no matcher.
             return Optional.empty();

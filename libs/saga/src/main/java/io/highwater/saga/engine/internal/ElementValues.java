@@ -8,27 +8,27 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The elements of one step: those that are stored, and the changes to them. A decision loads only the elements that it
-/// needs, so a reply costs the same however long the list is.
+/// The stored elements of one step, and the unsaved changes to them. A decision loads only the elements that it needs,
+/// so the cost of a reply does not depend on the length of the list.
 ///
 /// Thread-safety: immutable, apart from its loader.
 public final class ElementValues {
     private static final String KEY_PREFIX = "ELEMENTS/";
 
-    /// Null when all elements are among the changes.
+    /// The loader of the stored elements; null if all elements are in `changed`.
     private final @Nullable Loader stored;
 
-    /// By index. An array, because it is copied for each change.
+    /// The changed elements by index. This is an array because it is copied for each change.
     private final @Nullable Element[] changed;
 
-    /// @param hasReply whether a reply to its action has changed it
+    /// @param hasReply whether a reply to the element's action has changed the element
     public record Element(Object value, boolean hasReply) {}
 
     /// Loads the stored elements of one step, each at most once.
     public interface Loader {
         Element get(int index);
 
-        /// In their order.
+        /// Returns all elements in list order.
         List<Element> all();
     }
 
@@ -37,7 +37,7 @@ public final class ElementValues {
         this.changed = changed;
     }
 
-    /// Of a step that begins.
+    /// Returns the elements of a step that is beginning, none of which is stored yet.
     public static ElementValues of(List<?> values) {
         return new ElementValues(
                 null, values.stream().map(value -> new Element(value, false)).toArray(Element[]::new));
@@ -47,7 +47,7 @@ public final class ElementValues {
         return new ElementValues(loader, new Element[0]);
     }
 
-    /// Under which a saga has them among its replies.
+    /// Returns the key of a step's elements in `Saga.replies`.
     public static String keyOf(String step) {
         return KEY_PREFIX + step;
     }
@@ -70,7 +70,7 @@ public final class ElementValues {
         return new ElementValues(stored, more);
     }
 
-    /// By index, what is not stored yet.
+    /// Returns the elements that have unsaved changes, by index.
     public Map<Integer, Element> changes() {
         var changes = new HashMap<Integer, Element>();
         for (int index = 0; index < changed.length; index++) {

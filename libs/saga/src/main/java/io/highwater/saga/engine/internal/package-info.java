@@ -1,4 +1,4 @@
-/// What the engine shares with the rest of the library about the elements of a step. Not for applications.
+/// Types for `ForEach` elements that the engine shares with the rest of the library. Not for use by applications.
 @NullMarked
 package io.highwater.saga.engine.internal;
 

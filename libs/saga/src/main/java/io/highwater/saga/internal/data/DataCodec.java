@@ -16,12 +16,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Writes and reads the data of one definition, or a message that is stored with a saga. All failures are
+/// Serializes and deserializes the data of one definition, or a message that is stored with a saga. All failures are
 /// [IllegalArgumentException]s that name the field.
 ///
 /// Thread-safety: any thread.
 public final class DataCodec<D> {
-    /// An exponent or a NUL. A match inside a string only costs space.
+    /// Matches an exponent or a NUL, which `jsonb` does not preserve. A false match only costs storage space.
     private static final Pattern CHANGED_BY_JSONB = Pattern.compile("\\dE[-+]?\\d|\\\\u0000");
 
     private final SagaJson json;
@@ -42,11 +42,11 @@ public final class DataCodec<D> {
         this.migrations = migrations;
     }
 
-    /// @param copy        read from `stored`
-    /// @param differences of the copy
+    /// @param copy the data as read back from `stored`
+    /// @param differences the differences between the original and the copy
     public record Encoded<D>(ExactData stored, D copy, List<Difference> differences) {}
 
-    /// Refuses data that would be lost, and warns of data that comes back in another form.
+    /// Serializes data. Throws if the round trip loses a part of it, and warns if it changes a value.
     public Encoded<D> write(Object data) {
         var encoded = encode(data);
         var advice = "Use a record, a getter or @JsonTypeInfo, or mark the field @JsonIgnore"
@@ -58,14 +58,14 @@ public final class DataCodec<D> {
         return encoded;
     }
 
-    /// The same, with the fields of the saga's previous data that the class does not have.
+    /// Serializes data like [#write], and preserves the fields of the previous JSON that the class lacks.
     public ExactData update(ExactData previous, Object data) {
         var next = write(data).stored();
         var change = load(previous);
         return change.hasRemoved() ? new ExactData(change.withRemoved(next.json()), next.types(), false) : next;
     }
 
-    /// As plain JSON, like any message. A difference only gets a warning, since most messages are never read back.
+    /// Serializes a message as plain JSON. A round-trip difference only warns, as most are never read back.
     public String writeMessage(Object message) {
         var text = encode(message).stored().json();
         compare(message, new ExactData(text)).differences().stream()
@@ -74,7 +74,7 @@ public final class DataCodec<D> {
         return text;
     }
 
-    /// Refuses only what Jackson cannot write and read.
+    /// Serializes data and compares the round trip. Throws only if Jackson cannot write or read it.
     public Encoded<D> encode(Object data) {
         try {
             Supplier<Encoded<D>> declared = () -> encode(data, json.declaredFields);
@@ -87,13 +87,13 @@ public final class DataCodec<D> {
         }
     }
 
-    /// Migrates and reads what any release may have stored. A field that is gone while another is new counts as
-    /// renamed, and is refused, as is a fraction that would be cut off. Other changed values get a warning.
+    /// Migrates and reads data that any release has stored. Throws if a fraction would be truncated, or if a field
+    /// was removed and another added, which counts as a rename. Other changed values cause a warning.
     public D read(ExactData stored) {
         return read(stored, true);
     }
 
-    /// The same with only warnings, because the rules for payloads allow such changes.
+    /// Reads a message like [#read], but only warns of changes, because the rules for payloads allow them.
     public D readMessage(String stored) {
         return read(new ExactData(stored), false);
     }
@@ -104,12 +104,12 @@ public final class DataCodec<D> {
         return type.cast(change.data());
     }
 
-    /// Once more, without the checks.
+    /// Reads data that was already checked, without checking it again.
     public D readAgain(ExactData stored) {
         return decode(stored, new UnknownFields());
     }
 
-    /// Whether a `jsonb` column alone brings this data back.
+    /// Whether a `jsonb` column preserves this data exactly.
     public boolean fitsJsonb(ExactData stored) {
         if (!stored.types().isEmpty() || CHANGED_BY_JSONB.matcher(stored.json()).find()) {
             return false;
@@ -120,7 +120,7 @@ public final class DataCodec<D> {
             return json.allFields
                     .writeValueAsString(readAgain(new ExactData(tree.toString())))
                     .equals(stored.json());
-        } catch (IllegalArgumentException | JacksonException e) { // With @JsonIdentityInfo, the order matters.
+        } catch (IllegalArgumentException | JacksonException e) { // @JsonIdentityInfo depends on the key order.
             return false;
         }
     }
@@ -139,7 +139,8 @@ public final class DataCodec<D> {
         return new Encoded<>(stored, copy, json.differences(data, copy));
     }
 
-    /// A setter may refuse a null that its class leaves out, and a deserializer a value that is already decoded.
+    /// Returns the result of `exact`, or of `plain` if that fails. A setter may reject a null that its class
+    /// normally omits, and a deserializer may reject a value that is already decoded.
     private Encoded<D> firstThatWorks(Supplier<Encoded<D>> exact, Supplier<Encoded<D>> plain) {
         try {
             return exact.get();

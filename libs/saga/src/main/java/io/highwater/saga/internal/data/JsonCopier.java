@@ -4,7 +4,7 @@ import io.highwater.saga.engine.Copier;
 import io.highwater.saga.store.ExactData;
 import java.util.function.Supplier;
 
-/// Copies by storing and loading, so a function sees the same before and after a restart.
+/// Copies values by a JSON round trip, so that a function sees the same value before and after a restart.
 ///
 /// Thread-safety: any thread.
 public final class JsonCopier<D> implements Copier<D> {
@@ -13,7 +13,7 @@ public final class JsonCopier<D> implements Copier<D> {
     private final D loaded;
     private final Supplier<ExactData> stored;
 
-    /// @param loaded stands for the data in `stored`, and need not be written again
+    /// @param loaded the object that represents `stored`, and therefore need not be serialized again
     public JsonCopier(SagaJson json, DataCodec<D> codec, D loaded, Supplier<ExactData> stored) {
         this.json = json;
         this.codec = codec;
@@ -22,7 +22,7 @@ public final class JsonCopier<D> implements Copier<D> {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // An `equals` may look only at an id.
+    @SuppressWarnings("ReferenceEquality") // The data's `equals` may compare only an id.
     public D copyData(D data) {
         return data == loaded
                 ? codec.readAgain(stored.get())
@@ -39,7 +39,7 @@ public final class JsonCopier<D> implements Copier<D> {
         return copyMessage(json, message);
     }
 
-    /// A listener's class need not write all that it reads. Then the original is better than a copy.
+    /// Returns a copy, or the original if values would be lost: a message class need not write all that it reads.
     public static Object copyMessage(SagaJson json, Object message) {
         var encoded = new DataCodec<>(json, message.getClass()).encode(message);
         return encoded.differences().stream().allMatch(it -> it.given() == null) ? encoded.copy() : message;

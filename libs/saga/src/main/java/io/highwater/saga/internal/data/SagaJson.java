@@ -27,17 +27,17 @@ import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-/// The application's mapper, without the settings that drop or round values. Its modules and names stay.
+/// Variants of the application's mapper without the settings that drop or round values. Modules and naming are kept.
 ///
 /// Thread-safety: any thread.
 public final class SagaJson {
-    /// Also writes nulls and empty values.
+    /// Writes all fields, including nulls and empty values.
     final JsonMapper allFields;
 
-    /// Without what `@JsonInclude` or the application's mapper leaves out.
+    /// Omits the fields that `@JsonInclude` or the application's mapper excludes.
     final JsonMapper declaredFields;
 
-    /// Without what getters only compute.
+    /// Omits the properties that only have a getter.
     final JsonMapper settableFields;
 
     private final ExactReader reader;
@@ -47,12 +47,12 @@ public final class SagaJson {
     private final Map<Class<?>, Predicate<String>> ignoredNames = new ConcurrentHashMap<>();
     private final Warnings warnings = new Warnings(SagaJson.class);
 
-    /// @param strict whether data is refused in place of a warning
+    /// @param strict whether warnings about the data are thrown as exceptions
     public SagaJson(JsonMapper application, boolean strict) {
         this.strict = strict;
         var tolerant = EnumNames.addTo(application)
                 .rebuild()
-                // An added primitive is absent, and unknown fields are left to the SchemaChange.
+                // Stored JSON lacks added primitive fields, and SchemaChange handles unknown fields.
                 .disable(
                         DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
                         DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -81,14 +81,14 @@ public final class SagaJson {
         roundTrip = new RoundTrip(allFields);
     }
 
-    /// @param isLegacy then with the application's time zone, and with a `Double` for each fraction in an `Object`
+    /// @param isLegacy whether to use the application's time zone, and `Double` for fractions in `Object` fields
     Object read(JsonNode tree, Class<?> type, boolean isLegacy, UnknownFields unknown) {
         return isLegacy
                 ? legacyReader.read(type, json -> unknown.read(json, tree, (it, node) -> it.readValue(node.toString())))
                 : reader.read(type, json -> unknown.read(json, tree, ObjectReader::readValue));
     }
 
-    /// Whether a class that was read declares that it passes over a field of this name.
+    /// Whether any class that was deserialized declares a field of this name as ignored.
     boolean ignores(String name) {
         return ignoredNames.values().stream().anyMatch(it -> it.test(name));
     }
@@ -97,9 +97,9 @@ public final class SagaJson {
         return roundTrip.differences(given, copy);
     }
 
-    /// Warns once of what may do no harm.
+    /// Logs a warning once for a problem that may be harmless.
     ///
-    /// @throws IllegalArgumentException for a loss, or if this is strict
+    /// @throws IllegalArgumentException if the problem is a loss of data, or in strict mode
     void report(String problem, boolean isLoss) {
         if (isLoss || strict) {
             throw new IllegalArgumentException(problem);
@@ -114,7 +114,7 @@ public final class SagaJson {
         }
     }
 
-    /// `@JsonIgnoreProperties(ignoreUnknown = true)` would hide a renamed field.
+    /// Overrides `@JsonIgnoreProperties(ignoreUnknown = true)`, which would hide a renamed field.
     private final class ReportUnknown extends ValueDeserializerModifier {
         @Override
         public BeanDeserializerBuilder updateBuilder(

@@ -11,15 +11,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// How a class differs from the one that has stored a document. It finds out by writing the data again.
+/// Detects how a class differs from the one that stored a JSON document, by serializing the data again.
 ///
-/// @param data    what the class has made of the document
-/// @param unknown what it has not read. Among that is what its getters compute
+/// @param data the object that was deserialized from the document
+/// @param unknown the fields that the class did not read, including those that its getters compute
 record SchemaChange(SagaJson json, JsonNode document, Object data, UnknownFields unknown) {
-    /// Warns of stored values that the class lacks, or has read as others: rounded, say, or without their duplicates.
+    /// Reports stored values that the class lacks or has changed, for example by rounding or dropping duplicates.
     ///
-    /// @param isLegacy then a field may be absent because the application's mapper leaves it out
-    /// @param refuses  whether a renamed field or a lost fraction is an error
+    /// @param isLegacy whether the application's mapper wrote the document, and may have omitted fields
+    /// @param refuses whether a renamed field or a lost fraction is an error
     void report(String type, boolean isLegacy, boolean refuses) {
         var rewritten = tree(json.allFields);
         if (document.equals(rewritten)) {
@@ -63,7 +63,7 @@ record SchemaChange(SagaJson json, JsonNode document, Object data, UnknownFields
                 && field.stream().noneMatch(except::contains));
     }
 
-    /// An empty object may gain fields.
+    /// Whether a stored value is missing after the round trip. An empty object is exempt, as it may gain fields.
     private static boolean isLost(Set<Object> before, Set<Object> after) {
         return before.stream().anyMatch(it -> !(it instanceof ObjectNode) && !after.contains(it));
     }
@@ -74,8 +74,8 @@ record SchemaChange(SagaJson json, JsonNode document, Object data, UnknownFields
                 && after.stream().allMatch(it -> it instanceof BigDecimal number && number.scale() <= 0);
     }
 
-    /// Adds the removed fields to the next state of the document: during a rolling upgrade, they are those that the
-    /// next release has added. Inside an array that has changed, they have no place.
+    /// Adds the fields that the class lacks to the document's next state, because during a rolling upgrade they
+    /// belong to the newer release. Fields inside an array that has changed are dropped.
     String withRemoved(String next) {
         return merge(document, tree(json.allFields), JsonValues.parse(next)).toString();
     }
@@ -96,7 +96,7 @@ record SchemaChange(SagaJson json, JsonNode document, Object data, UnknownFields
         return next;
     }
 
-    /// A getter may throw for the null of an added field. If even a plain one does, nothing is known of the class.
+    /// Serializes the data. If a getter throws on an added field's null, tries the settable fields, then `{}`.
     private JsonNode tree(JsonMapper writer) {
         try {
             return JsonValues.parse(writer.writeValueAsString(data));
@@ -105,7 +105,7 @@ record SchemaChange(SagaJson json, JsonNode document, Object data, UnknownFields
         }
     }
 
-    /// By the first part of its path that the class lacks. An alias is known.
+    /// Whether the first segment of this path that the class lacks was reported as unknown. An alias is not.
     private boolean isUnknown(List<String> field, JsonValues known) {
         return IntStream.range(0, field.size())
                 .filter(index -> !known.has(field.subList(0, index + 1)))

@@ -19,14 +19,14 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.POJONode;
 
-/// Keeps the class of a value whose field declares none. Jackson reads such a value as a string, a number or a map.
+/// Preserves the class of a value in an untyped field, which Jackson would read as a string, a number or a map.
 final class TypeHints {
     private static final Set<Class<?>> SCALARS =
             Set.of(Character.class, UUID.class, Currency.class, Locale.class, URI.class, Date.class, byte[].class);
 
     private TypeHints() {}
 
-    /// See [ExactData#types].
+    /// Returns the class names for [ExactData#types].
     static Map<String, String> of(List<Difference> differences) {
         var types = new HashMap<String, String>();
         for (var difference : differences) {
@@ -42,9 +42,9 @@ final class TypeHints {
         return types;
     }
 
-    /// Empty when there is no such class.
+    /// Loads a hinted class. Returns empty if it does not exist or is not allowed.
     ///
-    /// @param dataType has the application's class loader, which the threads of the common pool may lack
+    /// @param dataType provides the application's class loader, which threads of the common pool may lack
     static Optional<Class<?>> resolve(String className, Class<?> dataType) {
         try {
             return Optional.<Class<?>>of(ClassUtils.forName(className, dataType.getClassLoader()))
@@ -54,7 +54,7 @@ final class TypeHints {
         }
     }
 
-    /// Replaces a part of the tree by its value, which Jackson then takes as it is.
+    /// Replaces a node of the tree with a decoded value, which Jackson then uses unchanged.
     static void replace(JsonNode tree, JsonPointer at, Object value) {
         JsonNode node = value instanceof Number ? JsonMapper.shared().valueToTree(value) : new POJONode(value);
         if (tree.at(at.head()) instanceof ArrayNode array) {
@@ -64,7 +64,7 @@ final class TypeHints {
         }
     }
 
-    /// A name in the database must not make Jackson create just any class.
+    /// Whether a hint may name this class. A stored name must not make Jackson instantiate arbitrary classes.
     private static boolean isValue(Class<?> type) {
         return type.isEnum()
                 || type.isRecord()

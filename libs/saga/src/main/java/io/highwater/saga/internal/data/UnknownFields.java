@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class UnknownFields extends DeserializationProblemHandler {
     final Set<String> names = new HashSet<>();
 
-    /// Those beside an unwrapped parameter of a constructor, where Jackson asks no handler, and can only fail.
+    /// Unknown fields next to an unwrapped constructor parameter, where Jackson fails instead of calling a handler.
     final Set<String> besideUnwrapped = new HashSet<>();
 
     Object read(ObjectReader json, JsonNode tree, BiFunction<ObjectReader, JsonNode, Object> source) {
@@ -34,7 +34,7 @@ final class UnknownFields extends DeserializationProblemHandler {
                 try {
                     read(json, rest, source);
                 } catch (JacksonException needed) {
-                    // Another class needs a field of that name. The one that was found is enough for a warning.
+                    // Another class needs a field of that name. The name already found suffices for a warning.
                 }
             }
             return source.apply(collecting, tree);

@@ -1,4 +1,4 @@
-/// The data of sagas as JSON: written so that it comes back as it was, and checked when it is read.
+/// Serializes saga data as JSON without loss, and checks its compatibility when it is read.
 @NullMarked
 package io.highwater.saga.internal.data;
 

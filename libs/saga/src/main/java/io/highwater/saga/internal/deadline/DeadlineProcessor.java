@@ -19,9 +19,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Processes the passed deadlines of one due saga at a time. Instances share the work: a saga that another one has
-/// locked, or whose version only another one has, is passed over. One whose transaction fails is put off, so the others
-/// do not wait for it.
+/// Processes the passed deadlines of one due saga at a time. Instances share the work: each skips sagas that are
+/// locked, or whose version it lacks. A saga whose transaction fails is postponed, so that it does not block others.
 ///
 /// Thread-safety: any thread.
 public record DeadlineProcessor(
@@ -34,9 +33,9 @@ public record DeadlineProcessor(
         Clock clock) {
     private static final long MAX_SECONDS_HIDDEN = 60;
 
-    /// Returns false when no saga of these versions was due by then. Throws when the database is down.
+    /// Processes the next saga of these versions that is due, or returns false. Throws if the database is down.
     ///
-    /// @param localSteps gets a saga whose code is due, without a transaction
+    /// @param localSteps called outside a transaction for a saga whose local step is due
     public boolean wakeNext(Set<Version> versions, Instant dueBy, BiConsumer<UUID, LocalStepKey> localSteps) {
         var due = new AtomicReference<Optional<UUID>>(Optional.empty());
         try {
@@ -60,7 +59,8 @@ public record DeadlineProcessor(
         return due.get().isPresent();
     }
 
-    /// For as long as its code has been due, so that a long queue does not fill the scans; but not past its deadline.
+    /// Hides a saga from scans for as long as its local step has been due (1 to 60 s), but not past its deadline.
+    /// Otherwise a long queue of local steps would fill the scans.
     private void hideWhileQueued(StoredSaga saga) {
         var now = clock.instant();
         var waited = Duration.between(saga.state().wakeUp().orElse(now), now);

@@ -10,9 +10,9 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 
-/// Tracks up to which time deadlines may expire. A saga must not give up on a reply that came in time and is unread, at
-/// whichever instance. So when a deadline has passed, the ends of the sagas' topics are noted, and it counts once their
-/// group has committed that far. Later messages do not hold it up, and nothing does for longer than
+/// Tracks the time up to which deadlines may fire. A saga must not time out while a punctual reply is still unread on
+/// any instance. When a deadline passes, the end offsets of the sagas' topics are therefore recorded, and it fires once
+/// the consumer group has committed them. Later messages do not delay it, and the delay is limited to
 /// `max-deadline-delay`.
 ///
 /// Thread-safety: any thread.
@@ -28,17 +28,17 @@ public final class DeadlineWatermark {
     interface Group {
         String name();
 
-        /// When this instance first had partitions.
+        /// Returns when this instance was first assigned partitions, or empty if it has not been.
         Optional<Instant> listeningSince();
 
-        /// Notes where the topics end now. The result tells by how many offsets the group is behind that.
+        /// Records the topics' current end offsets, and returns a supplier of the group's lag behind them.
         LongSupplier markEnds();
     }
 
     private record Mark(Instant at, LongSupplier lag) {}
 
-    /// @param time     deadlines up to this one count
-    /// @param obstacle what later ones wait for; empty for nothing
+    /// @param time the time up to which deadlines may fire
+    /// @param obstacle describes why later deadlines are delayed; empty if they are not
     public record Position(Instant time, String obstacle) {}
 
     public DeadlineWatermark(Group group, SagaSettings settings, LongSupplier nanoTime) {
@@ -48,12 +48,12 @@ public final class DeadlineWatermark {
         this.ableSinceNs = nanoTime.getAsLong();
     }
 
-    /// After an outage of the database, as after a start, the group gets its whole time to catch up.
+    /// Restarts the `max-deadline-delay` period, so that the group can catch up after a database outage.
     public synchronized void databaseFailed() {
         ableSinceNs = nanoTime.getAsLong();
     }
 
-    /// Asks the cluster, so call it only when a deadline has passed.
+    /// Advances and returns the watermark. It queries the broker, so call it only when a deadline has passed.
     public synchronized Position advance(Instant now) {
         var listening = group.listeningSince();
         var able = Duration.ofNanos(nanoTime.getAsLong() - ableSinceNs);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/// Measures the progress of the sagas' consumer group. Sagas that read no topic have nothing to wait for.
+/// Measures the lag of the sagas' consumer group. The lag is 0 if the sagas read no topic.
 public record SagaConsumerGroup(String name, Set<String> topics, Subscriptions subscriptions, GroupProgress progress)
         implements DeadlineWatermark.Group {
     @Override

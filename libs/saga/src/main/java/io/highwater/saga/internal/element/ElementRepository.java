@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The table `saga_element`. The caller has a transaction, and has the saga locked.
+/// Accesses the table `saga_element`. The caller must have a transaction and hold the saga's lock.
 ///
 /// Thread-safety: any thread.
 final class ElementRepository {
@@ -32,10 +32,10 @@ final class ElementRepository {
 
     record Row(int index, ExactData value, boolean hasReply) {}
 
-    /// The oldest of so many sagas of one version that have elements in this step.
+    /// The oldest of the `count` sagas of one version that have elements in this step.
     record Sample(UUID sagaId, String step, long count) {}
 
-    /// @throws SetupException when the table is missing, as it may be where tables are made by hand
+    /// @throws SetupException if the table is missing, which can happen if the schema is managed manually
     void requireTable() {
         if (new Catalog(jdbc, tables).versionOf(SagaStore.SCHEMA) < SCHEMA_VERSION) {
             throw new SetupException("A saga has a ForEach step, which needs the table %s: apply the scripts up to %s."
@@ -45,7 +45,7 @@ final class ElementRepository {
         }
     }
 
-    /// Needs no transaction and no lock.
+    /// Returns one sample for each saga version and step. Needs no transaction and no lock.
     List<Sample> samples() {
         return jdbc.sql(tables.in("""
             SELECT min(saga_id::text)::uuid AS saga_id, e.step, count(*)
@@ -57,7 +57,7 @@ final class ElementRepository {
                 .list();
     }
 
-    /// In their order, from `first` to `last` inclusive.
+    /// Returns the elements from `first` to `last` inclusive, in order.
     List<Row> find(UUID sagaId, String step, int first, int last) {
         return jdbc.sql(tables.in("""
             SELECT position, value, types, has_reply FROM saga_element

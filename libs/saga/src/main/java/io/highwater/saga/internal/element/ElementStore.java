@@ -21,8 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/// Gives the engine access to the stored elements of a saga, and stores what a decision has changed. The caller has a
-/// transaction, and has the saga locked.
+/// Gives the engine access to the stored elements of a saga, and stores the elements that a decision has changed. The
+/// caller must have a transaction and hold the saga's lock.
 ///
 /// Thread-safety: any thread.
 public final class ElementStore {
@@ -43,7 +43,7 @@ public final class ElementStore {
                         .anyMatch(element -> steps.contains(element.step()));
     }
 
-    /// The same saga with its elements, which are loaded when the engine asks for them.
+    /// Returns a copy of the saga with its elements, which are loaded lazily.
     public <D> Saga<D> attachTo(Saga<D> saga, StoredSaga stored) {
         var replies = new HashMap<>(saga.replies());
         elementTypesOf(stored)
@@ -52,10 +52,10 @@ public final class ElementStore {
         return new Saga<>(saga.id(), saga.businessKey(), saga.data(), replies);
     }
 
-    /// For the start of the application: reads one stored element of each step and version.
+    /// Checks at startup that one stored element of each step and version can be read.
     ///
-    /// @return which sagas are stranded, if one of these elements cannot be read
-    /// @throws io.highwater.outbox.schema.SetupException when a definition needs the table, and it is missing
+    /// @return a description of the stranded sagas, if an element cannot be read
+    /// @throws io.highwater.outbox.schema.SetupException if a definition needs the table, and it is missing
     public Optional<String> check(SagaViews views) {
         if (!definitions.hasElements()) {
             return Optional.empty();
@@ -66,7 +66,7 @@ public final class ElementStore {
                 .findFirst();
     }
 
-    /// Deletes the elements of a saga that has ended.
+    /// Stores the changed elements, or deletes all elements if the saga has ended.
     public void save(StoredSaga saga, Moved moved) {
         var types = elementTypesOf(saga);
         var changed = moved.changed();

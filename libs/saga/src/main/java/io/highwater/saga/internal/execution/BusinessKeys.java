@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks the business keys of sagas.
 public final class BusinessKeys {
-    /// The key is the correlation id of the commands, and the outbox has room for so many characters.
+    /// Maximum length of a key, which must fit in the outbox as the correlation id of the saga's commands.
     public static final int MAX_CHARS = 64;
 
     private BusinessKeys() {}

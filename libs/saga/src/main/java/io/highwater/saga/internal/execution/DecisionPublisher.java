@@ -39,7 +39,7 @@ public final class DecisionPublisher {
         this.logger = logger;
     }
 
-    /// Counts what has happened to sagas.
+    /// Counts timeline entries by saga type and kind.
     public interface Counter {
         Counter NONE = (type, what) -> {};
 
@@ -53,10 +53,10 @@ public final class DecisionPublisher {
         AfterCommit.run(() -> moved.timeline().forEach(entry -> report(saga, entry)));
         var state = moved.state();
         if (moved.timeline().stream().anyMatch(it -> it.what() == What.COMPLETED || it.what() == What.REJECTED)) {
-            store.flush(); // The listeners may read the tables by SQL of their own.
+            store.flush(); // Event listeners may query the saga tables directly.
             application.publishEvent(
                     new SagaEnded(saga.id(), saga.type(), saga.businessKey(), state.status(), state.failure()));
-            if (CurrentMessage.get().isEmpty()) { // A listener checks its whole batch.
+            if (CurrentMessage.get().isEmpty()) { // A message listener checks once for its whole batch.
                 commitCheck.register();
             }
         }

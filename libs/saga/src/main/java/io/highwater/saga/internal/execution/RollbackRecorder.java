@@ -22,18 +22,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Records the failures that have rolled a saga's transaction back, and with it its part of the timeline: an `onReply`
-/// or a listener of [SagaEnded] that throws, say.
+/// Records failures that rolled back a saga's transaction, including its timeline entries. Examples are exceptions from
+/// an `onReply` function or a [SagaEnded] listener.
 ///
 /// Thread-safety: any thread.
 public final class RollbackRecorder {
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure its level.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.DueSagas");
 
-    /// Beyond so many, failures are only in the log until they happen again.
+    /// Maximum number of failures held in memory. Further ones are only logged, until they happen again.
     private static final int CAPACITY = 1_000;
 
-    /// Whatever the timing says, one deadlock is not to call an operator.
+    /// Minimum number of attempts under any retry policy, so that one deadlock does not escalate to an operator.
     private static final int MIN_ATTEMPTS = 4;
 
     private final SagaStore store;
@@ -52,15 +52,15 @@ public final class RollbackRecorder {
         this.clock = clock;
     }
 
-    /// The next scan writes it: a second connection here could exhaust the pool.
+    /// Queues a timeline entry for the next scan, because a second connection here could exhaust the pool.
     public void note(StoredSaga saga, String what, Throwable cause) {
         if (Failure.of(cause) == Failure.DEFECT) {
             unwritten.offer(new Note(saga.id(), entry(saga, what, cause)));
         }
     }
 
-    /// Puts a due saga off, and calls an operator after as many failures as a compensation has attempts. Call it
-    /// without a transaction. In an outage it throws, and the saga stays due.
+    /// Postpones a due saga, and escalates to an operator after as many failures as a compensation has attempts.
+    /// Call it outside a transaction. During a database outage it throws, and the saga stays due.
     public void wakeUpFailed(UUID sagaId, Throwable cause) {
         unlessLocked(sagaId, () -> store.postpone(sagaId, clock.instant()));
         LOG.atError()
@@ -72,12 +72,12 @@ public final class RollbackRecorder {
         }
         try {
             unlessLocked(sagaId, () -> store.lock(sagaId).ifPresent(saga -> escalate(saga, cause)));
-        } catch (RuntimeException e) { // Not even its state may be readable.
+        } catch (RuntimeException e) { // Even the saga's state may be unreadable.
             LOG.atWarn().setCause(e).log("the failure of saga {} is not in its timeline", sagaId);
         }
     }
 
-    /// Writes the notes, and forgets the sagas that have moved. Throws when the database is down.
+    /// Writes the queued entries, and stops tracking sagas that have advanced. Throws if the database is down.
     public synchronized void flush() {
         for (var note : List.copyOf(unwritten)) {
             transactions.executeWithoutResult(transaction -> store.noteOnce(note.sagaId(), note.entry()));
@@ -90,7 +90,7 @@ public final class RollbackRecorder {
         }
     }
 
-    /// For health.
+    /// Describes the postponed sagas for the health indicator.
     public List<String> waitingFor() {
         return postponed.entrySet().stream()
                 .limit(1)
@@ -99,9 +99,9 @@ public final class RollbackRecorder {
                 .toList();
     }
 
-    /// Another instance may be able to run a stranded saga, and no operation would help it.
+    /// Records the failure, and escalates after too many. Stranded sagas need another instance, not an operator.
     private void escalate(StoredSaga locked, Throwable cause) {
-        var saga = locked.withParked(false); // Calling an operator need not wait for parked inputs.
+        var saga = locked.withParked(false); // Escalation need not wait for parked inputs.
         store.noteOnce(saga.id(), entry(saga, "could not go on", cause));
         if (!(cause instanceof StrandedSagaException)) {
             var running = executor.running(saga);

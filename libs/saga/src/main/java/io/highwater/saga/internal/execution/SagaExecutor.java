@@ -30,12 +30,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.springframework.util.function.SingletonSupplier;
 
-/// Lets the engine decide about a stored saga, and stores the decision. The caller has a transaction, and has the saga
-/// locked. Where this instance cannot run the saga, a `StrandedSagaException` comes before anything is written.
+/// Runs the engine on a stored saga, and stores the decision. The caller must have a transaction and hold the saga's
+/// lock. If this instance cannot run the saga, `StrandedSagaException` is thrown before anything is written.
 ///
 /// Thread-safety: any thread.
 public final class SagaExecutor {
-    /// Stands for data that was not loaded. The engine only passes it to its copier, which loads the data then.
+    /// Placeholder for data that is not loaded. The engine only passes it to its copier, which loads the data.
     private static final Object NOT_LOADED = new Object();
 
     private final SagaDefinitionRegistry definitions;
@@ -45,7 +45,7 @@ public final class SagaExecutor {
     private final BiConsumer<UUID, LocalStepKey> localSteps;
     private final Clock clock;
 
-    /// @param localSteps is told after the commit of each saga that has reached a local step
+    /// @param localSteps called after the commit for each saga that has reached a local step
     public SagaExecutor(
             SagaDefinitionRegistry definitions,
             SagaStore store,
@@ -61,7 +61,7 @@ public final class SagaExecutor {
         this.clock = clock;
     }
 
-    /// Empty when the type has a saga with this key already.
+    /// Starts a saga. Returns empty if a saga with this type and business key exists.
     public <D> Optional<StoredSaga> start(
             SagaDefinition<D> definition, String businessKey, Object data, String traceparent) {
         var encoded = definitions.codec(definition).write(data);
@@ -77,7 +77,7 @@ public final class SagaExecutor {
         return Optional.of(stored);
     }
 
-    /// What is stored at its start.
+    /// Builds the row that is inserted when a saga starts.
     public <D> StoredSaga firstRow(
             SagaDefinition<D> definition, Saga<D> saga, ExactData data, SagaState state, String traceparent) {
         return new StoredSaga(
@@ -95,7 +95,7 @@ public final class SagaExecutor {
                 definitions.codec(definition).fitsJsonb(data) ? ExactData.IN_COLUMN : data);
     }
 
-    /// Needs no definition, because a running saga takes it as one that has ended does.
+    /// Records a repeated start. Needs no definition, because running and ended sagas treat it alike.
     public void noteRepeatedStart(StoredSaga saga) {
         publisher.publish(saga, EndedSaga.on(saga.state(), new SagaEvent.StartedAgain(), now()));
     }
@@ -105,7 +105,7 @@ public final class SagaExecutor {
         store.releaseKey(ended);
     }
 
-    /// Writes nothing.
+    /// Computes the decision for an event without storing it.
     Moved decide(StoredSaga saga, SagaEvent event) {
         if (saga.state().status().isFinal()) {
             return EndedSaga.on(saga.state(), event, now());
@@ -121,7 +121,7 @@ public final class SagaExecutor {
         return localStepOf(saga).isPresent() && running(saga).dueCode().isPresent();
     }
 
-    /// The local step that the saga is at.
+    /// Returns the local step that the saga awaits, if any.
     public Optional<Local<?>> localStepOf(StoredSaga saga) {
         return saga.state().awaiting().stream()
                 .findFirst()
@@ -129,7 +129,7 @@ public final class SagaExecutor {
                 .map(step -> step.unconditional() instanceof Local<?> local ? local : null);
     }
 
-    /// Returns the saga as it is then.
+    /// Stores and publishes a decision, and returns the updated saga.
     public StoredSaga store(StoredSaga saga, Moved moved) {
         var changed = moved.changed();
         var hasData = changed != null && !NOT_LOADED.equals(changed.data());
@@ -150,7 +150,7 @@ public final class SagaExecutor {
         return after;
     }
 
-    /// Those that were stored before stay as they were written.
+    /// Serializes the saga's new replies. Replies that are already stored keep their JSON.
     private Map<String, StoredSaga.Reply> repliesOf(Saga<?> changed, StoredSaga before) {
         var replies = new HashMap<>(before.replies());
         replies.keySet().retainAll(changed.replies().keySet());
@@ -176,13 +176,13 @@ public final class SagaExecutor {
                 definitions.machine(definition, saga.data(), stored::fullData), saga, stored.state(), now());
     }
 
-    /// The data contains the list, so loading it for the reply to each element would take quadratic time.
-    @SuppressWarnings("unchecked") // No function of the definition gets the placeholder.
+    /// Loads the data lazily. It contains the list, so loading it for each element's reply would be quadratic.
+    @SuppressWarnings("unchecked") // No function of the definition receives the placeholder.
     private Running<Object> runningWithoutData(StoredSaga stored) {
         var definition = (SagaDefinition<Object>) definitions.toRun(stored);
         var data = SingletonSupplier.of(() -> {
             var whole = store.withData(stored);
-            definitions.readData(whole, definition); // Copies are read without the checks.
+            definitions.readData(whole, definition); // Check it here, because the copier does not.
             return whole.fullData();
         });
         var saga = elements.attachTo(definitions.withReplies(stored, NOT_LOADED), stored);
@@ -190,20 +190,20 @@ public final class SagaExecutor {
         return new Running<>(definitions.machine(definition, NOT_LOADED, data::obtain), saga, stored.state(), now());
     }
 
-    /// Only some inputs need the data or an element. One that does not must not overtake one that is parked because
-    /// this instance cannot read them: an approval would send the pivot of a cancelled saga.
+    /// Keeps an input that needs no data or element from overtaking one that is parked because this instance cannot
+    /// read them. Otherwise an approval could send the pivot of a cancelled saga.
     private static void requireNoEarlierInput(StoredSaga saga) {
         if (saga.hasParked()) {
             throw new StrandedSagaException(saga, "which has a parked input that this instance cannot deliver");
         }
     }
 
-    /// The database keeps microseconds; what is compared with it should not be finer.
+    /// Returns the current time truncated to milliseconds, which the database stores without rounding.
     public Instant now() {
         return clock.instant().truncatedTo(ChronoUnit.MILLIS);
     }
 
-    /// A saga at one moment, together with the machine that moves it.
+    /// A saga and its state at one instant, bound to its state machine.
     public record Running<D>(SagaMachine<D> machine, Saga<D> saga, SagaState state, Instant now) {
         Moved on(SagaEvent event) {
             return machine.on(saga, state, event, now);

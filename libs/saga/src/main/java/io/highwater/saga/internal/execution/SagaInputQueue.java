@@ -26,18 +26,18 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Delivers the inputs of a saga in their order. One that cannot be given now is parked
-/// in the database, and the next transaction of the saga delivers it first. The caller has a transaction.
+/// Delivers the inputs of a saga in order. An input that cannot be delivered yet is parked in the database, and the
+/// saga's next transaction delivers it first. The caller must have a transaction.
 ///
 /// Thread-safety: any thread.
 public final class SagaInputQueue {
-    /// Offsets are committed every second, and instances scan in turns. So much is not worth telling.
+    /// Shorter delays are normal and not reported: offsets are committed every second, and scans are periodic.
     public static final Duration USUAL_DELAY = Duration.ofSeconds(5);
 
-    /// The number of an input that was never parked: it comes after all that were.
+    /// The sequence number of an input that was never parked, which orders it after all parked inputs.
     public static final long LATEST = Long.MAX_VALUE;
 
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure its level.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.Mailbox");
 
     private final SagaStore store;
@@ -71,7 +71,7 @@ public final class SagaInputQueue {
         return new Replied(message, commandId(envelope.causationId()));
     }
 
-    /// [Replied#UNSTATED] for an id that no command can have.
+    /// Parses a command id. Returns [Replied#UNSTATED] if the string is not a UUID.
     public static UUID commandId(String id) {
         try {
             return id.isEmpty() ? Replied.UNSTATED : UUID.fromString(id);
@@ -80,8 +80,8 @@ public final class SagaInputQueue {
         }
     }
 
-    /// The saga, not locked, if it is at a local step and another transaction has it. Park its input then: a listener
-    /// that waits for that lock holds up the replies and deadlines of all sagas.
+    /// Returns the saga if it is at a local step and another transaction holds its lock. The caller should then
+    /// park its input, because a listener that waits for the lock delays the replies and deadlines of all sagas.
     public Optional<StoredSaga> findLockedInLocalStep(Address address) {
         return hasLocalSteps && store.canPark()
                 ? store.lockedByOther(address)
@@ -89,7 +89,7 @@ public final class SagaInputQueue {
                 : Optional.empty();
     }
 
-    /// The same after waiting for short code, for a call that returns the result of its input.
+    /// Like [#findLockedInLocalStep], but waits briefly for the lock, for callers that return an input's result.
     public Optional<StoredSaga> findBlockedInLocalStep(Address address) {
         return findLockedInLocalStep(address).flatMap(saga -> {
             store.awaitLock(saga.id(), USUAL_DELAY);
@@ -97,12 +97,12 @@ public final class SagaInputQueue {
         });
     }
 
-    /// Locks a saga, and delivers what is parked for it.
+    /// Locks a saga, and delivers its parked inputs.
     public Optional<StoredSaga> open(Address address) {
         return open(address, LATEST);
     }
 
-    /// The same with the inputs up to this number.
+    /// Locks a saga, and delivers its parked inputs up to this sequence number.
     public Optional<StoredSaga> open(Address address, long upTo) {
         var saga = address.sagaId() == null
                 ? store.lock(address.type(), address.businessKey())
@@ -110,17 +110,17 @@ public final class SagaInputQueue {
         return saga.map(it -> it.hasParked() ? catchUp(it, upTo) : it);
     }
 
-    /// Where a reply that was addressed to this saga's business key belongs. A late reply to a saga that had the key
-    /// before must not count for the new one.
+    /// Returns the earlier saga with the same business key whose command this reply answers, if any. Such a late
+    /// reply must not be applied to the current saga.
     public Optional<Address> predecessorAskedFor(Replied reply, StoredSaga saga) {
         return reply.causedBy().equals(Replied.UNSTATED) || saga.state().hasCommand(saga.id(), reply.causedBy())
                 ? Optional.empty()
                 : store.predecessorWith(reply.causedBy(), saga).map(Address::of);
     }
 
-    /// Moves a saga that the caller has opened. If this instance cannot run it, it stays as it is.
+    /// Applies an event to a saga that the caller has opened, or parks it if this instance cannot run the saga.
     ///
-    /// @param toPark the same event, for that case
+    /// @param toPark converts the event to a parked input
     public Moved deliver(StoredSaga saga, SagaEvent event, Function<Address, ParkedInput> toPark) {
         Moved moved;
         try {
@@ -141,7 +141,7 @@ public final class SagaInputQueue {
         return moved;
     }
 
-    /// Runs a part of a transaction. What that throws also goes to the timeline, unless it only takes another instance.
+    /// Runs `part`, and records its exceptions in the timeline, unless this instance merely cannot run the saga.
     public <T> T recordFailures(StoredSaga saga, String input, Supplier<T> part) {
         try {
             return part.get();
@@ -162,7 +162,7 @@ public final class SagaInputQueue {
                 saga, new SagaEvent.CancelRequested(reason), address -> ParkedInput.cancellation(address, reason));
     }
 
-    /// Returns false when the database lacks the table.
+    /// Parks an input. Returns false if the database lacks the table `saga_input`.
     public boolean park(ParkedInput input) {
         if (!store.canPark()) {
             return false;
@@ -171,19 +171,19 @@ public final class SagaInputQueue {
         return true;
     }
 
-    /// Empty when no definition of this instance reads such a message.
+    /// Decodes a parked message. Returns empty if no definition of this instance reads its type.
     public Optional<Object> messageOf(ParkedInput input) {
         return messageTypes.classOf(input.envelope().type()).map(type -> payloads.read(input.envelope(), type));
     }
 
     public void postpone(long number, Throwable cause) {
-        // After a deadlock or a lost connection, the input keeps its place.
+        // After a deadlock or a lost connection, the input keeps its position in the order.
         parked.postpone(number, Failure.of(cause) == Failure.INFRASTRUCTURE ? null : cause.toString(), clock.instant());
         LOG.atError().setCause(cause).log("the parked input {} could not be delivered; put off", number);
     }
 
-    /// Delivers the parked inputs up to this number, and returns the saga as it is then. If this instance cannot
-    /// deliver one, the saga still [has parked inputs][StoredSaga#hasParked], and nothing else moves it.
+    /// Delivers the parked inputs up to this number, and returns the updated saga. If this instance cannot deliver
+    /// one, the saga still [has parked inputs][StoredSaga#hasParked], which blocks all other inputs.
     public StoredSaga catchUp(StoredSaga locked, long upTo) {
         var saga = locked.withParked(false);
         for (var entry : parked.lock(saga.id(), upTo)) {
@@ -192,11 +192,11 @@ public final class SagaInputQueue {
             try {
                 moved = recordFailures(before, "a parked input", () -> decide(before, entry.input()));
             } catch (StrandedSagaException e) {
-                if (upTo != LATEST) { // The scan took this version for one that runs here.
+                if (upTo != LATEST) { // The scan wrongly assumed that this instance can run the saga.
                     parked.postpone(upTo, null, clock.instant());
                 }
                 return saga.withParked(true);
-            } catch (RuntimeException e) { // It must not take the caller's own input with it.
+            } catch (RuntimeException e) { // A failing parked input must not fail the caller's own input.
                 postpone(entry.number(), e);
                 continue;
             }
@@ -207,9 +207,9 @@ public final class SagaInputQueue {
         return saga;
     }
 
-    /// Empty when it means nothing to this saga.
+    /// Computes the decision for a parked input. Returns empty if the input does not apply to this saga.
     private Optional<Moved> decide(StoredSaga saga, ParkedInput input) {
-        if (saga.state().status().isFinal()) { // It would only be noted, and may never be readable.
+        if (saga.state().status().isFinal()) { // The input would be ignored, and may be undecodable.
             return Optional.empty();
         }
         var running = executor.running(saga);

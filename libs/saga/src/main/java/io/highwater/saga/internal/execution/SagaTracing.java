@@ -7,10 +7,9 @@ import io.highwater.saga.store.StoredSaga;
 import java.util.Optional;
 import org.slf4j.MDC;
 
-/// Runs the work for a deadline or an operator in the trace of its saga, with the saga and its business key in each log
-/// line.
+/// Runs the work for a deadline or an operator in the saga's trace, with the saga id and business key in the MDC.
 public final class SagaTracing {
-    /// Width of `saga_instance.traceparent`. A header of the standard has 55 characters.
+    /// Width of `saga_instance.traceparent`. A standard `traceparent` header has 55 characters.
     private static final int MAX_TRACEPARENT_CHARS = 64;
 
     private final TraceContext context;
@@ -30,7 +29,7 @@ public final class SagaTracing {
         void run(String traceparent, String name, Runnable work);
     }
 
-    /// The trace of a saga that starts now: that of the message being handled, or else of this thread. Empty for none.
+    /// Returns the `traceparent` of the current message, or else of this thread, or else an empty string.
     public String current() {
         return CurrentMessage.get()
                 .map(Envelope::traceparent)

@@ -17,19 +17,19 @@ import org.slf4j.event.Level;
 ///
 /// @param withBusinessKey whether each message ends with the saga's type and business key
 public record TimelineLogger(boolean withBusinessKey) {
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure its level.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.SagaOutlet");
 
     void log(StoredSaga saga, TimelineEntry entry) {
         var line = LOG.atLevel(level(entry.what()));
-        // Spring Boot's structured formats drop a line that has a key twice.
+        // Spring Boot's structured logging drops a line that has a duplicate key.
         if (MDC.get("sagaId") == null) {
             line = line.addKeyValue("sagaId", saga.id());
         }
         line.log(() -> message(saga, entry));
     }
 
-    /// Before the commit, which the same failure may prevent.
+    /// Logs an exception at once, because the same failure may prevent the commit.
     void thrown(StoredSaga saga, Throwable cause) {
         LOG.atWarn().setCause(cause).log("a function of the definition threw for saga {}", saga.id());
     }
@@ -77,7 +77,7 @@ public record TimelineLogger(boolean withBusinessKey) {
         };
     }
 
-    /// The detail of an entry about a command or code is its leg.
+    /// Describes an entry about a command or local step, whose `detail` is the name of its leg.
     private static String command(StoredSaga saga, TimelineEntry entry) {
         return switch (Leg.valueOf(entry.detail())) {
             case ACTION -> numbered(saga, entry.step());
@@ -106,7 +106,7 @@ public record TimelineLogger(boolean withBusinessKey) {
         return switch (what) {
             case OPERATOR_NEEDED -> Level.ERROR;
             case ANSWER_OVERDUE, EXPIRED, CODE_FAILED -> Level.WARN;
-            // They change nothing, or the next line implies them.
+            // These entries change nothing, or are implied by the next log line.
             case START_IGNORED, ANSWER_IGNORED, STEP_SUCCEEDED, STEP_REFUSED, STEP_COMPENSATED -> Level.DEBUG;
             default -> Level.INFO;
         };

@@ -13,11 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 
-/// One run of local code, on the thread that has created it.
+/// One attempt of a local step, which runs on the thread that created this object.
 ///
-/// Thread-safety: any thread. Its lock keeps an abort from hitting what thread and connection do next.
+/// Thread-safety: any thread. The lock prevents an abort from affecting later work of the thread or connection.
 final class LocalStepAttempt implements TransactionSynchronization {
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure its level.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.LocalSteps");
 
     private final Thread thread = Thread.currentThread();
@@ -37,12 +37,12 @@ final class LocalStepAttempt implements TransactionSynchronization {
         this.backend = backend;
     }
 
-    /// As it was before the attempt.
+    /// Returns the saga as it was before the attempt.
     StoredSaga saga() {
         return saga;
     }
 
-    /// Warns once if it is slow. Past its limit, ends its transaction and interrupts it.
+    /// Warns once if the attempt is slow. After its timeout, aborts its transaction and interrupts its thread.
     synchronized void check() {
         if (completed || failure != null) {
             return;
@@ -58,7 +58,7 @@ final class LocalStepAttempt implements TransactionSynchronization {
         }
     }
 
-    /// After an abort, whatever the code throws is only its consequence.
+    /// Records the first failure only, because an exception after an abort is merely its consequence.
     synchronized void threw(Throwable thrown) {
         failure = Objects.requireNonNullElse(failure, thrown);
     }
@@ -71,7 +71,7 @@ final class LocalStepAttempt implements TransactionSynchronization {
         return !returned && elapsed().compareTo(SagaInputQueue.USUAL_DELAY) >= 0;
     }
 
-    /// Whether it has ignored the interrupt for as long again as its limit.
+    /// Whether the attempt has ignored the interrupt, and is still running after twice its timeout.
     synchronized boolean isStuck() {
         return !completed && timeout != null && elapsed().dividedBy(2).compareTo(timeout) >= 0;
     }
@@ -80,7 +80,7 @@ final class LocalStepAttempt implements TransactionSynchronization {
         return noted ? Optional.empty() : Optional.ofNullable(failure);
     }
 
-    /// Returns false when another thread was faster.
+    /// Marks the failure as recorded. Returns false if another thread already did.
     synchronized boolean markNoted() {
         var isFirst = !noted;
         noted = true;
@@ -91,11 +91,11 @@ final class LocalStepAttempt implements TransactionSynchronization {
         return returned && unnotedFailure().isEmpty();
     }
 
-    /// A commit must not be cut off, and then the connection goes back to the pool.
+    /// Disables aborts, which must not hit the commit, or the connection after its return to the pool.
     @Override
     public synchronized void beforeCompletion() {
         completed = true;
-        Thread.interrupted(); // The thread has yet to note a failure.
+        Thread.interrupted(); // Clears the interrupt, since the thread may have to record a failure.
     }
 
     @Override

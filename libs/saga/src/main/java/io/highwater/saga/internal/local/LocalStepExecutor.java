@@ -27,12 +27,12 @@ import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Runs the code of local steps. Each attempt has a transaction of its own, so a failure does not roll back the reply
-/// that led to the step, and can be noted in the saga.
+/// Runs the code of local steps. Each attempt has its own transaction, so a failure does not roll back the reply that
+/// led to the step, and can be recorded in the saga's timeline.
 ///
 /// Thread-safety: any thread.
 public final class LocalStepExecutor {
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure its level.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.LocalSteps");
     private static final String SPAN = "saga local step";
 
@@ -64,14 +64,14 @@ public final class LocalStepExecutor {
         this.commitCheck = new CommitCheck(database);
     }
 
-    /// Runs this code if it is due in the saga. Throws when not even a failure can be stored.
+    /// Runs this local step if it is due in the saga. Throws only if a failure cannot be stored.
     public void run(UUID sagaId, LocalStepKey code) {
         var begun = new ArrayList<LocalStepAttempt>();
         try {
             transactions.executeWithoutResult(transaction -> ifDue(sagaId, code, saga -> {
                 begun.add(begin(saga));
                 executor.running(saga).dueCode().ifPresent(due -> store(saga, due.get()));
-                transaction.flush(); // JPA is to write within the timeout.
+                transaction.flush(); // Makes JPA write its changes within the timeout.
             }));
         } catch (RuntimeException | Error e) {
             if (begun.isEmpty()) {
@@ -86,13 +86,13 @@ public final class LocalStepExecutor {
         }
     }
 
-    /// Those that run, or whose failure is yet to be noted.
+    /// Returns the attempts that are running, or whose failure is not recorded yet.
     List<LocalStepAttempt> attempts() {
         attempts.removeIf(LocalStepAttempt::isOver);
         return List.copyOf(attempts);
     }
 
-    /// Any thread may do it, since that of the attempt may never return. Does nothing while the saga is locked.
+    /// Records a failure unless the saga is locked. Any thread may call it, since the attempt's own may hang.
     void noteFailure(LocalStepAttempt attempt) {
         var before = attempt.saga();
         attempt.unnotedFailure()
@@ -110,7 +110,7 @@ public final class LocalStepExecutor {
         inTransaction(sagaId, () -> ifDue(sagaId, code, saga -> fail(saga, saga, reason)));
     }
 
-    /// Does not wait for a lock, whose holder may be the same code at another instance. The scan brings the saga back.
+    /// Skips a locked saga, because another instance may be running the same step. A later scan retries it.
     private void ifDue(UUID sagaId, LocalStepKey code, Consumer<StoredSaga> work) {
         if (store.lockedByOther(Address.of(sagaId)).isEmpty() && !hasUnnotedFailure(sagaId)) {
             inputQueue
@@ -146,7 +146,7 @@ public final class LocalStepExecutor {
         commitCheck.register();
     }
 
-    /// Since the rollback, the saga may have moved on or expired. Then the failure only joins its timeline.
+    /// Applies a failed attempt. If the saga has advanced or expired since the rollback, it is only recorded.
     private void fail(StoredSaga saga, StoredSaga before, Throwable thrown) {
         var attempted = before.state().awaiting().getFirst();
         var failed = saga.state().awaiting().contains(attempted)

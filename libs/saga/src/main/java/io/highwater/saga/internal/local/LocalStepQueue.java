@@ -17,15 +17,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
-/// Queues local steps, and runs them on a limited number of threads. Steps take turns, and half of the threads are kept
-/// for code that has none, so code that hangs does not stop the rest.
+/// Queues local steps, and runs them round-robin on a limited number of threads. Half of the threads are reserved for
+/// steps that have no thread yet, so a step that hangs does not block the others.
 ///
-/// What does not fit in here, or is here at a stop, is due in the database, where `DueSagas`
-/// finds it. Its executor is no bean, which would displace Spring Boot's.
+/// Work that exceeds the capacity, or is still queued at shutdown, stays due in the database, where `DueSagas` finds
+/// it. The executor is not a bean, because that would replace Spring Boot's default executor.
 ///
 /// Thread-safety: any thread.
 public final class LocalStepQueue implements SmartLifecycle {
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure its level.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.LocalQueue");
     private static final int CAPACITY_PER_CODE = 10_000;
     private static final int SECONDS_TO_FINISH = 5;
@@ -35,7 +35,7 @@ public final class LocalStepQueue implements SmartLifecycle {
     private final ThreadPoolTaskExecutor executor = new ThreadPoolTaskExecutor();
     private final SequencedMap<LocalStepKey, SequencedSet<UUID>> waiting = new LinkedHashMap<>();
 
-    /// One entry for each thread that is taken.
+    /// The running steps, with one entry for each busy thread.
     private final List<LocalStepKey> active = new ArrayList<>();
 
     private boolean running;
@@ -48,7 +48,7 @@ public final class LocalStepQueue implements SmartLifecycle {
                 .daemon()
                 .inheritInheritableThreadLocals(false)
                 .factory();
-        // A thread that inherits nothing gets the system's class loader, which cannot see into a Spring Boot jar.
+        // Without inheritance, a thread gets the system class loader, which cannot load from a Spring Boot jar.
         ClassLoader application = Thread.currentThread().getContextClassLoader();
         executor.setThreadFactory(work -> {
             Thread thread = factory.newThread(work);
@@ -68,7 +68,7 @@ public final class LocalStepQueue implements SmartLifecycle {
         dispatch();
     }
 
-    /// Removes the sagas that get no thread while these attempts keep theirs.
+    /// Removes and returns the queued sagas that cannot get a thread while the stuck attempts hold theirs.
     synchronized Map<LocalStepKey, Set<UUID>> drainBlockedBy(List<LocalStepKey> stuck) {
         var blocked = new HashMap<LocalStepKey, Set<UUID>>(waiting);
         blocked.keySet().removeIf(code -> hasThreadFor(code, stuck));

@@ -5,18 +5,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 
-/// Enforces the timeouts of local steps, and names those that hang.
+/// Enforces the timeouts of local steps, and reports steps that hang.
 ///
 /// Thread-safety: any thread.
 public record LocalStepWatchdog(LocalStepExecutor steps, LocalStepQueue queue) {
     public static final Duration INTERVAL = Duration.ofMillis(100);
 
-    /// Needs no connection of the pool, and runs no code of the application.
+    /// Aborts the attempts that have timed out. Needs no pooled connection, and runs no application code.
     public void abortOverdue() {
         steps.attempts().forEach(LocalStepAttempt::check);
     }
 
-    /// Java cannot stop a thread. So this notes its failure for it, and fails the attempts that would wait for it.
+    /// Records failures for hung threads, which Java cannot stop, and fails the queued attempts that they block.
     public void noteFailures() {
         var attempts = steps.attempts();
         attempts.forEach(steps::noteFailure);
@@ -31,7 +31,7 @@ public record LocalStepWatchdog(LocalStepExecutor steps, LocalStepQueue queue) {
                         new TimeoutException("has no thread, because earlier attempts ignore their timeout"))));
     }
 
-    /// For health.
+    /// Describes the slow attempts for the health indicator.
     public List<String> waitingFor() {
         return steps.attempts().stream()
                 .filter(LocalStepAttempt::isSlow)

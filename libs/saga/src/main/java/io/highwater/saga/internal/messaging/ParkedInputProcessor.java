@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Delivers the parked inputs that this instance can, one transaction each, and tells what the others wait for.
+/// Delivers the parked inputs that this instance can handle, one transaction each, and reports why others wait.
 ///
 /// Thread-safety: any thread.
 public final class ParkedInputProcessor {
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure its level.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.Redelivery");
     private static final int MAX_PER_RUN = 1_000;
 
@@ -51,9 +51,9 @@ public final class ParkedInputProcessor {
         this.keepEarly = keepEarly;
     }
 
-    /// Throws when the database is down.
+    /// Delivers one batch of parked inputs, and deletes expired ones. Throws if the database is down.
     ///
-    /// @return false when more is to be delivered than one run takes
+    /// @return false if the batch was full, so that more inputs may be deliverable
     public boolean run(Instant now) {
         if (!store.canPark()) {
             waitingFor = List.of("the tables of " + SagaStore.SCHEMA.scripts().get(SagaStore.SCHEMA.required()));
@@ -79,12 +79,12 @@ public final class ParkedInputProcessor {
         return deliverable.size() < MAX_PER_RUN;
     }
 
-    /// As of the last run.
+    /// Describes what the parked inputs were waiting for at the last run.
     public List<String> waitingFor() {
         return waitingFor;
     }
 
-    /// @param isCrowded then the inputs of a saga whose code hangs must make room
+    /// @param isCrowded whether the batch is full; if so, inputs of a saga locked in a local step are postponed
     private void deliver(ParkedInputs.Deliverable next, boolean isCrowded, Instant now) {
         try {
             transactions.executeWithoutResult(transaction -> {
@@ -100,7 +100,7 @@ public final class ParkedInputProcessor {
                     parked.postpone(next.number(), null, now);
                 }
             });
-        } catch (RuntimeException | Error e) { // In an outage this throws too.
+        } catch (RuntimeException | Error e) { // During a database outage, postponing throws too.
             transactions.executeWithoutResult(transaction -> inputQueue.postpone(next.number(), e));
         }
     }

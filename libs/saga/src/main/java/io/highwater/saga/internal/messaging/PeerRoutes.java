@@ -15,14 +15,14 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Tracks the messages that other instances read and this one does not, as during a rolling upgrade. Each instance
+/// Tracks the message types that other instances read and this one does not, as during a rolling upgrade. Each instance
 /// announces its routes before it starts a saga.
 ///
 /// Thread-safety: any thread.
 public final class PeerRoutes {
     private static final Duration ANNOUNCE_PERIOD = Duration.ofHours(1);
 
-    /// A release that was rolled back may come again within this time, and get what was parked for it.
+    /// How long unused routes are kept, so that a rolled-back release still gets its parked inputs if redeployed.
     private static final Duration FORGET_AFTER = Duration.ofDays(1);
 
     private final MessageTypeRegistry own;
@@ -34,7 +34,7 @@ public final class PeerRoutes {
     private volatile @Nullable Snapshot known;
     private volatile Instant nextAnnouncement = Instant.MIN;
 
-    /// @param maxAge for how long [#knownReadersOf] may answer without a query
+    /// @param maxAge how long [#knownReadersOf] may use cached routes
     public PeerRoutes(
             MessageTypeRegistry own,
             SharedRoutes shared,
@@ -50,7 +50,7 @@ public final class PeerRoutes {
         this.maxAge = maxAge;
     }
 
-    /// To be called at the start and then often, outside of a transaction.
+    /// Stores this instance's routes, at most hourly. Call it at startup and periodically, outside a transaction.
     public void announce() {
         if (!store.lookForParking()) {
             return;
@@ -65,7 +65,7 @@ public final class PeerRoutes {
         }
     }
 
-    /// The types of sagas that read this message only elsewhere, as of at most `maxAge` ago.
+    /// Returns the saga types that read this message only on other instances, cached for up to `maxAge`.
     List<String> knownReadersOf(Envelope message) {
         var recent = known;
         if (recent == null || recent.age().compareTo(maxAge) > 0) {
@@ -75,7 +75,7 @@ public final class PeerRoutes {
         return recent.readersOf(message);
     }
 
-    /// The same as of the current transaction, for one query in it.
+    /// Returns the saga types that read this message only on other instances, queried once per transaction.
     List<String> currentReadersOf(Envelope message) {
         for (var synchronization : TransactionSynchronizationManager.getSynchronizations()) {
             if (synchronization instanceof Snapshot current) {
@@ -94,9 +94,9 @@ public final class PeerRoutes {
                 all.stream().filter(route -> !own.routes().contains(route)).toList(), readAtNs);
     }
 
-    /// As a synchronization, it lives as long as its transaction.
+    /// The routes of other instances. Registering it as a synchronization caches it for one transaction.
     ///
-    /// @param readAtNs not by the application's `Clock`, which a test may have stopped
+    /// @param readAtNs from `System.nanoTime`, because a test may have stopped the application's `Clock`
     private record Snapshot(List<Route> routes, long readAtNs) implements TransactionSynchronization {
         Duration age() {
             return Duration.ofNanos(System.nanoTime() - readAtNs);

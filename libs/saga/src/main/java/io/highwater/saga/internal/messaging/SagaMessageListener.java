@@ -13,8 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The one listener of all sagas. It routes what this instance's definitions read, and parks what only those of other
-/// instances read.
+/// The single message listener of all sagas. It routes the messages that this instance's definitions read, and parks
+/// those that only other instances read.
 public final class SagaMessageListener implements Receiver {
     private final String group;
     private final MessageTypeRegistry messageTypes;

@@ -29,15 +29,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.CannotAcquireLockException;
 
-/// Finds the sagas that a message starts, cancels or replies to. If one is not there, the message is parked: its start
-/// may wait in another partition, and PostgreSQL shows a commit to the relay before it shows it to others.
+/// Finds the sagas that a message starts, cancels or replies to. A message for a missing saga is parked: the start may
+/// be unread in another partition, and PostgreSQL shows a commit to the relay before other sessions see it.
 ///
 /// Thread-safety: any thread, inside a transaction.
 public final class SagaMessageRouter {
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure its level.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.SagaReceiver");
 
-    /// For PostgreSQL to show a commit to all after it has shown it to the relay.
+    /// Assumed maximum time between the relay seeing a commit and all PostgreSQL sessions seeing it.
     private static final Duration LONGEST_DELAY_OF_COMMIT = Duration.ofSeconds(10);
 
     private final SagaDefinitionRegistry definitions;
@@ -52,17 +52,17 @@ public final class SagaMessageRouter {
         this.clock = clock;
     }
 
-    /// @param number    its place among the parked inputs
-    /// @param sagaTypes those that it is read for
+    /// @param number the message's sequence number among the parked inputs
+    /// @param sagaTypes selects the saga types to which the message is routed
     record Received(Object message, Envelope envelope, long number, Predicate<String> sagaTypes) {
         boolean isFor(Address address) {
             return address.sagaId() != null || sagaTypes.test(address.type());
         }
     }
 
-    /// Returns the types of the sagas that it has replied to.
+    /// Routes a message, and returns the types of the existing sagas that it addresses as a reply.
     Set<String> route(Received received) {
-        // By address, because several versions say the same, and several types may name the same saga.
+        // Deduplicated by address: several versions yield the same input, and several types may name one saga.
         var starts = new LinkedHashMap<Address, Object>();
         var cancels = new LinkedHashMap<Address, String>();
         var replies = new LinkedHashSet<Address>();
@@ -92,10 +92,10 @@ public final class SagaMessageRouter {
         return definitions.newest(definition.type()).version() == definition.version();
     }
 
-    /// Sagas of several types may have the same business key. Then the reply is for the one whose command it names,
-    /// and for those with a wait for it.
+    /// Routes a reply. If sagas of several types share its business key, it goes to the saga whose command it
+    /// names, and to those that have a wait for it.
     ///
-    /// @param started a message is no reply to the saga that it starts
+    /// @param started the sagas that this message starts, for which it is not parked as a reply
     private Set<String> reply(Received received, Set<Address> addresses, Set<Address> started) {
         var reply = SagaInputQueue.replied(received.message(), received.envelope());
         var found = new LinkedHashMap<UUID, StoredSaga>();
@@ -109,7 +109,7 @@ public final class SagaMessageRouter {
                     .map(saga -> address.sagaId() == null ? orPredecessor(saga, reply) : saga)
                     .ifPresentOrElse(saga -> found.put(saga.id(), saga), () -> missing.add(address));
         }
-        // Of several sagas that are not there yet, the cause will tell which one has asked.
+        // If several sagas are missing, the causation id later identifies the one that sent the command.
         var mayNameOne = !reply.causedBy().equals(Replied.UNSTATED)
                 && missing.stream().filter(it -> it.sagaId() == null).count() > 1;
         for (var address : missing) {
@@ -135,7 +135,7 @@ public final class SagaMessageRouter {
                 .orElse(saga);
     }
 
-    /// @param busy those in local code
+    /// @param busy the ids of the sagas that are locked in a local step
     private void deliver(Received received, Replied reply, Collection<StoredSaga> found, Set<UUID> busy) {
         var hasAsker = found.size() > 1 && found.stream().anyMatch(saga -> hasAsked(saga, reply));
         for (var saga : found) {
@@ -145,7 +145,7 @@ public final class SagaMessageRouter {
                     inputQueue.park(new ParkedInput(Kind.REPLY, Address.of(saga.id()), received.envelope()));
                     continue;
                 }
-                // A listener of one saga's end may have moved the next.
+                // Reload, because a SagaEnded listener of the previous saga may have changed this one.
                 var current = found.size() == 1
                         ? saga
                         : inputQueue
@@ -160,7 +160,7 @@ public final class SagaMessageRouter {
         return saga.state().hasCommand(saga.id(), reply.causedBy());
     }
 
-    /// @param started a message does not cancel the saga that it starts
+    /// @param started the sagas that this message starts, for which it is not parked as a cancellation
     private void cancel(Received received, Address address, String reason, Set<Address> started) {
         if (inputQueue.findLockedInLocalStep(address).isPresent()) {
             inputQueue.park(ParkedInput.cancellation(address, reason));
@@ -175,7 +175,7 @@ public final class SagaMessageRouter {
         }
     }
 
-    /// Returns what has become of it, for the log. Without the table, a reply to a young saga is delivered again.
+    /// Parks an input, and describes the outcome. Without the table, throws to retry a reply to a recent saga.
     private String park(ParkedInput input) {
         var sagaId = input.address().sagaId();
         if ((sagaId != null || BusinessKeys.isValid(input.address().businessKey())) && inputQueue.park(input)) {

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the message classes that the definitions of this instance read, by their names on the wire.
+/// Finds the message classes that the definitions of this instance read, by their `@MessageType` names.
 ///
 /// Thread-safety: immutable.
 public final class MessageTypeRegistry {
@@ -55,14 +55,14 @@ public final class MessageTypeRegistry {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /// With the subtypes in place of a sealed type.
+    /// Returns the classes by their `@MessageType` names, with each sealed type replaced by its subtypes.
     public static SortedMap<String, Class<?>> byName(Set<Class<?>> types) {
         var named = new TreeMap<String, Class<?>>();
         records(types).forEach(type -> named.put(MessageTypes.of(type).orElseThrow(), type));
         return named;
     }
 
-    /// Whether a topic brings this message in any major version.
+    /// Whether any route reads this message type, in any major version.
     public boolean readsSomeVersionOf(String name) {
         return routes.stream()
                 .anyMatch(it -> MessageTypes.nameOf(it.messageType()).equals(MessageTypes.nameOf(name)));

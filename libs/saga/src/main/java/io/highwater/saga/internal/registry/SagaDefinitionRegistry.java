@@ -31,7 +31,6 @@ public final class SagaDefinitionRegistry {
     private final SagaJson json;
     private final MessageTypeRegistry messageTypes;
 
-    /// @param json writes and reads the data of sagas
     public SagaDefinitionRegistry(List<SagaDefinition<?>> definitions, SagaJson json) {
         this.json = json;
         for (var definition : definitions) {
@@ -66,14 +65,14 @@ public final class SagaDefinitionRegistry {
         return all().stream().anyMatch(it -> !it.elementTypes().isEmpty());
     }
 
-    /// Whether a wait in any version of the type takes this message.
+    /// Whether a wait in any version of the saga type accepts this message.
     public boolean isSignal(String type, Object message) {
         return all().stream().anyMatch(it -> it.type().equals(type) && it.isSignal(message));
     }
 
-    /// The version under which new sagas start.
+    /// Returns the highest version of a type, under which new sagas start.
     ///
-    /// @throws IllegalArgumentException when the type is not defined
+    /// @throws IllegalArgumentException if the type is not defined
     public SagaDefinition<?> newest(String type) {
         var versions = byType.get(type);
         if (versions == null) {
@@ -83,15 +82,15 @@ public final class SagaDefinitionRegistry {
         return versions.lastEntry().getValue();
     }
 
-    /// The definition that has the type and the version of this saga, whatever its steps are by now.
+    /// Returns the definition of the saga's type and version, even if its steps have changed.
     public Optional<SagaDefinition<?>> of(StoredSaga saga) {
         return Optional.ofNullable(byType.getOrDefault(saga.type(), Collections.emptyNavigableMap())
                 .get(saga.version()));
     }
 
-    /// The definition under which this saga goes on.
+    /// Returns the definition under which this saga continues.
     ///
-    /// @throws StrandedSagaException when its version is gone, or has other steps now
+    /// @throws StrandedSagaException if the saga's version is not defined, or its steps have changed
     public SagaDefinition<?> toRun(StoredSaga saga) {
         var definition = of(saga).orElseThrow(() -> new StrandedSagaException(
                 saga, "which is not defined: keep its definition beside the new one until its sagas have ended"));
@@ -115,17 +114,17 @@ public final class SagaDefinitionRegistry {
         return new DataCodec<>(json, definition);
     }
 
-    /// For the elements of a step.
+    /// Returns a codec without migrations, for the elements of a `ForEach` step.
     public <E> DataCodec<E> codec(Class<E> type) {
         return new DataCodec<>(json, type);
     }
 
-    /// @param loaded stands for the data in `stored`
+    /// @param loaded the object that represents the data in `stored`
     public <D> SagaMachine<D> machine(SagaDefinition<D> definition, D loaded, Supplier<ExactData> stored) {
         return new SagaMachine<>(definition, new JsonCopier<>(json, codec(definition), loaded, stored));
     }
 
-    /// @throws IllegalArgumentException when it cannot be read back
+    /// @throws IllegalArgumentException if the reply cannot be read back from its JSON
     public StoredSaga.Reply write(Object reply) {
         var written = new DataCodec<>(json, reply.getClass()).writeMessage(reply);
         return new StoredSaga.Reply(MessageTypes.of(reply.getClass()).orElseThrow(), written);

@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.BadSqlGrammarException;
 
-/// Checks at the start that every saga that has not ended can go on under these definitions.
+/// Checks at startup that the sagas that have not ended can continue under this instance's definitions.
 public final class StrandedSagaCheck {
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure its level.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.StrandedSagas");
 
     private final SagaDefinitionRegistry definitions;
@@ -23,9 +23,9 @@ public final class StrandedSagaCheck {
         this.views = views;
     }
 
-    /// @param allowed whether they are only logged
-    /// @param flawOfElements is asked if the sagas themselves can be read
-    /// @throws SetupException when some cannot go on
+    /// @param allowed whether stranded sagas are only logged
+    /// @param flawOfElements checks the stored elements; called only if the sagas themselves can be read
+    /// @throws SetupException if a saga would be stranded, and that is not allowed
     public void check(boolean allowed, Supplier<Optional<String>> flawOfElements) {
         var flaws =
                 cohorts().stream().flatMap(cohort -> flawOf(cohort).stream()).toList();

@@ -2,11 +2,11 @@ package io.highwater.saga.internal.registry;
 
 import io.highwater.saga.store.StoredSaga;
 
-/// A saga cannot go on in this application, because its definition is gone or has changed.
+/// Thrown if this instance cannot run a saga, because its definition is missing or has changed.
 public final class StrandedSagaException extends IllegalStateException {
     private final String origin;
 
-    /// @param flaw what is wrong with the saga's version, and what to do
+    /// @param flaw describes the problem with the saga's version, and how to fix it
     public StrandedSagaException(StoredSaga saga, String flaw) {
         this("of %s version %s, %s".formatted(saga.type(), saga.version(), flaw));
     }
@@ -16,7 +16,7 @@ public final class StrandedSagaException extends IllegalStateException {
         this.origin = origin;
     }
 
-    /// The same for so many sagas.
+    /// Returns the message, reworded for `count` affected sagas.
     public String of(long count) {
         return "%s running %s %s".formatted(count, count == 1 ? "saga" : "sagas", origin);
     }

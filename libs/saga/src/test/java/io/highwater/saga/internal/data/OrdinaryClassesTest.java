@@ -23,7 +23,7 @@ import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Saga data in enums with labels, and in classes that are no plain records.
+/// Tests saga data in enums with labels, and in classes that are not plain records.
 @ExtendWith(OutputCaptureExtension.class)
 class OrdinaryClassesTest {
     private static final SagaJson STRICT = new SagaJson(JsonMapper.shared(), true);
