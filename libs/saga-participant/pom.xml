@@ -24,7 +24,7 @@
   </dependencies>
 
   <profiles>
-    <!-- Without tests, the library builds without the broker. -->
+    <!-- A profile, so that a build that skips the tests does not need the broker. -->
     <profile>
       <id>test-servers</id>
       <activation>

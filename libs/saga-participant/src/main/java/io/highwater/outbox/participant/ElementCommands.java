@@ -5,15 +5,15 @@ import io.highwater.outbox.Envelope;
 import java.util.Optional;
 import java.util.UUID;
 
-/// Recognizes the command for one element of a saga's `ForEach` step by its id. That is a UUID of version 8, whose
-/// lower half is that of the saga's id, with the element's index in the last 16 bits. Unlike a header, the id survives
-/// every relay, retry and redrive.
+/// Recognizes the command for one element of a saga's `ForEach` step by its message id. The id is a version 8 UUID
+/// whose lower half is that of the saga id, with the element's index in the last 16 bits. Unlike a header, the id
+/// survives every relay, retry and redrive.
 final class ElementCommands {
     private static final long INDEX_BITS = 0xFFFF;
 
     private ElementCommands() {}
 
-    /// `[3]` while such a command of this saga is handled, and otherwise empty.
+    /// Returns the element's index, such as `[3]`, if the current message is an element's command, or else `""`.
     static String suffixOfCurrent(UUID sagaId) {
         return CurrentMessage.get()
                 .flatMap(ElementCommands::idOf)
@@ -27,7 +27,7 @@ final class ElementCommands {
     private static Optional<UUID> idOf(Envelope message) {
         try {
             return Optional.of(UUID.fromString(message.id()));
-        } catch (IllegalArgumentException e) { // Other producers may use any text.
+        } catch (IllegalArgumentException e) { // Other producers may use any string as an id.
             return Optional.empty();
         }
     }

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The [SagaSteps] of an application, their table and their clean-up.
+/// Auto-configures the [SagaSteps] bean, its table, and the deletion of expired steps.
 @AutoConfiguration(after = JdbcOutboxAutoConfiguration.class)
 @ConditionalOnBean(Schemas.class)
 @ConditionalOnMissingBean(SagaSteps.class)

@@ -7,8 +7,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Settings under `highwater.outbox.saga-steps`.
 ///
-/// @param keep how long a step that was carried out is remembered, with its reply; 0 is for ever. It must be longer
-///             than any saga waits for an operator, or a repeated command would be carried out again
+/// @param keep how long an executed step and its reply are stored; 0 is forever. It must be longer than any saga waits
+///     for an operator, or a resent command would be executed again
 @ConfigurationProperties("highwater.outbox.saga-steps")
 public record SagaStepSettings(@DefaultValue("365d") Duration keep) {
     public SagaStepSettings {

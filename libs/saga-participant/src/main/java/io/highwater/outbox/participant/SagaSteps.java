@@ -26,15 +26,15 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Executes each step of a saga once, and stores its reply: the idempotent side of a saga participant.
+/// Makes a saga participant idempotent: executes each step of a saga once, and stores its reply.
 ///
-/// A missing reply makes a saga command a step again, under the same message id. The step is not repeated then:
-/// its reply is, under the id it had, so that a consumer that has already read it ignores it. So the
-/// listener of the commands needs `@EveryDelivery`.
+/// A saga that gets no reply resends the command with the same message id. The step is then not executed again. Its
+/// stored reply is resent with the original id, so a consumer that has already read it ignores it. The command listener
+/// therefore needs `@EveryDelivery`.
 ///
-/// In the listener of a command for one element of a `ForEach` step, the element's index is appended to the step's
-/// name: `book-hotel[3]`. So each element is executed and compensated once. The name then has at most 53 characters.
-/// That needs the [current message][io.highwater.outbox.CurrentMessage], which a listener of lists does not have.
+/// While a command for one element of a `ForEach` step is handled, the element's index is appended to the step name
+/// (`book-hotel[3]`), so each element is executed and compensated once. The name then has at most 53 characters. This
+/// requires the [current message][io.highwater.outbox.CurrentMessage], which a batch listener does not have.
 ///
 /// Thread-safety: any thread, inside a transaction.
 public class SagaSteps {
@@ -50,7 +50,7 @@ public class SagaSteps {
     /// Width of `saga_step.step`.
     private static final int MAX_STEP_CHARS = 64;
 
-    /// Before the name of a step, the name of its compensation.
+    /// Prefix that turns the name of a step into the name of its compensation.
     private static final String COMPENSATION = "undo:";
 
     private final JdbcClient jdbc;
@@ -74,8 +74,8 @@ public class SagaSteps {
         this.clock = clock;
     }
 
-    /// Forgets the steps that were executed more than `keep` ago. A saga's id begins with the time of its start, so
-    /// the primary key leads to them.
+    /// Returns the task that deletes steps executed more than `keep` ago. A saga id begins with the saga's start
+    /// time, so the query can use the primary key.
     static Expiry expiry(JdbcClient jdbc, Tables tables, Duration keep, Clock clock) {
         return new Expiry("steps of sagas", keep, clock, (before, limit) -> {
             new Catalog(jdbc, tables).requireOwn(SCHEMA);
@@ -91,19 +91,19 @@ public class SagaSteps {
         });
     }
 
-    /// As [#executeOnce(String, UUID, String, Class, Supplier)], with the reply on the topic `saga_replies`.
+    /// Calls [#executeOnce(String, UUID, String, Class, Supplier)] with the reply topic `saga_replies`.
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void executeOnce(UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
         executeOnce(DEFAULT_TOPIC, sagaId, step, replies, action);
     }
 
-    /// Executes a step if it was not before, and replies to the saga in both cases. A step that
-    /// [#compensate] has overtaken is not executed and gets no reply.
+    /// Executes a step unless it was already executed, and sends its reply in either case. A step for which
+    /// [#compensate] was called first is not executed and gets no reply.
     ///
-    /// @param replyTopic where the saga listens; the key of the reply is the saga's id
-    /// @param step       names it among the steps that this service executes for one saga; at most 64 characters
-    /// @param replies    the class of the reply, or a sealed interface of the possible ones
-    /// @param action     what the step does; its result is the reply
+    /// @param replyTopic the topic from which the saga reads replies; the record key is the saga id
+    /// @param step a name that is unique among this service's steps of one saga; at most 64 characters
+    /// @param replies the class of the reply, or a sealed interface of the possible replies
+    /// @param action executes the step and returns the reply
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void executeOnce(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
@@ -112,19 +112,19 @@ public class SagaSteps {
         execute(replyTopic, sagaId, name, replies, action);
     }
 
-    /// Compensates a step once, and replies to the saga each time. A saga also compensates a step whose result it does
-    /// not know. If that step has not arrived yet, it is blocked for good, and `undo` is not called.
+    /// Compensates a step once, and sends the reply on every call. A saga also compensates steps whose outcome is
+    /// unknown. If the step's command has not arrived, the step is blocked permanently and `undo` is not called.
     ///
-    /// @param step    as it is given to `executeOnce`; at most 59 characters
+    /// @param step the name passed to `executeOnce`; at most 59 characters
     /// @param replies a sealed interface of the replies to the step and to its compensation
-    /// @param undo    gets the reply to the step, which may be a refusal
+    /// @param undo undoes the step; receives its stored reply, which may be a refusal
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void compensate(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Consumer<? super R> undo, R reply) {
         var name = step + ElementCommands.suffixOfCurrent(sagaId);
         requireName(name, MAX_STEP_CHARS - COMPENSATION.length());
         executeOnce(replyTopic, sagaId, COMPENSATION + step, replies, () -> {
-            // A claim that never gets a reply is the fence.
+            // If the step has no row yet, this inserts one without a reply, which blocks the step.
             if (!claim(sagaId, name)) {
                 stored(sagaId, name).ifPresent(stored -> undo.accept(read(stored, replies)));
             }
@@ -132,11 +132,11 @@ public class SagaSteps {
         });
     }
 
-    /// Stores a reply that was sent before the database was restored from a backup, in place of any other. Nothing is
-    /// sent. If its command comes again, it gets this reply. The caller restores the step's effect.
+    /// Stores a reply that was sent before the database was restored from a backup, replacing any stored reply.
+    /// Sends nothing, but a resent command gets this reply. The caller must restore the step's effect.
     ///
-    /// @param step as it is given to `executeOnce`; for an element, with its index: `book-hotel[3]`
-    /// @return false if the step had this reply already
+    /// @param step the name passed to `executeOnce`; for an element, with its index: `book-hotel[3]`
+    /// @return false if this reply was already stored
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean restore(UUID sagaId, String step, UUID replyId, Object reply) {
         requireName(step, MAX_STEP_CHARS);
@@ -184,7 +184,7 @@ public class SagaSteps {
         }
     }
 
-    /// A second transaction with the same step waits here for the first.
+    /// Inserts the step's row, and returns false if it exists. Waits for a concurrent insert of the same step.
     private boolean claim(UUID sagaId, String step) {
         return jdbc.sql(tables.in("INSERT INTO saga_step (saga_id, step) VALUES (:saga, :step) ON CONFLICT DO NOTHING"))
                         .param("saga", sagaId)
@@ -193,7 +193,7 @@ public class SagaSteps {
                 == 1;
     }
 
-    /// An upsert needs no join, whose plan would depend on their number and be made for each call.
+    /// Stores the replies by upsert. A join's plan would depend on the row count, and be rebuilt for each call.
     private void store(List<Done> steps) {
         jdbc.sql(tables.in("""
             INSERT INTO saga_step (saga_id, step, reply_id, reply_type, reply)
@@ -218,9 +218,9 @@ public class SagaSteps {
         return steps.stream().map(value).toArray(String[]::new);
     }
 
-    /// Empty for a step that is blocked.
+    /// Returns the stored reply, or empty if the step is blocked.
     private Optional<Stored> stored(UUID sagaId, String step) {
-        replied.flush(); // It may be one of this transaction.
+        replied.flush(); // This transaction may still have the reply in its write buffer.
         return jdbc.sql(tables.in("""
             SELECT reply_id, reply_type, reply FROM saga_step
             WHERE saga_id = :saga AND step = :step AND reply_id IS NOT NULL\

@@ -1,4 +1,4 @@
-/// For services that carry out the steps of a saga: a step happens once, however often it is commanded.
+/// Support for saga participants: executes each step once, however often its command is delivered.
 @NullMarked
 package io.highwater.outbox.participant;
 
