@@ -90,7 +90,7 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
-              <!-- A build of its own, because the parent's versions of Spring are too new for it. -->
+              <!-- Builds the CDC service separately, because the parent's Spring versions are too new for it. -->
               <execution>
                 <id>eventuate-cdc</id>
                 <phase>package</phase>

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// What runs the steps. In lower case, its name is a profile of the application, and the prefix of its jars.
+/// The saga engine under test. Its lower-case name is a Spring profile and the prefix of its jar names.
 enum Contestant {
     NO_ENGINE,
     EVENTUATE,
@@ -17,7 +17,7 @@ enum Contestant {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// This JVM's class path without the jars of the other contestants, whose auto-configurations would start.
+    /// Returns this JVM's class path without the other contestants' jars, whose auto-configurations would run.
     String classPath() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry -> Stream.of(values()).noneMatch(other -> other != this && other.owns(Path.of(entry))))

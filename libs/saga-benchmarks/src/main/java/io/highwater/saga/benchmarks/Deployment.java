@@ -88,7 +88,7 @@ record Deployment(
         return new Setup(List.of(), 1, Optional.empty()).start(name);
     }
 
-    /// With as many partitions as Highwater gives its topics. Eventuate handles each partition on a thread of its own.
+    /// Creates Eventuate's topics with Highwater's partition count. Eventuate uses one thread per partition.
     private static void createEventuateTopics(String servers) throws InterruptedException, ExecutionException {
         try (var admin = Admin.create(Map.of("bootstrap.servers", servers))) {
             var topics = Stream.of("inventory", "payments", "orders", "order-reply")
@@ -128,7 +128,7 @@ record Deployment(
         return URI.create("http://127.0.0.1:%s/orders".formatted(port));
     }
 
-    /// By part, since its start.
+    /// Returns the CPU seconds that each component has used since it started, and their sum under `all`.
     Map<String, Double> cpuSeconds() {
         var parts = new LinkedHashMap<String, Double>();
         parts.put("application", ProcessUsage.cpuSecondsOfTree(application.pid()));

@@ -15,7 +15,7 @@ import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.client.RestClient;
 
-/// Places orders over HTTP, and follows them in the application's database.
+/// Places orders over HTTP, and polls their status in the application's database.
 final class Orders {
     private static final int CLIENTS = 4;
     private static final int MAX_OPEN = 200;
@@ -26,8 +26,8 @@ final class Orders {
     private final JdbcClient jdbc;
     private int placed;
 
-    /// @param seconds from the insert of the first order to the last step of the last
-    /// @param p50Ms   from the insert of an order to its last step
+    /// @param seconds time from the insert of the first order until the last order is shipped
+    /// @param p50Ms median time from the insert of an order until it is shipped
     record Summary(double seconds, double p50Ms) {}
 
     Orders(URI address, JdbcClient jdbc) {
@@ -55,7 +55,7 @@ final class Orders {
         awaitOpen(0);
     }
 
-    /// Returns when all are shipped.
+    /// Places one order per period, and returns when all are shipped.
     void placeEvery(Duration period, int count) throws InterruptedException {
         var start = Instant.now();
         for (int n = 1; n <= count; n++) {
@@ -100,7 +100,7 @@ final class Orders {
         http.post().body(order).retrieve().toBodilessEntity();
     }
 
-    /// Returns how many are open, as soon as that is at most the limit.
+    /// Waits until at most `limit` orders are open, and returns their number.
     private int awaitOpen(int limit) throws InterruptedException {
         var deadline = Instant.now().plus(TIMEOUT);
         while (Instant.now().isBefore(deadline)) {

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 /// Measures each [Contestant] alone on the machine: a warm-up, then rounds at full speed and at two sagas a second.
-/// Prints one line a figure, medians last. Linux only.
+/// Prints one line per measurement, and the medians last. Linux only.
 ///
 /// Usage: `SagaComparison ROUNDS [CONTESTANT...]`
 public final class SagaComparison {
@@ -59,7 +59,7 @@ public final class SagaComparison {
     }
 
     private Orders.Summary measure(int round, String label, int sagas, Load load) throws InterruptedException {
-        // Otherwise autovacuum would charge one load for the rows of another, and change its plans halfway.
+        // Otherwise autovacuum would clean up after the previous load during this one, and change query plans.
         deployment.database().jdbc().sql("VACUUM ANALYZE").update();
         var start = Instant.now();
         var before = deployment.cpuSeconds();

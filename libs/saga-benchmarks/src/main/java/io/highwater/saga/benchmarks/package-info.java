@@ -1,4 +1,4 @@
-/// Starts each contestant, sends it orders, and measures them. Start at [SagaComparison].
+/// Starts each saga engine, sends it orders, and measures throughput, latency and CPU time. See [SagaComparison].
 @NullMarked
 package io.highwater.saga.benchmarks;
 

@@ -26,7 +26,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Profile;
 
-/// An orchestrator and three participants. Each command and reply passes the outbox, the CDC service and Kafka.
+/// An Eventuate orchestrator and three participants. Messages pass through the outbox, the CDC service and Kafka.
 @Configuration(proxyBeanMethods = false)
 @Profile("eventuate")
 @Import({SagaOrchestratorConfiguration.class, SagaParticipantConfiguration.class, TramJdbcKafkaConfiguration.class})

@@ -19,8 +19,8 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 
-/// An orchestrator and three participants, with default settings. Each command and reply passes the outbox, the relay
-/// and the broker.
+/// A Highwater orchestrator and three participants, with default settings. Each command and reply passes through the
+/// outbox, the relay and the broker.
 @Configuration(proxyBeanMethods = false)
 @Profile("highwater")
 @Import({HighwaterEngine.Inventory.class, HighwaterEngine.Payments.class, HighwaterEngine.Orders.class})

@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Calls the five transactions in turn. A crash would leave orders unfinished.
+/// Runs the five steps as consecutive local transactions. A crash would leave orders unfinished.
 @Component
 @Profile("no_engine")
 class NoEngine implements SagaStarter {

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// The insert of an order, and its five steps. A step that ran twice would show in the totals, or break a key.
+/// Inserts an order and executes its five steps. A repeated step would change the totals or violate a primary key.
 @Service
 @Transactional
 public class Shop {

@@ -6,7 +6,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Takes orders over HTTP, and answers without waiting for their steps.
+/// Accepts orders over HTTP, and responds without waiting for their sagas.
 @SpringBootApplication(scanBasePackages = "io.highwater.saga.benchmarks")
 @RestController
 public class ShopApplication {

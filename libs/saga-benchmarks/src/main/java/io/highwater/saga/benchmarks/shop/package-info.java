@@ -1,4 +1,4 @@
-/// The application's own work, which is the same for all contestants.
+/// The shop's business logic, which is the same for all contestants.
 @NullMarked
 package io.highwater.saga.benchmarks.shop;
 

@@ -14,7 +14,7 @@ import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
-/// The only instance of the CDC service, which therefore leads without asking ZooKeeper.
+/// Eventuate's CDC service. It runs as a single instance, so it needs no leader election in ZooKeeper.
 @SpringBootApplication(exclude = {
     DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class, RedisAutoConfiguration.class})
 @ImportAutoConfiguration(CdcTramPipelineConfiguration.class)
