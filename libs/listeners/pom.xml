@@ -33,7 +33,7 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
     </dependency>
-    <!-- The application brings the driver. The compiler warns without the annotations on its classes. -->
+    <!-- The application provides the driver. The compiler warns if the annotations on the driver classes are missing. -->
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
@@ -45,7 +45,7 @@
       <version>3.55.1</version>
       <scope>provided</scope>
     </dependency>
-    <!-- Used if the application has them. -->
+    <!-- Optional dependencies, which are used only if the application has them. -->
     <dependency>
       <groupId>org.reactivestreams</groupId>
       <artifactId>reactive-streams</artifactId>
@@ -100,7 +100,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Listeners in Kotlin. Its compiler is a large download, and slow to start. -->
+    <!-- Tests of Kotlin listeners. They are in a profile, because the compiler is a large download, and slow to start. -->
     <profile>
       <id>full</id>
       <dependencies>
@@ -123,7 +123,7 @@
             <version>2.4.21</version>
             <executions>
               <execution>
-                <!-- After the Java classes that it extends. -->
+                <!-- Compiles the Kotlin tests after the Java classes that they extend. -->
                 <phase>process-test-classes</phase>
                 <goals>
                   <goal>test-compile</goal>
@@ -133,7 +133,7 @@
                     <sourceDir>src/test/kotlin</sourceDir>
                   </sourceDirs>
                   <jvmTarget>21</jvmTarget>
-                  <!-- It would outlive the build by half an hour. -->
+                  <!-- The Kotlin daemon would outlive the build by half an hour. -->
                   <useDaemon>false</useDaemon>
                 </configuration>
               </execution>

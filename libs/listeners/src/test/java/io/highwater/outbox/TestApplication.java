@@ -3,12 +3,12 @@ package io.highwater.outbox;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
-/// An application with nothing in it but the listeners.
+/// An application that contains only the listeners' auto-configuration.
 @SpringBootConfiguration
 @EnableAutoConfiguration
 public class TestApplication {
     static {
-        // The pool takes up a changed time-out only with its housekeeping, by default after up to 30 s.
+        // The pool applies a changed timeout only in its housekeeping, by default after up to 30 s.
         System.setProperty("com.zaxxer.hikari.housekeeping.periodMs", "200");
     }
 }

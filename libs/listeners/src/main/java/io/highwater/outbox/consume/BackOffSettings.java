@@ -8,12 +8,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
-/// The waits between the attempts of a message. Null stands for a value that is not set.
+/// Back-off between the attempts of a message. A null component is not set.
 ///
-/// @param delay      Wait before the first retry. 200ms by default.
-/// @param multiplier Factor from one wait to the next. 2 by default.
-/// @param maxDelay   Longest wait. By default 5s, or 25 times the delay if that is more.
-/// @param jitter     Greatest random change of the first wait, which grows with the later ones. None by default.
+/// @param delay Delay before the first retry. 200ms by default.
+/// @param multiplier Factor from one delay to the next. 2 by default.
+/// @param maxDelay Maximum delay. By default 5s, or 25 times the delay if that is more.
+/// @param jitter Maximum random change of the first delay. It grows with later delays. None by default.
 record BackOffSettings(
         @Nullable Duration delay,
         @Nullable Double multiplier,
@@ -29,7 +29,7 @@ record BackOffSettings(
                 jitter == null ? inherited.jitter : jitter);
     }
 
-    /// @param prefix of these settings, for errors
+    /// @param prefix the property prefix of these settings, for error messages
     RetryPolicy.Delays toDelays(String prefix) {
         requireInRange(prefix + ".delay", delay);
         requireInRange(prefix + ".max-delay", maxDelay);

@@ -2,12 +2,12 @@ package io.highwater.outbox.consume;
 
 import java.time.Duration;
 
-/// Whether more messages are waiting for this service than it takes at a time. What has not arrived then may well have
-/// been sent, and asking for it again only makes the backlog longer.
+/// Reports whether more messages are waiting for this service than fit into one poll. If so, an expected message may
+/// already be in the topic, and requesting it again only lengthens the backlog.
 ///
 /// Thread-safety: any thread.
 public final class Backlog {
-    /// A full batch that no other follows within this time was the last one.
+    /// Time after a full batch at which the backlog counts as empty, unless another batch follows.
     private static final Duration NEXT_BATCH_WITHIN = Duration.ofSeconds(5);
 
     private final int maxPollRecords;

@@ -8,9 +8,9 @@ import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// Names what keeps listeners from handling as many keys at once as `highwater.listener.concurrent-keys` says.
+/// Reports at startup the obstacles to handling `highwater.listener.concurrent-keys` keys concurrently.
 ///
-/// @param pool empty if Spring Boot does not know its kind
+/// @param pool the connection pool's metadata; empty if Spring Boot does not support the pool type
 record ConcurrentKeysCheck(
         ListenerSettings settings, MessageListenerContainerFactory factory, Optional<DataSourcePoolMetadata> pool) {
     private static final Logger LOG = LoggerFactory.getLogger(ConcurrentKeysCheck.class);
@@ -25,7 +25,7 @@ record ConcurrentKeysCheck(
                         container.getListenerId(),
                         container.getGroupId()));
         if (typed.stream().anyMatch(container -> settings.concurrentKeysOf(container) > 1)) {
-            typed.forEach(factory::keyHandlerOf); // Refuses a container now, and not only when it starts.
+            typed.forEach(factory::keyHandlerOf); // Rejects an unsuitable container before it starts.
             checkPool(typed.stream().mapToLong(this::connectionsOf).sum());
         }
     }

@@ -4,5 +4,5 @@ import io.highwater.outbox.consume.internal.position.PositionTracker;
 import io.highwater.outbox.consume.internal.position.StallMonitor;
 import io.highwater.outbox.consume.internal.retry.RetryQueues;
 
-/// What the consumers of an application are decorated with, from the innermost to the outermost.
+/// The sources of the decorators around an application's consumers, from the innermost to the outermost.
 record ConsumerDecorators(PositionTracker positions, StallMonitor stalls, RetryQueues retries) {}

@@ -26,19 +26,19 @@ import org.springframework.kafka.support.converter.BatchMessageConverter;
 import org.springframework.kafka.support.converter.RecordMessageConverter;
 import org.springframework.kafka.transaction.KafkaAwareTransactionManager;
 
-/// Says at the start what typed listeners use of all that an application has set up for its containers. It refuses
-/// nothing, because the application's untyped listeners may need it.
+/// Logs at startup which of the application's container beans and settings apply to typed listeners. It rejects none,
+/// because untyped listeners may need them.
 record ContainerBeansCheck(ContainerBeans shared, Environment environment) {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerBeansCheck.class);
     private static final String SETTINGS = "spring.kafka.listener";
     private static final String DEFAULT_FACTORY =
             KafkaListenerAnnotationBeanPostProcessor.DEFAULT_KAFKA_LISTENER_CONTAINER_FACTORY_BEAN_NAME;
 
-    /// Typed listeners follow these, or do what they ask for in any case.
+    /// Settings that typed listeners apply, or whose purpose they fulfil anyway.
     private static final Set<String> USED_SETTINGS =
             Set.of("autostartup", "changeconsumerthreadname", "observationenabled", "ackmode");
 
-    /// With the starter, they follow all but these.
+    /// The only settings that typed listeners ignore when the starter is used.
     private static final Set<String> REPLACED_SETTINGS =
             Set.of("concurrency", "polltimeout", "idleeventinterval", "acktime", "ackcount", "asyncacks", "type");
 
@@ -83,7 +83,7 @@ record ContainerBeansCheck(ContainerBeans shared, Environment environment) {
         }
     }
 
-    /// Looks only at beans that exist already.
+    /// Returns the names of the matching beans, without instantiating any bean.
     private List<String> namesOf(List<Class<?>> kinds, Predicate<Object> condition) {
         var beans = shared.beans();
         return kinds.stream()

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// Gives the consumers of any factory a retry queue, and a watch on their positions.
+/// Wraps a consumer factory, and adds a retry queue and position monitoring to its consumers.
 ///
-/// @param decoration what their container needs, asked at each start
-/// @param keyHandler present if they handle several keys at once, asked at each start
+/// @param decoration supplies the decorators that the container needs; called at each start
+/// @param keyHandler supplies a handler if keys are handled concurrently; called at each start
 record DecoratingConsumerFactory(
         ConsumerFactory<byte[], byte[]> delegate,
         ConsumerDecorators decorators,
@@ -34,7 +34,7 @@ record DecoratingConsumerFactory(
         Supplier<Optional<KeyHandler>> keyHandler)
         implements ConsumerFactory<byte[], byte[]> {
     enum Decoration {
-        /// For a container that commits in ways which the decorators do not see.
+        /// No decorators, because the container commits offsets in ways that bypass them.
         NONE,
         POSITIONS,
         POSITIONS_AND_RETRIES
@@ -94,7 +94,7 @@ record DecoratingConsumerFactory(
                         .toUpperCase(Locale.ROOT)));
     }
 
-    /// Empty if it has no default either.
+    /// Returns a consumer setting's effective value, or an empty string if it is unset and has no default.
     private String setting(String name, Properties overrides) {
         return Stream.of(
                         overrides,

@@ -18,14 +18,14 @@ import org.springframework.kafka.listener.DefaultErrorHandler;
 
 /// Decides whether a record whose handling failed waits, is retried, or goes to its dead letter topic.
 public final class DeliveryFailures {
-    /// Suffix of the topic that takes what could not be handled.
+    /// Suffix that turns the name of a topic into that of its dead letter topic.
     public static final String DEAD_LETTER_SUFFIX = DeadLetterRecoverer.SUFFIX;
 
     private DeliveryFailures() {}
 
-    /// The error handler of all containers.
+    /// Creates the error handler for all listener containers.
     ///
-    /// @param attempts how often a message is handed to a defective handler before it is a dead letter
+    /// @param attempts the number of calls of a failing handler before the message becomes a dead letter
     public static DefaultErrorHandler errorHandler(KafkaOperations<?, ?> deadLetters, int attempts, OutageLog outages) {
         return errorHandler(
                 deadLetters,
@@ -36,8 +36,8 @@ public final class DeliveryFailures {
                 record -> {});
     }
 
-    /// @param meters   counts in `highwater.consumer.dead.letters` the dead letters, by topic
-    /// @param assignId gets each record before it becomes a dead letter
+    /// @param meters the registry for the counter `highwater.consumer.dead.letters`, tagged by topic
+    /// @param assignId called with each record before it becomes a dead letter
     static DefaultErrorHandler errorHandler(
             KafkaOperations<?, ?> deadLetters,
             RetryPolicies policies,
@@ -53,7 +53,7 @@ public final class DeliveryFailures {
                 },
                 policies);
         handler.setRetryListeners(new FailureLogger(outages, meters));
-        // Reported by the listener above, once; the container would add a stack trace for every attempt.
+        // FailureLogger reports each failure once; the container would add a stack trace for every attempt.
         handler.setLogLevel(KafkaException.Level.DEBUG);
         return handler;
     }

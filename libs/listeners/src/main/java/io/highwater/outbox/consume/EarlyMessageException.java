@@ -2,12 +2,12 @@ package io.highwater.outbox.consume;
 
 import org.springframework.dao.ConcurrencyFailureException;
 
-/// Thrown by a handler whose message has overtaken one that it depends on, as messages with different keys can. The
-/// listener goes on with other keys, and tries this one with twice its attempts: for 16 seconds by default. Then it
-/// is a dead letter.
+/// Thrown by a handler whose message has arrived before one that it depends on, which is possible across keys. The
+/// listener continues with other keys, and gives this message twice the usual attempts (16 seconds by default). After
+/// that, it becomes a dead letter.
 @SuppressWarnings("serial")
 public class EarlyMessageException extends ConcurrencyFailureException {
-    /// @param missing what the message waits for; it becomes the cause of the dead letter
+    /// @param missing a description of the missing prerequisite, which is recorded as the dead letter's cause
     public EarlyMessageException(String missing) {
         super(missing);
     }

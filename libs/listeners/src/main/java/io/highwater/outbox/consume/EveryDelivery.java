@@ -6,8 +6,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// A listener that wants a message each time it is delivered, also when it was handled before: it knows what it has
-/// done, and answers again. Without it, the inbox passes over what was handled.
+/// Disables inbox deduplication for a listener, so that it also receives messages that it has already handled, for
+/// example to repeat its reply. The handler must be idempotent.
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})

@@ -13,8 +13,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the cluster how far a consumer group has come, over all its instances. It connects at the first question.
-/// Each method throws a [KafkaException] when the cluster refuses, or does not answer within five seconds.
+/// Queries the progress of a consumer group across all its instances. It connects on first use. Each query throws a
+/// [KafkaException] if the cluster rejects it, or does not respond within five seconds.
 ///
 /// Thread-safety: any thread.
 public final class GroupProgress implements AutoCloseable {
@@ -30,7 +30,7 @@ public final class GroupProgress implements AutoCloseable {
         settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
     }
 
-    /// Where the partitions of these topics end now.
+    /// Returns the current end offsets of all partitions of these topics.
     public synchronized Map<TopicPartition, Long> ends(Set<String> topics) {
         return ask(() -> backlog()
                 .ends(admin().describeTopics(topics).allTopicNames().get().values().stream()
@@ -39,7 +39,7 @@ public final class GroupProgress implements AutoCloseable {
                         .toList()));
     }
 
-    /// By how many offsets the group's commits are behind these ends; 0 if no record is among them.
+    /// Returns how many offsets the group's commits are behind `ends`, or 0 if those offsets hold no record.
     public synchronized long lag(String group, Map<TopicPartition, Long> ends) {
         return ask(() -> backlog().between(backlog().positions(group), ends));
     }

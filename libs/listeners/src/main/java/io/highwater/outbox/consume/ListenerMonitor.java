@@ -13,13 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 
-/// Watches whether the listener containers run. One may be unable to start (the client refuses a setting), or stop by
-/// itself (an `Error` in a handler ends its thread for good). It is reported, and started again, each time after a
-/// longer wait.
+/// Reports and restarts listener containers that are not running, with exponential back-off. A container can fail to
+/// start (the client rejects a setting), or stop by itself (an `Error` in a handler ends its thread).
 ///
 /// Thread-safety: [#startStopped] by one thread; [#stopped] by any.
 final class ListenerMonitor {
-    /// Applications set the level under this name.
+    /// The logger name differs from the class name, because applications configure the log level under it.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.outbox.consume.Listeners");
 
     private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
@@ -33,35 +32,35 @@ final class ListenerMonitor {
         this.clock = clock;
     }
 
-    /// @param healthy whether it runs, or was stopped on purpose
-    /// @param restart ends what is left of it and starts it anew
+    /// @param healthy whether the container is running, or was stopped on purpose
+    /// @param restart stops the container and starts it again
     record Listener(String name, BooleanSupplier healthy, Runnable restart) {}
 
-    /// Starts each for the first time.
+    /// Starts each listener for the first time.
     void start() {
         watched.forEach(Watched::start);
     }
 
-    /// Those that should run and do not, by name, each with the reason.
+    /// Returns the name of each listener that should be running and is not, with the reason.
     Map<String, String> stopped() {
         var reasons = new LinkedHashMap<String, String>();
         watched.forEach(each -> each.fault().ifPresent(reason -> reasons.put(each.listener.name(), reason)));
         return reasons;
     }
 
-    /// Starts those again whose wait is over.
+    /// Restarts the stopped listeners whose back-off has elapsed.
     void startStopped() {
         var now = clock.instant();
         watched.forEach(each -> each.look(now));
     }
 
-    /// A listener and when it may be started again.
+    /// A listener with its restart back-off.
     private static final class Watched {
         private final Listener listener;
         private Duration wait = Duration.ZERO;
         private Instant notBefore = Instant.MIN;
 
-        /// A container whose start has thrown calls itself running.
+        /// The reason why the last start failed, or null. A container claims to run even after a failed start.
         private volatile @Nullable String failedStart;
 
         Watched(Listener listener) {
@@ -75,7 +74,7 @@ final class ListenerMonitor {
 
         void look(Instant now) {
             if (fault().isEmpty()) {
-                // Long enough for what stopped it to happen again.
+                // Reset the back-off only after a run that was long enough for the failure to recur.
                 if (!wait.isZero() && now.isAfter(notBefore.plus(LONGEST_WAIT))) {
                     wait = Duration.ZERO;
                 }
@@ -97,7 +96,7 @@ final class ListenerMonitor {
             try {
                 listener.restart().run();
                 failedStart = null;
-            } catch (RuntimeException e) { // the watch goes on, and tries again
+            } catch (RuntimeException e) { // the monitor continues, and retries the start
                 failedStart = "cannot start: "
                         + NestedExceptionUtils.getMostSpecificCause(e).getMessage();
                 LOG.atError()

@@ -17,32 +17,32 @@ import org.springframework.util.unit.DataSize;
 
 /// Settings of typed listeners.
 ///
-/// @param attempts             How often a handler that throws gets a message before it goes to the dead letter topic.
-/// @param backoff              The waits between the attempts.
-/// @param notRetryableExceptions Exceptions that make a message a dead letter without a retry.
-/// @param outageExceptions     Exceptions that mean that a server is down. The listener waits until it is back.
-/// @param overrides            Attempts, backoff, exceptions and concurrent keys of single listeners, by id or group.
-/// @param maxBatchTime         Time after which a batch calls no further handler, and is committed.
-/// @param retryBuffer          Heap of each consumer for records that wait for a retry or for a worker. When it is
-///                             full, the partitions that fill it pause.
-/// @param concurrency          Consumers of each listener. They share its partitions.
-/// @param concurrentKeys       Keys that each consumer handles at once, each with a thread and a database connection.
-///                             With 1, it handles all records in order on its own thread.
-/// @param handlerTimeout       How long one handler may take before it is aborted. At least a second.
-///                             By default there is no limit, and a warning after five minutes.
-/// @param waitForOtherServers  Whether a message waits while another server of its handler is down, such as a second
-///                             database. Otherwise that uses up its attempts.
-/// @param logFields            Fields of messages that are put into the MDC while a message is handled.
-/// @param correlationLogKey    Key of the correlation id in the MDC.
-/// @param createDeclaredTopics Whether all NewTopic beans are created as soon as a broker answers, not only the topics
-///                             that the listeners read.
-/// @param keepDeadLetters      Whether existing dead letter topics get an unlimited retention, as new ones do.
-/// @param topicCheckInterval   How often topics that were deleted are looked for, and created again.
-/// @param negotiateProtocol    Whether consumers use group.protocol=consumer where the cluster has it.
-/// @param containerBeans       Whether typed listeners use the beans that Spring Boot gives to its containers: filter,
-///                             interceptors, rebalance listener and observation convention.
-/// @param strictPayloads       Whether a message becomes a dead letter if its class would hide a missing field, or drop
-///                             duplicates. Otherwise only records refuse, and the rest gets a warning.
+/// @param attempts Number of calls of a failing handler before the message goes to the dead letter topic.
+/// @param backoff Back-off between the attempts.
+/// @param notRetryableExceptions Exceptions that send a message to the dead letter topic without a retry.
+/// @param outageExceptions Exceptions that indicate a server outage. The listener waits until the outage ends.
+/// @param overrides Attempts, backoff, exceptions and concurrent keys of individual listeners, by id or group.
+/// @param maxBatchTime Time after which a batch calls no further handler, and is committed.
+/// @param retryBuffer Heap per consumer for records that wait for a retry or for a worker. When it is full, the
+///     partitions that fill it are paused.
+/// @param concurrency Number of consumers per listener. They share its partitions.
+/// @param concurrentKeys Number of keys that each consumer handles concurrently, each with a thread and a database
+///     connection. With 1, the consumer handles all records in order on its own thread.
+/// @param handlerTimeout How long one handler may run before it is aborted. At least a second. By default there is no
+///     timeout, and a warning is logged after five minutes.
+/// @param waitForOtherServers Whether a message waits while another server that its handler needs is down, such as a
+///     second database. Otherwise the outage uses up its attempts.
+/// @param logFields Message fields that are put into the MDC while the message is handled.
+/// @param correlationLogKey Key of the correlation id in the MDC.
+/// @param createDeclaredTopics Whether the topics of all NewTopic beans are created as soon as a broker responds, not
+///     only those that the listeners read.
+/// @param keepDeadLetters Whether existing dead letter topics get unlimited retention, as new ones do.
+/// @param topicCheckInterval Interval at which deleted topics are detected and recreated.
+/// @param negotiateProtocol Whether consumers use group.protocol=consumer if the cluster supports it.
+/// @param containerBeans Whether typed listeners use the beans that Spring Boot applies to its containers: filter,
+///     interceptors, rebalance listener and observation convention.
+/// @param strictPayloads Whether a message becomes a dead letter if its class would hide a missing field, or drop
+///     duplicates. Otherwise only Java records are checked strictly, and other classes log a warning.
 @ConfigurationProperties("highwater.listener")
 record ListenerSettings(
         @DefaultValue("4") int attempts,
@@ -91,7 +91,7 @@ record ListenerSettings(
                 .orElse(concurrentKeys);
     }
 
-    /// @throws SetupException that names an invalid setting
+    /// @throws SetupException if a setting is invalid
     RetryPolicies retryPolicies() {
         var application =
                 new OverrideSettings(attempts, backoff, notRetryableExceptions, outageExceptions, concurrentKeys);

@@ -75,8 +75,8 @@ import org.springframework.kafka.transaction.KafkaAwareTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Makes and runs the typed listeners. Their container factory, error handler and clients are their own: Spring Boot
-/// finds none of them when it configures the application's.
+/// Auto-configuration for typed listeners. They have their own container factory, error handler and Kafka clients,
+/// which are hidden from Spring Boot's configuration of the application's own.
 @AutoConfiguration(after = {JdbcOutboxAutoConfiguration.class, KafkaAutoConfiguration.class})
 @ConditionalOnBean({Schemas.class, KafkaProperties.class})
 @EnableConfigurationProperties({ListenerSettings.class, TopicSettings.class})
@@ -84,7 +84,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ListenersAutoConfiguration {
     ListenersAutoConfiguration() {}
 
-    /// Spring warns of any other bean that a post-processor asks for.
+    /// Has the infrastructure role, because Spring warns about any other bean that a post-processor requests.
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static TypedListenerDetector highwaterListenerDetector(ConfigurableListableBeanFactory beans) {
@@ -116,7 +116,7 @@ public final class ListenersAutoConfiguration {
         return new PayloadReader(json.getIfUnique(JsonMapper::shared), settings.strictPayloads());
     }
 
-    /// An application with several factories gets what `spring.kafka.*` says.
+    /// Copies the settings of the application's client factories, or uses `spring.kafka.*` if there are several.
     @Bean
     KafkaClients highwaterKafkaClients(
             ObjectProvider<ConsumerFactory<?, ?>> consumerFactories,
@@ -139,7 +139,7 @@ public final class ListenersAutoConfiguration {
         return clients;
     }
 
-    /// Only for an application that asks for it: the libraries do not.
+    /// The bean is lazy, because only applications use it, and the libraries do not.
     @Bean
     @Lazy
     Backlog highwaterListenerBacklog(
@@ -204,7 +204,7 @@ public final class ListenersAutoConfiguration {
                 inbox,
                 transactions,
                 new OutageProbe(transactions, inbox, new ClusterProbe(clients.cluster(), clients.admin())),
-                // A URL may have a password among its parameters.
+                // The URL's query parameters may contain a password.
                 new OutageLog(environment.getProperty("spring.datasource.url", "the database")
                         .split("\\?")[0]),
                 new DependencyOutages(settings.waitForOtherServers()),
@@ -230,7 +230,7 @@ public final class ListenersAutoConfiguration {
         return new DeadLetterTopics(clients.admin(), topics::topic);
     }
 
-    /// No default candidate, so that the application still gets its own factory when it asks by type.
+    /// The bean is no default candidate, so that injection by type still finds the application's own factory.
     @Bean(name = MessageListenerContainerFactory.NAME, defaultCandidate = false)
     @ConditionalOnMissingBean(name = MessageListenerContainerFactory.NAME)
     MessageListenerContainerFactory highwaterListenerContainerFactory(
@@ -257,7 +257,7 @@ public final class ListenersAutoConfiguration {
         return factory;
     }
 
-    /// When all beans exist, because a receiver may need the [Subscriptions].
+    /// Creates the receivers' containers once all beans exist, because a receiver may depend on [Subscriptions].
     @Bean
     SmartInitializingSingleton highwaterReceivers(
             ObjectProvider<Receiver> receivers,
@@ -339,7 +339,6 @@ public final class ListenersAutoConfiguration {
         return subscriptions;
     }
 
-    /// For applications with Actuator.
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
     static final class HealthConfiguration {

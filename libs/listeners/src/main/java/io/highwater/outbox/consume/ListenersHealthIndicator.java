@@ -10,11 +10,11 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
-/// Down while a listener does not run or hangs: the application answers requests, but consumes nothing. `WAITING` while
-/// a server is down, a handler is slow, or a partition pauses for its retries or stands still, which leaves the
-/// application's status as it is. Not part of readiness.
+/// Reports `DOWN` while a listener is stopped or hangs, so that the application serves requests but consumes nothing.
+/// Reports `WAITING` while a server is down, a handler is slow, or a partition is stalled or paused for retries; that
+/// status does not affect the application's overall health. The indicator is not part of readiness.
 ///
-/// @param outages of what the listeners need
+/// @param outages the outage logs of the servers that the listeners depend on
 record ListenersHealthIndicator(
         Subscriptions subscriptions,
         HandlerTimeout timeout,

@@ -4,8 +4,8 @@ import io.highwater.outbox.consume.internal.position.LostRecordsReporter;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/// Names for a day the records that listeners have missed. Its status stays up: they go on, and a monitor that waits
-/// for all components would otherwise wait for that day.
+/// Lists the records that listeners have missed, for one day. The status stays `UP`, because the listeners continue,
+/// and a monitor that waits for all components would otherwise wait for the whole day.
 record LostRecordsHealthIndicator(LostRecordsReporter losses) implements HealthIndicator {
     @Override
     public Health health() {

@@ -71,14 +71,14 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.util.ClassUtils;
 
-/// Makes the containers of typed listeners. Each [Receiver], and each `@KafkaListener` whose methods take messages
-/// (records with a name on the wire), is fed by batches through a [BatchHandler].
+/// Creates the containers of typed listeners: each [Receiver], and each `@KafkaListener` whose methods accept messages
+/// (records with a message type name). They receive their records in batches through a [BatchHandler].
 public final class MessageListenerContainerFactory extends ConcurrentKafkaListenerContainerFactory<byte[], byte[]> {
     /// The name of the bean.
     public static final String NAME = "highwaterListenerContainerFactory";
 
-    /// What was handled for so long comes again after a crash, and the inbox knows it. Each commit is itself a record
-    /// that the cluster has to write and to copy.
+    /// Offset commit interval. The inbox drops the records that are redelivered after a crash. Each commit is
+    /// itself a record that the cluster must write and replicate.
     private static final Duration COMMIT_PERIOD = Duration.ofSeconds(1);
 
     private final BatchHandler.Context context;
@@ -92,13 +92,13 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     private final Map<MessageListenerContainer, KeyListener> concurrent = new ConcurrentHashMap<>();
     private ToIntFunction<MessageListenerContainer> concurrentKeys = container -> 1;
     private @Nullable ConfigurableApplicationContext application;
-    // The superclass has no getters for these.
+    // The superclass has no getters for the next three properties.
     private @Nullable RecordFilterStrategy<?, ?> filter;
     private @Nullable KafkaTemplate<?, ?> replyTemplate;
     private @Nullable CommonErrorHandler errorHandler;
     private volatile IntConsumer batchObserver = recordCount -> {};
 
-    /// @param concurrency consumers of each listener
+    /// @param concurrency the number of consumers per listener
     MessageListenerContainerFactory(
             BatchHandler.Context context, MeterRegistry meters, ConsumerDecorators decorators, int concurrency) {
 
@@ -132,21 +132,21 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         this.errorHandler = errorHandler;
     }
 
-    /// @param concurrentKeys how many keys each consumer of a typed container handles at once
+    /// @param concurrentKeys returns the number of concurrent keys for each consumer of a typed container
     void setConcurrentKeys(ToIntFunction<MessageListenerContainer> concurrentKeys) {
         this.concurrentKeys = concurrentKeys;
     }
 
-    /// Empty for a container that handles one key at a time.
+    /// Returns the container's key handler, or empty if the container handles one key at a time.
     ///
-    /// @throws SetupException if the application has given the container something that rules out several
+    /// @throws SetupException if the container's configuration rules out concurrent keys
     Optional<KeyHandler> keyHandlerOf(MessageListenerContainer container) {
         var listener = Optional.ofNullable(concurrent.get(container));
         listener.ifPresent(KeyListener::checkContainer);
         return listener.map(KeyHandler.class::cast);
     }
 
-    /// Whether a bean is its error handler or its transaction manager.
+    /// Whether the bean is this factory's error handler or transaction manager.
     boolean uses(Object bean) {
         return bean.equals(errorHandler) || bean.equals(getContainerProperties().getKafkaAwareTransactionManager());
     }
@@ -157,17 +157,17 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                 .anyMatch(it -> it.getContainerProperties().getMessageListener() instanceof TypedListenerAdapter);
     }
 
-    /// @param observer gets the size of each batch that has taken effect
+    /// @param observer called with the size of each batch that was handled successfully
     void observeBatches(IntConsumer observer) {
         batchObserver = observer;
     }
 
-    /// Also those that the application starts itself.
+    /// Returns all typed containers with their decoders, including those that the application starts itself.
     Map<MessageListenerContainer, RecordDecoder> typedContainers() {
         return new LinkedHashMap<>(typed);
     }
 
-    /// Containers that are to be started as soon as their topics are there.
+    /// Returns the containers to start as soon as their topics exist.
     List<ConcurrentMessageListenerContainer<byte[], byte[]>> waitingForTopics() {
         return List.copyOf(waiting);
     }
@@ -239,7 +239,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         return Objects.requireNonNull(application).getBeanFactory();
     }
 
-    /// The container of a listener is customized later, when it has the message listener that it will keep.
+    /// Postpones the customization of an endpoint's container until it has its final message listener.
     @Override
     protected void customizeContainer(
             ConcurrentMessageListenerContainer<byte[], byte[]> container, KafkaListenerEndpoint endpoint) {
@@ -249,11 +249,11 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     }
 
     @Override
-    @SuppressWarnings("unchecked") // Every consumer of this factory is one of bytes.
+    @SuppressWarnings("unchecked") // All consumers of this factory read byte arrays.
     protected ConcurrentMessageListenerContainer<byte[], byte[]> createContainerInstance(
             KafkaListenerEndpoint endpoint) {
         var consumers = (ConsumerFactory<byte[], byte[]>) Objects.requireNonNull(getConsumerFactory());
-        // A container takes its consumer factory now, and its listener later.
+        // The consumer factory is needed before the container exists, and before that has its listener.
         var made = new AtomicReference<@Nullable ConcurrentMessageListenerContainer<?, ?>>();
         var container = new ConcurrentMessageListenerContainer<byte[], byte[]>(
                 new DecoratingConsumerFactory(
@@ -351,7 +351,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                         .get(ConsumerConfig.GROUP_ID_CONFIG));
     }
 
-    /// The defaults that the application's customizers may change.
+    /// Sets the container's defaults, which the application's customizers may change.
     private static void commitPeriodically(ConcurrentMessageListenerContainer<byte[], byte[]> container) {
         var properties = container.getContainerProperties();
         properties.setAckMode(AckMode.TIME);
@@ -384,7 +384,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         return container;
     }
 
-    /// With the starter, the consumer factory is the application's, whose settings may be meant for untyped listeners.
+    /// Overrides settings meant for untyped listeners: with the starter, the consumer factory is the application's.
     private Properties consumerOverridesOf(ContainerProperties container) {
         var overrides = new Properties();
         overrides.putAll(container.getKafkaConsumerProperties());

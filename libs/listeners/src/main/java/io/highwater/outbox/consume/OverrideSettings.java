@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.Assert;
 
-/// The settings of one listener, as in [ListenerSettings]. Null stands for a value that is not set.
+/// Overrides of the [ListenerSettings] for one listener. A null component is not set.
 record OverrideSettings(
         @Nullable Integer attempts,
         @DefaultValue BackOffSettings backoff,
         @Nullable List<Class<? extends Throwable>> notRetryableExceptions,
         @Nullable List<Class<? extends Throwable>> outageExceptions,
         @Nullable Integer concurrentKeys) {
-    /// @param prefix of these settings, for errors
-    /// @throws IllegalArgumentException that names an invalid setting
+    /// @param prefix the property prefix of these settings, for error messages
+    /// @throws IllegalArgumentException if a setting is invalid
     RetryPolicy toPolicy(String prefix, OverrideSettings inherited) {
         var policy = new RetryPolicy(
                 Objects.requireNonNull(attempts == null ? inherited.attempts : attempts),
@@ -35,7 +35,7 @@ record OverrideSettings(
         return policy;
     }
 
-    /// A listener may move a class from one of the application's lists to the other.
+    /// Returns an inherited exception list without the classes that the override has moved to the other list.
     private static <T> List<T> without(@Nullable List<T> inherited, @Nullable List<T> moved) {
         return inherited == null
                 ? List.of()
@@ -44,7 +44,7 @@ record OverrideSettings(
                         .toList();
     }
 
-    /// Spring Boot binds any class, whatever the type argument, and null for an empty name.
+    /// Checks the elements: Spring Boot binds any class despite the type argument, and null for an empty name.
     private static void requireExceptions(String name, List<? extends @Nullable Class<?>> types) {
         for (Class<?> type : types) {
             Assert.isTrue(

@@ -19,14 +19,13 @@ import org.springframework.core.env.Environment;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// Names the settings of single listeners that would have no effect.
+/// Reports settings under `highwater.listener.overrides` that would have no effect.
 record OverridesCheck(RetryPolicies policies, Environment environment) {
     private static final Logger LOG = LoggerFactory.getLogger(OverridesCheck.class);
     private static final ConfigurationPropertyName PREFIX =
             ConfigurationPropertyName.of("highwater.listener.overrides");
 
-    /// Refuses an unknown setting. An unknown listener is only a warning, because it may be switched off, or be
-    /// registered later.
+    /// Rejects an unknown setting. Only warns of an unknown listener, which may be disabled or registered later.
     void run(Stream<MessageListenerContainer> containers) {
         refuseUnknownSettings();
         var unused = new TreeSet<>(policies.overrides().keySet());
@@ -37,7 +36,7 @@ record OverridesCheck(RetryPolicies policies, Environment environment) {
                 "{}.{} is not used: no listener with the library's error handler has this id or group.", PREFIX, name));
     }
 
-    /// Spring Boot's own check takes a variable with `MAX_DELAY` for unknown, although it binds it.
+    /// Replaces Spring Boot's check, which rejects an environment variable with `MAX_DELAY` although it binds it.
     private void refuseUnknownSettings() {
         var bound = new HashSet<String>();
         Binder.get(environment)
@@ -63,7 +62,7 @@ record OverridesCheck(RetryPolicies policies, Environment environment) {
         }
     }
 
-    /// Also without the index of a list, whose elements another source may have replaced.
+    /// Returns only the name's letters. That drops list indexes, as another property source may replace a list.
     private static String lettersOf(ConfigurationPropertyName name) {
         return name.toString().replaceAll("[^a-z]", "");
     }

@@ -2,14 +2,14 @@ package io.highwater.outbox.consume;
 
 import java.util.List;
 
-/// For the bean of a typed listener, or a [Receiver], whose handlers lock rows. A batch is one transaction, so its
-/// locks add up in the order of its messages, and two batches can deadlock. Here a listener locks all of them at once,
-/// in one order.
+/// Callback for the bean of a typed listener, or a [Receiver], whose handlers lock rows. A batch is one transaction, so
+/// it accumulates locks in message order, and two batches can deadlock. Implement this interface to acquire all locks
+/// up front, in a fixed order.
 @FunctionalInterface
 public interface PreparesBatches {
-    /// Runs in the batch's transaction, before the first handler. Not called for a single message. When it throws, each
-    /// message gets a transaction of its own.
+    /// Runs in the batch's transaction, before the first handler. It is not called for a single message. If it
+    /// throws, each message gets a transaction of its own.
     ///
-    /// @param messages in their order. If the batch ends early, by time or at a stop, its rest is prepared again.
+    /// @param messages the payloads, in order. If a time limit or a stop ends the batch, the rest is prepared again
     void prepare(List<Object> messages);
 }

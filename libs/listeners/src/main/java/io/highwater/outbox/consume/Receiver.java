@@ -3,18 +3,18 @@ package io.highwater.outbox.consume;
 import io.highwater.outbox.Envelope;
 import java.util.Set;
 
-/// A listener whose topics and messages are known only at run time, such as those of a saga's definition. As a bean, it
-/// is treated like a `@KafkaListener`, and its class may carry [EveryDelivery].
+/// A typed listener whose topics and message types are known only at run time, such as those of a saga definition. A
+/// bean of this type is treated like a `@KafkaListener`, and its class may be annotated with [EveryDelivery].
 public interface Receiver {
-    /// The consumer group, and the name under which the inbox remembers what was handled.
+    /// Returns the consumer group, which is also the name under which the inbox stores the handled messages.
     String group();
 
     Set<String> topics();
 
-    /// Classes with a `@MessageType`; a sealed interface stands for all its records. Other types are skipped.
-    /// With `Envelope.class` among them, each delivery of another type or major version comes as its envelope.
+    /// Returns the `@MessageType` classes to handle; a sealed interface stands for all its records. Other types are
+    /// skipped. If the set contains `Envelope.class`, other types and major versions arrive as envelopes.
     Set<Class<?>> messages();
 
-    /// Runs in the listener's transaction. Throwing rolls it back, and the message is delivered again.
+    /// Handles a message in the listener's transaction. An exception rolls it back, and the message is redelivered.
     void handle(Object message, Envelope envelope);
 }

@@ -14,9 +14,9 @@ import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 
-/// Chooses the factory of a listener that the [TypedListenerDetector] has found. Spring asks for a factory while it
-/// creates the listener's bean, which may itself define beans that the real factories need, so this one needs none.
-/// Spring's retry topics accept only a subclass of the concurrent factory.
+/// Chooses the container factory for a listener that the [TypedListenerDetector] has found. This factory has no
+/// dependencies, because Spring requests it while creating the listener's bean, which may define beans that the real
+/// factories need. It extends the concurrent factory because Spring's retry topics accept no other.
 final class RoutingContainerFactory extends ConcurrentKafkaListenerContainerFactory<Object, Object> {
     static final String NAME = "highwaterRoutingContainerFactory";
 
@@ -24,12 +24,12 @@ final class RoutingContainerFactory extends ConcurrentKafkaListenerContainerFact
 
     RoutingContainerFactory(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
-        // It is never used, but an application's post-processor may expect one in every factory.
+        // Never used, but an application's post-processor may expect a consumer factory in every container factory.
         setConsumerFactory(new DefaultKafkaConsumerFactory<>(Map.of()));
     }
 
     @Override
-    @SuppressWarnings("unchecked") // The registry takes a container of any records.
+    @SuppressWarnings("unchecked") // The registry accepts containers of any key and value types.
     public ConcurrentMessageListenerContainer<Object, Object> createListenerContainer(KafkaListenerEndpoint endpoint) {
         var listener = ListenerDeclaration.of((MethodKafkaListenerEndpoint<?, ?>) endpoint, beans);
         return (ConcurrentMessageListenerContainer<Object, Object>)

@@ -19,17 +19,17 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.support.TopicPartitionOffset;
 import org.springframework.util.StringUtils;
 
-/// Finds listeners of one group that read the same topic. Kafka gives each partition to only one of them, and that one
+/// Finds listeners of one group that read the same topic. Kafka assigns each partition to only one of them, which then
 /// skips the messages that are meant for the other.
 final class SharedGroupCheck {
-    /// Applications set the level under this name.
+    /// The logger name differs from the class name, because applications configure the log level under it.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.outbox.consume.SharedGroups");
 
     private final Map<MessageListenerContainer, RecordDecoder> typed;
     private final List<? extends MessageListenerContainer> starting;
     private final boolean hasSeveralClusters;
 
-    /// @param factories the application's
+    /// @param factories the application's container factories
     SharedGroupCheck(
             MessageListenerContainerFactory factory, Stream<AbstractKafkaListenerContainerFactory<?, ?, ?>> factories) {
         this.typed = factory.typedContainers();
@@ -41,8 +41,8 @@ final class SharedGroupCheck {
                 > 1;
     }
 
-    /// @param others those of all `@KafkaListener` annotations, typed or not
-    /// @throws SetupException when a typed listener is sure to miss messages
+    /// @param others the containers of all `@KafkaListener` annotations, typed or not
+    /// @throws SetupException if a typed listener is certain to miss messages
     void refuse(Stream<MessageListenerContainer> others) {
         var remaining = new LinkedHashSet<>(typed.keySet());
         others.forEach(remaining::add);
@@ -75,7 +75,7 @@ final class SharedGroupCheck {
         }
     }
 
-    /// Listeners of the same types can be meant to divide the work, and an untyped one can read another cluster.
+    /// Whether sharing may be intended: both handle the same types, or an untyped one may read another cluster.
     private boolean mayShare(MessageListenerContainer one, MessageListenerContainer other, String topic) {
         var others = typed.get(other);
         return others == null
@@ -88,7 +88,7 @@ final class SharedGroupCheck {
         return container.isAutoStartup() || starting.contains(container);
     }
 
-    /// Empty if it is not known. The setting is a list or a text.
+    /// Returns the factory's bootstrap servers, or nothing if unknown. The setting may be a list or a string.
     private static Stream<String> clusterOf(AbstractKafkaListenerContainerFactory<?, ?, ?> factory) {
         var consumers = factory.getConsumerFactory();
         var servers = consumers instanceof DefaultKafkaConsumerFactory<?, ?> known
@@ -97,7 +97,7 @@ final class SharedGroupCheck {
         return Stream.ofNullable(servers).map(setting -> StringUtils.deleteAny(String.valueOf(setting), "[] "));
     }
 
-    /// What `named` names and `reader` reads, too.
+    /// Returns the topics or partitions of `named` that `reader` also reads.
     private static Stream<String> readBy(ContainerProperties reader, ContainerProperties named) {
         if (reader.getTopicPartitions() != null && named.getTopicPartitions() != null) {
             return partitionsOf(named)
@@ -111,7 +111,7 @@ final class SharedGroupCheck {
                         || (pattern != null && pattern.matcher(topic).matches()));
     }
 
-    /// A pattern stands for itself: `loans.*` covers `loans-.*`.
+    /// Returns the listener's topics. A pattern counts as a topic name, so that `loans.*` matches `loans-.*`.
     private static Stream<String> topicsOf(ContainerProperties listener) {
         if (listener.getTopicPattern() != null) {
             return Stream.of(listener.getTopicPattern().pattern());

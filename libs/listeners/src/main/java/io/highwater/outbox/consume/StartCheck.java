@@ -2,7 +2,7 @@ package io.highwater.outbox.consume;
 
 import org.springframework.context.SmartLifecycle;
 
-/// Runs once, when all listeners are registered and before the first is started.
+/// Runs a check once, after all listeners are registered and before the first is started.
 final class StartCheck implements SmartLifecycle {
     private final Runnable check;
     private volatile boolean done;

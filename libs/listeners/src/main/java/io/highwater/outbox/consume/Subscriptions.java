@@ -23,14 +23,14 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// Runs the listeners of a service: waits for the broker in the background, creates the topics, listens, and sees to
-/// it that it stays so. The service itself is up meanwhile.
+/// Runs the listeners of a service. A background thread waits for the broker, creates the topics, starts the listener
+/// containers and keeps them running. The service itself starts without waiting.
 public final class Subscriptions implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
     private static final Duration WATCH_PERIOD = Duration.ofSeconds(2);
     private static final int PERIODS_PER_STALL_CHECK = 3;
 
-    /// The broker has just answered when the consumers start. On a busy machine they need a while to connect.
+    /// Grace period before missing connections count as an outage. Consumers connect slowly on a busy machine.
     private static final Duration TIME_TO_CONNECT = Duration.ofSeconds(30);
 
     private final Supplier<TopicProvisioner> topics;
@@ -45,9 +45,9 @@ public final class Subscriptions implements SmartLifecycle {
     private final Map<String, Instant> groupsListeningSince = new ConcurrentHashMap<>();
     private @Nullable Thread starter;
 
-    /// @param topics     what they need, asked for at the start
-    /// @param containers the listeners, asked for at the start
-    /// @param outages    of the broker
+    /// @param topics supplies the provisioner of the listeners' topics; called at the start
+    /// @param containers supplies the listener containers; called at the start
+    /// @param outages the log of broker outages
     Subscriptions(
             Supplier<TopicProvisioner> topics,
             Duration topicCheckInterval,
@@ -72,42 +72,42 @@ public final class Subscriptions implements SmartLifecycle {
     }
 
     private static void restart(MessageListenerContainer container) {
-        container.stop(); // gives its partitions back before the next one asks for them
+        container.stop(); // releases the partitions before the new consumer requests them
         container.start();
     }
 
-    /// Groups whose listeners could not start, hang, or stopped by themselves and are not yet started again.
+    /// Returns the groups whose listeners failed to start, hang, or stopped abnormally and are not yet restarted.
     public List<String> stopped() {
         return List.copyOf(faults().keySet());
     }
 
-    /// The [#stopped] ones, each with the reason.
+    /// Returns the reason for each [#stopped] group.
     Map<String, String> faults() {
         var faults = new LinkedHashMap<>(listeners.stopped());
         faults.putAll(timeout.hanging());
         return faults;
     }
 
-    /// Of the broker.
+    /// Returns the log of broker outages.
     OutageLog outages() {
         return outages;
     }
 
-    /// When every listener had partitions for the first time, to within seconds: what waited in the topics is read
-    /// from then on. Empty before that, and for an instance that gets none because others have them all.
+    /// Returns the time, accurate to seconds, at which all listeners first had partitions and began to read their
+    /// backlog. Empty before that, and for an instance that gets none because others have them all.
     public Optional<Instant> listeningSince() {
         return Optional.ofNullable(listeningSince);
     }
 
-    /// The same for the listener of one consumer group, whatever the others have got.
+    /// Returns the time at which this group's listener first had partitions, regardless of other listeners.
     public Optional<Instant> listeningSince(String group) {
         return Optional.ofNullable(groupsListeningSince.get(group));
     }
 
     @Override
     public synchronized void start() {
-        // It waits inside of monitors, where a virtual thread of Java 21 would block one of the application's carriers.
-        // An application without a web server has no other thread that keeps it up while a listener is not running.
+        // A platform thread: it waits inside monitors, where a virtual thread of Java 21 would pin its carrier. It also
+        // keeps an application without a web server alive while no listener is running.
         starter = Thread.ofPlatform()
                 .daemon(containers.get().isEmpty())
                 .name("subscriptions")
@@ -174,7 +174,7 @@ public final class Subscriptions implements SmartLifecycle {
         }
     }
 
-    /// The clients reconnect by themselves, but tell it in many lines or in none.
+    /// Logs broker outages. The clients reconnect by themselves, but log either many lines or none.
     private void watchConnections(List<ConcurrentMessageListenerContainer<byte[], byte[]>> members) {
         var connections = members.stream()
                 .flatMap(member -> member.metrics().values().stream())
@@ -196,7 +196,7 @@ public final class Subscriptions implements SmartLifecycle {
             }
         } catch (RuntimeException e) {
             LOG.error("the listener {} cannot start again", container.getGroupId(), e);
-            // The container would otherwise call itself running, and the monitor would leave it.
+            // Otherwise the container would claim to be running, and the monitor would not restart it.
             container.stopAbnormally(() -> {});
         }
     }
@@ -212,14 +212,14 @@ public final class Subscriptions implements SmartLifecycle {
         if (starter != null) {
             starter.interrupt();
             starter = null;
-            // All at once, or one would go on handling messages while another finishes its last.
+            // Stop in parallel, or one container would keep handling messages while another finishes its last.
             try (var threads = Executors.newCachedThreadPool()) {
                 containers.get().forEach(container -> threads.execute(container::stop));
             }
         }
     }
 
-    /// A container waits only ten seconds for its handler. Spring waits for the callback as long as for other beans.
+    /// Calls back once no handler runs. A container waits only 10 s for one, but Spring waits its shutdown timeout.
     @Override
     public void stop(Runnable callback) {
         stop();
@@ -239,7 +239,7 @@ public final class Subscriptions implements SmartLifecycle {
         return starter != null;
     }
 
-    /// Stops listening before the pool and the web server go.
+    /// Returns a phase that stops the listeners before the connection pool and the web server.
     @Override
     public int getPhase() {
         return DEFAULT_PHASE - 100;

@@ -5,10 +5,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// How topics are created; existing ones are left as they are.
+/// Settings for new topics. Existing topics are not changed.
 ///
-/// @param partitions        Partitions of a new topic, the same for a topic and its dead letters.
-/// @param replicationFactor Copies of each partition. -1 leaves it to the broker.
+/// @param partitions Number of partitions of a new topic, and of its dead letter topic.
+/// @param replicationFactor Number of replicas of each partition. -1 selects the broker's default.
 @ConfigurationProperties("highwater.topics")
 public record TopicSettings(
         @DefaultValue("6") int partitions,
@@ -20,7 +20,7 @@ public record TopicSettings(
         }
     }
 
-    /// A topic to declare as a bean, so that it exists before anything is written to it.
+    /// Returns a topic with these settings. Declare it as a bean, so that it exists before the first write.
     public NewTopic topic(String name) {
         return replicationFactor < 0
                 ? new NewTopic(name, Optional.of(partitions), Optional.empty())

@@ -26,13 +26,13 @@ import org.springframework.kafka.config.KafkaListenerContainerFactory;
 import org.springframework.kafka.retrytopic.RetryTopicConfiguration;
 import org.springframework.util.ReflectionUtils;
 
-/// Sends each `@KafkaListener` that takes messages to the [RoutingContainerFactory], unless it names a factory
-/// itself. All other listeners stay with the application's factory.
+/// Assigns the [RoutingContainerFactory] to each `@KafkaListener` that accepts messages and names no container factory.
+/// All other listeners keep the application's factory.
 final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProcessor.AnnotationEnhancer {
     private static final String FACTORY = "containerFactory";
 
     private final ConfigurableListableBeanFactory beans;
-    /// Listeners of messages that were not sent there. Their factories can be asked only when all beans exist.
+    /// Listeners that accept messages but were not routed. Their factories are checked once all beans exist.
     private final List<ListenerDeclaration> others = new CopyOnWriteArrayList<>();
 
     TypedListenerDetector(ConfigurableListableBeanFactory beans) {
@@ -71,8 +71,8 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
         };
     }
 
-    /// Spring does not tell which bean a method belongs to, and only its class has the arguments of a generic one, or
-    /// a mapping for an inherited one.
+    /// Returns all bean classes that may own the method, because Spring does not pass the bean. Only the bean's
+    /// class has the type arguments of a generic method, or the `@RecordMapping` of an inherited one.
     private Stream<Class<?>> beanTypesOf(Method method) {
         var declaring = method.getDeclaringClass();
         var names = Stream.of(beans.getBeanNamesForType(declaring, true, false));
@@ -80,8 +80,8 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
                 Stream.of(declaring), names.flatMap(name -> Stream.ofNullable(beans.getType(name, false))));
     }
 
-    /// The routing factory hands a listener of wrapped messages back to the default factory if the application converts
-    /// it. That does not reach Spring's retry topics, nor another default that a configurer may have chosen.
+    /// Whether the routing factory can delegate to the default factory, as it does for wrapped messages that the
+    /// application converts. Delegating would bypass Spring's retry topics, and a default chosen by a configurer.
     private boolean canBeHandedBack(ListenerDeclaration listener) {
         var mayHaveOtherDefault =
                 countOf(KafkaListenerConfigurer.class) > 0 && factoryNames().size() > 1;
@@ -94,7 +94,7 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
         return beans.getBeanNamesForType(kind, true, false).length;
     }
 
-    /// Those of the application.
+    /// Returns the bean names of the application's container factories, without the library's.
     private List<String> factoryNames() {
         return Stream.of(beans.getBeanNamesForType(KafkaListenerContainerFactory.class, true, false))
                 .filter(name -> !name.equals(MessageListenerContainerFactory.NAME)
@@ -102,9 +102,9 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
                 .toList();
     }
 
-    /// Warns of the listeners of messages that have no inbox.
+    /// Logs a warning for each listener that accepts messages but has no inbox.
     ///
-    /// @throws SetupException for one whose every message would be dropped
+    /// @throws SetupException if a listener would drop every message, or its `@RecordMapping` would be ignored
     void checkOthers() {
         var converters = new ApplicationConverters(beans);
         for (var listener : others) {
@@ -126,7 +126,7 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
         }
     }
 
-    /// Those that it may have got. None if its own bean chooses the factory, because that bean is not known here.
+    /// Returns the factories that the listener may use; none if the expression refers to its bean, unknown here.
     private List<KafkaListenerContainerFactory<?>> factoriesOf(ListenerDeclaration listener) {
         var annotation = listener.annotations().getFirst();
         if (annotation.containerFactory().contains(annotation.beanRef())) {

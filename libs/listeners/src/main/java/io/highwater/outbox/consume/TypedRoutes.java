@@ -22,15 +22,15 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.kafka.support.KafkaNull;
 import org.springframework.util.ClassUtils;
 
-/// The messages that a listener takes: the classes that have a name on the wire, among the parameters of its methods.
-/// A sealed interface stands for all its messages.
+/// The routes of a typed listener, one for each parameter class that has a message type name. A sealed interface stands
+/// for all its messages.
 final class TypedRoutes implements Routes {
     private final Map<String, Route> byType;
     private final Set<String> names;
     private final @Nullable Route others;
     private final @Nullable Route tombstones;
 
-    /// @param others for the types that it does not know; null to skip them
+    /// @param others the route for unknown types; null to skip them
     private TypedRoutes(Map<String, Route> byType, @Nullable Route others, @Nullable Route tombstones) {
         this.tombstones = tombstones;
         this.others = others;
@@ -104,7 +104,7 @@ final class TypedRoutes implements Routes {
         if (route != null) {
             return Optional.of(route);
         }
-        // A receiver of envelopes decides about other versions itself.
+        // A receiver that accepts envelopes handles unknown versions itself.
         if (names.contains(MessageTypes.nameOf(type)) && (others == null || others.type() != Envelope.class)) {
             throw Routes.unknownVersion(type);
         }

@@ -1,9 +1,9 @@
-/// Typed listeners: a `@KafkaListener` method that takes a message, or a [io.highwater.outbox.consume.Receiver] bean.
+/// Typed listeners: `@KafkaListener` methods that accept a message, and [io.highwater.outbox.consume.Receiver] beans.
 ///
-/// For each record, in one transaction: decode, check the inbox, run the handler with its outbox appends.
-/// Offsets are committed behind the transactions. A record that cannot be decoded goes to `<topic>-dlt` at once;
-/// a handler's defect is retried a few times, while other keys go on, and then goes there as well; an outage is waited
-/// out, in order, for as long as it takes.
+/// Each record is decoded, and then one transaction covers the inbox check, the handler and its outbox appends. Offsets
+/// are committed after the transaction. An undecodable record goes to `<topic>-dlt` immediately. A record whose handler
+/// fails goes there after a few retries, while other keys continue. During an outage, records wait indefinitely, in
+/// order.
 @NullMarked
 package io.highwater.outbox.consume;
 

@@ -42,7 +42,7 @@ import org.springframework.util.Assert;
 
 @Tag("full")
 class ConcurrentKeysIT extends ConfiguredListenerFixture {
-    /// Their handlers do not return for as long as they are here.
+    /// Keys whose handlers block while they are in this set.
     private final Set<String> blocked = ConcurrentHashMap.newKeySet();
 
     @Autowired

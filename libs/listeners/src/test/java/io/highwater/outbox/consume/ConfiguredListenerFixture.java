@@ -34,7 +34,7 @@ abstract class ConfiguredListenerFixture extends ListenerFixture {
         }
     }
 
-    /// @param settings below `highwater.listener`
+    /// @param settings properties under `highwater.listener`
     ApplicationContextRunner application(Consumer<String> handler, String... settings) {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
@@ -59,7 +59,7 @@ abstract class ConfiguredListenerFixture extends ListenerFixture {
                         "spring.kafka.consumer.fetch-max-wait=20ms");
     }
 
-    /// Not yet started.
+    /// Returns the container of the listener `desk`, which does not start automatically.
     static ConcurrentMessageListenerContainer<?, ?> desk(ApplicationContext application) {
         return (ConcurrentMessageListenerContainer<?, ?>)
                 application.getBean(KafkaListenerEndpointRegistry.class).getListenerContainer("desk");

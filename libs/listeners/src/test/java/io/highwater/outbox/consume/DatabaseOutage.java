@@ -8,7 +8,7 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/// The database of the test application is of no use until this is closed.
+/// Makes the test application's database unusable until this object is closed.
 final class DatabaseOutage implements AutoCloseable {
     private final JdbcTemplate server = new JdbcTemplate(
             new DriverManagerDataSource(TestDatabase.jdbcUrl("postgres"), Postgres.SUPERUSER, Postgres.SUPERUSER));
@@ -25,7 +25,7 @@ final class DatabaseOutage implements AutoCloseable {
         return new DatabaseOutage(database, "ALLOW_CONNECTIONS false", "ALLOW_CONNECTIONS true");
     }
 
-    /// As a former primary after a fail-over.
+    /// Makes the database read-only, like a former primary after a failover.
     static DatabaseOutage readOnly(DataSource database) throws SQLException {
         return new DatabaseOutage(
                 database, "SET default_transaction_read_only = on", "RESET default_transaction_read_only");

@@ -38,7 +38,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.TopicPartition;
 
-/// The inbox and the start of listeners, among tables, listeners and transaction managers that are not ours.
+/// Tests the inbox and the listeners' startup next to an application's own tables, listeners and transaction managers.
 @Tag("full")
 class ForeignApplicationIT {
     private static final String AUTO_STARTUP = "spring.kafka.listener.auto-startup=true";

@@ -31,7 +31,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.kafka.annotation.KafkaListener;
 
-/// Instances of one listener, on brokers that have the consumer protocol and on those that do not.
+/// Tests instances of one listener against brokers with and without the consumer protocol.
 @Tag("full")
 class GroupProtocolIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -66,7 +66,7 @@ class GroupProtocolIT {
         new JdbcTemplate(database).execute("CREATE SCHEMA IF NOT EXISTS protocols");
     }
 
-    /// The first instance is classic because it has a setting of that protocol.
+    /// The first instance uses the classic protocol, because it has a setting that is specific to it.
     @ParameterizedTest
     @CsvSource({
         "group.consumer.migration.policy, bidirectional, CONSUMER",

@@ -67,7 +67,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Two instances of a listener read two topics, through a seeded mix of disturbances and bad messages. The seed decides
 /// what happens and in which order; the result must be the same for any timing.
 @SpringBootTest(classes = TestApplication.class)
-@Import(ListeningIT.Handlers.class) // One application for all.
+@Import(ListeningIT.Handlers.class) // Shares one application context among the tests.
 @Tag("full")
 class ListenerFaultsIT {
     static {
@@ -83,7 +83,7 @@ class ListenerFaultsIT {
     private static final Duration MAX_BATCH_TIME = Duration.ofMillis(20);
     private static final Map<String, String> CONSUMER = Map.of("group.protocol", "consumer");
 
-    /// An instance that is stopped while it joins holds its group up for a session.
+    /// A short session, because an instance that is stopped while joining blocks its group until the session ends.
     private static final Map<String, String> CLASSIC =
             Map.of("session.timeout.ms", "6000", "heartbeat.interval.ms", "300");
 
@@ -95,19 +95,19 @@ class ListenerFaultsIT {
         RESTART_IN_OUTAGE,
         REBALANCE_WHILE_RECORDS_WAIT,
         KILL_WHILE_RECORDS_WAIT,
-        // With one key at a time, a running record would stop all others.
+        // The next two need concurrent keys, or a running record would block all others.
         REBALANCE_WHILE_RECORDS_RUN,
         KILL_WHILE_RECORDS_RUN
     }
 
-    /// What the handler does with a message.
+    /// The handler's behavior for a message.
     enum Kind {
         GOOD(true),
         SENT_TWICE(true),
         THROWS_ONCE(true),
-        /// For so long that the consumer is polled beside the handler.
+        /// Slow enough to cause a keep-alive poll during the handler.
         SLOW_ONCE(true),
-        /// For so long that its batch ends with it.
+        /// Slow enough to end its batch.
         SLOW(true),
         THROWS_SLOWLY(false),
         UNDECODABLE(false),
@@ -160,10 +160,10 @@ class ListenerFaultsIT {
     private final Map<Task, RecordMetadata> places = new ConcurrentHashMap<>();
     private final Map<MessageListenerContainer, AtomicBoolean> killed = new HashMap<>();
 
-    /// They fail, without a limit on their attempts, for as long as they are here.
+    /// Tasks that fail, with unlimited attempts, while they are in this set.
     private final Set<Task> held = ConcurrentHashMap.newKeySet();
 
-    /// Their handlers do not return for as long as they are here.
+    /// Tasks whose handlers block while they are in this set.
     private final Set<Task> running = ConcurrentHashMap.newKeySet();
 
     private final Map<TopicPartition, Long> highestCommits = new ConcurrentHashMap<>();
@@ -225,7 +225,7 @@ class ListenerFaultsIT {
 
         var pool = database.unwrap(HikariDataSource.class);
         var usualTimeoutMs = pool.getConnectionTimeout();
-        pool.setConnectionTimeout(250); // Each attempt in an outage takes so long.
+        pool.setConnectionTimeout(250); // The duration of each attempt in an outage.
         try {
             for (var round = 0; round < disturbances.size(); round++) {
                 disturb(
@@ -272,7 +272,7 @@ class ListenerFaultsIT {
         awaitAllCommitted();
     }
 
-    /// Every kind is among them.
+    /// Plans random tasks, with at least one of each kind.
     private void planTasks(int count, Random random) {
         var kinds = new ArrayList<>(List.of(Kind.values()));
         while (kinds.size() < count) {
@@ -338,7 +338,7 @@ class ListenerFaultsIT {
         startMissing();
     }
 
-    /// The records are there before the instance, so that it polls many at once. A handler stops it.
+    /// Stops an instance from a handler. The records are sent before it starts, so that it polls many at once.
     private void stopInsideABatch(List<Task> round, Random random) {
         stopAll();
         send(round);
@@ -366,17 +366,17 @@ class ListenerFaultsIT {
         }
     }
 
-    /// Half of the keys wait, one in each partition.
+    /// Runs the disturbance while half of the keys wait, one in each partition.
     private void whileRecordsWait(List<Task> round, Runnable disturbance) {
         whileUnfinished(held, TASKS_A_ROUND, round, disturbance);
     }
 
-    /// Each of these records keeps a worker of its first owner, and one of the next that waits for the inbox.
+    /// Each blocked record occupies a worker of its first owner, and one of the next, which waits for the inbox.
     private void whileRecordsRun(List<Task> round, Runnable disturbance) {
         whileUnfinished(running, concurrentKeys - 1, round, disturbance);
     }
 
-    /// The other keys must go on, before the disturbance and after it.
+    /// Checks that the other keys make progress, before the disturbance and after it.
     private void whileUnfinished(Set<Task> unfinished, int maxTasks, List<Task> round, Runnable disturbance) {
         var before = round.subList(0, TASKS_A_ROUND / 2);
         var after = round.subList(TASKS_A_ROUND / 2, TASKS_A_ROUND);
@@ -504,8 +504,8 @@ class ListenerFaultsIT {
         killed.put(instance, isKilled);
     }
 
-    /// Sees each commit on its way to the broker. A killed instance commits nothing more. It does leave its group,
-    /// which spares the test a session.
+    /// Observes each offset commit. A killed instance commits nothing more, but does leave its group, which spares
+    /// the test a session timeout.
     private final class Commits extends DelegatingConsumer<byte[], byte[]> {
         private final AtomicBoolean isKilled;
 
@@ -574,7 +574,7 @@ class ListenerFaultsIT {
         }
     }
 
-    /// A set, because a rebalance can have a dead letter written again.
+    /// Returns the dead letters as a set, because a rebalance can cause duplicates.
     private Set<Task> deadLetters() {
         var partitions = topics.stream()
                 .flatMap(topic -> IntStream.range(0, PARTITIONS).mapToObj(i -> new TopicPartition(topic + "-dlt", i)))

@@ -39,9 +39,9 @@ import org.springframework.kafka.transaction.KafkaTransactionManager;
 import org.springframework.util.Assert;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A topic of two partitions and a group, both of one test's own.
+/// Gives each test its own topic with two partitions, and its own group.
 @SpringBootTest(classes = TestApplication.class)
-@Import(ListeningIT.Handlers.class) // One application for all.
+@Import(ListeningIT.Handlers.class) // Shares one application context among the tests.
 abstract class ListenerFixture {
     static {
         TestDatabase.useForServices();
@@ -61,7 +61,7 @@ abstract class ListenerFixture {
     @Qualifier(MessageListenerContainerFactory.NAME)
     private MessageListenerContainerFactory containers;
 
-    /// Of the topic and of the group.
+    /// The name of both the topic and the group.
     final String name = "notes-" + UUID.randomUUID();
 
     final TopicPartition first = new TopicPartition(name, 0);
@@ -91,7 +91,7 @@ abstract class ListenerFixture {
         transactionalProducers.forEach(ProducerFactory::reset);
     }
 
-    /// Not yet started.
+    /// Creates a listener container, without starting it.
     ConcurrentMessageListenerContainer<byte[], byte[]> member(Map<String, String> settings) {
         var member = containers.createContainer(new NoteReceiver(name, name, Note.class, note -> handle((Note) note)));
         member.getContainerProperties().getKafkaConsumerProperties().putAll(settings);
@@ -125,7 +125,7 @@ abstract class ListenerFixture {
         return record;
     }
 
-    /// In the first partition; -1 without a commit.
+    /// Returns the committed offset of the first partition, or -1 if there is none.
     long committed() throws Exception {
         var offset = admin.listConsumerGroupOffsets(name)
                 .partitionsToOffsetAndMetadata()

@@ -68,7 +68,7 @@ class ListenerMonitorTest {
 
         passSeconds(600);
 
-        // After 0, 1, 3, 7, 15, 31 and 63 seconds, and each minute from then on.
+        // Restarts happen after 0, 1, 3, 7, 15, 31 and 63 seconds, and each minute from then on.
         assertThat(restarts).isEqualTo(7 + 8);
     }
 

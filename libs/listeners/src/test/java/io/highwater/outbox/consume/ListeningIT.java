@@ -49,10 +49,10 @@ import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Headers;
 import org.springframework.test.annotation.DirtiesContext;
 
-/// From a record to its handler and back, over a broker.
+/// Tests the path from a record to its handler and the outbox, with a real broker.
 @SpringBootTest(classes = TestApplication.class)
 @Import(ListeningIT.Handlers.class)
-@DirtiesContext // At the JVM's end, the listeners' last commit would wait for a broker that has stopped.
+@DirtiesContext // At JVM exit, the listeners' last commit would wait for a broker that has stopped.
 class ListeningIT {
     static {
         TestDatabase.useForServices();
@@ -225,10 +225,10 @@ class ListeningIT {
         awaitHandled("hello", "last");
     }
 
-    /// An `Error` ends the consumer's thread; the watch starts it anew, and the message comes again.
+    /// An `Error` ends the consumer's thread. The monitor restarts the listener, and the message is redelivered.
     @Test
     void aListenerThatDiedIsNamedAndStartedAgain() {
-        // Until it is seen: the watch may start it again between two looks.
+        // Fail until DOWN is observed, because the monitor may restart the listener between two health checks.
         handlers.errors.set(Integer.MAX_VALUE);
 
         send(id, "Note.v1", "{\"text\": \"hello\"}");

@@ -69,7 +69,7 @@ class LostPositionsIT extends ListenerFixture {
         assertThat(log).containsPattern("ERROR.*%s.*offsets 1 to.*resnapshot".formatted(first));
     }
 
-    /// With a leader epoch, the client finds the place of the cut.
+    /// With a leader epoch, the client finds the offset of the truncation.
     @ParameterizedTest
     @CsvSource({"classic,", "consumer,", "classic, 0", "consumer, 0"})
     void aLogThatHasBecomeShorterIsReported(String protocol, Integer epoch) throws Exception {
@@ -159,7 +159,7 @@ class LostPositionsIT extends ListenerFixture {
             }
             return records;
         });
-        // Only an interceptor that runs before a transaction fails as the container itself does.
+        // An interceptor's exception counts as a container failure only before a Kafka transaction.
         member.getContainerProperties().setKafkaAwareTransactionManager(kafkaTransactions());
 
         member.start();

@@ -4,7 +4,7 @@ import io.highwater.outbox.Envelope;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Takes one type of message from one topic.
+/// A receiver for one message type from one topic.
 record NoteReceiver(String group, String topic, Class<?> type, Consumer<Object> handler) implements Receiver {
     @Override
     public Set<String> topics() {

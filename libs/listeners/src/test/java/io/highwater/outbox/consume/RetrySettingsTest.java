@@ -88,7 +88,7 @@ class RetrySettingsTest {
                 .toList();
     }
 
-    /// Of the listener `front-desk` in the group `clinic`.
+    /// Returns the retry policy of the listener `front-desk` in the group `clinic`.
     private static RetryPolicy policy(String settings) {
         var source = new MapConfigurationPropertySource();
         Stream.of(settings.split(" "))

@@ -100,7 +100,7 @@ class StalledPartitionsIT extends ListenerFixture {
         assertThat(afterPoll(consumer)).isEmpty();
     }
 
-    /// The broker plays a deposed leader, which the admin client still asks.
+    /// The broker acts as a deposed leader, which the admin client still queries.
     @Test
     void aConsumerThatReachesANewerLeaderIsNotReset() {
         var client = new MockConsumer<byte[], byte[]>("none");
@@ -112,7 +112,7 @@ class StalledPartitionsIT extends ListenerFixture {
         assertThat(losses.recent()).noneMatch(loss -> loss.contains(name));
     }
 
-    /// Such a commit may have been stored, and then the next owner finds nothing to report.
+    /// A commit that times out may have been stored, and then the next owner finds nothing to report.
     @Test
     void theLossIsReportedThoughTheCommitOfTheResetTimesOut() {
         var client = new MockConsumer<byte[], byte[]>("none") {
@@ -140,7 +140,7 @@ class StalledPartitionsIT extends ListenerFixture {
         });
     }
 
-    /// Returns when the monitor has asked for a restart.
+    /// Stalls a consumer, and returns once the monitor has requested a restart.
     private Consumer<byte[], byte[]> stallWithANewerEpoch(MockConsumer<byte[], byte[]> client) {
         var consumer = monitor(client);
         consumer.seek(first, 5);
@@ -153,7 +153,7 @@ class StalledPartitionsIT extends ListenerFixture {
         return consumer;
     }
 
-    /// On the test's clock, at the beginning of both partitions.
+    /// Adds a stall monitor with the test's clock to a consumer at the beginning of both partitions.
     private Consumer<byte[], byte[]> monitor(Consumer<byte[], byte[]> client) {
         stalls = new StallMonitor(losses, nowNs::get);
         var consumer = stalls.addTo(

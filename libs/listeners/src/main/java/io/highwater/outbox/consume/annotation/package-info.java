@@ -1,4 +1,4 @@
-/// What an application writes on a listener to read the records of other producers.
+/// Annotations that let a listener read the records of other producers.
 @NullMarked
 package io.highwater.outbox.consume.annotation;
 

@@ -37,7 +37,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.validation.Validator;
 import org.springframework.validation.annotation.Validated;
 
-/// The attributes of `@KafkaListener`, and the annotations beside it.
+/// Forms that vary the attributes of `@KafkaListener`, and the annotations next to it.
 interface AttributeForms {
     class OfTheContainer extends Form {
         @KafkaListener(
@@ -193,7 +193,7 @@ interface AttributeForms {
         }
     }
 
-    /// It is declared for the records of other listeners, but reads only a header.
+    /// The filter is declared for the records of other listeners, but reads only a header.
     @Row(warning = "whose value it got as byte[]")
     class FilterOfOtherClasses extends WithoutAnn {
         @Bean
@@ -207,7 +207,7 @@ interface AttributeForms {
         }
     }
 
-    /// After the interrupt it answers "discard", which must not count.
+    /// After the interrupt the filter returns "discard", which must be ignored.
     @Row(warning = "aborting it", properties = "highwater.listener.handler-timeout=1s")
     class FilterThatHangs extends Form {
         public RecordFilterStrategy<byte[], byte[]> filter() {
@@ -246,7 +246,7 @@ interface AttributeForms {
         }
     }
 
-    /// It fails once itself, and would discard a record that it saw twice.
+    /// The filter fails once, and would discard a record that it saw twice.
     class FilterThatRemembers extends Form {
         private final AtomicBoolean hasThrown = new AtomicBoolean();
         private final Set<Long> seen = ConcurrentHashMap.newKeySet();

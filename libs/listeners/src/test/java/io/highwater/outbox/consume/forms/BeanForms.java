@@ -46,7 +46,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.backoff.FixedBackOff;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The beans that Spring Boot gives to its containers.
+/// Forms with the beans that Spring Boot applies to its containers.
 interface BeanForms {
     abstract class Listening extends Form {
         @KafkaListener(topics = TOPIC)
@@ -162,7 +162,7 @@ interface BeanForms {
         }
     }
 
-    /// It fails once itself, with an exception that a failed commit also has.
+    /// The interceptor fails once, with a kind of exception that a failed commit also throws.
     class InterceptorOfBatches extends Form {
         @Bean
         BatchInterceptor<Object, Object> interceptor() {
@@ -297,7 +297,7 @@ interface BeanForms {
         }
     }
 
-    /// The application's own conversion is no business of the library's.
+    /// A listener whose messages the application converts itself, so that it stays untyped.
     abstract class Converted extends Form {
         void take(Visit visit) {
             if (visit.patient() != null) {
@@ -470,7 +470,7 @@ interface BeanForms {
         }
     }
 
-    /// A converter does not reach into a record, so this one is typed.
+    /// A converter does not apply inside a `ConsumerRecord`, so this listener is typed.
     class RecordBesideConverter extends Form {
         @Bean
         RecordMessageConverter converter() {

@@ -11,12 +11,12 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/// One way to write a listener, as a small application. It gets ann's visit alone, and then the same visit again, a
-/// message of another type, and bob's visit.
+/// One way to write a listener, as a small application. It first receives only ann's visit, and then a duplicate of it,
+/// a message of another type, and bob's visit.
 abstract class Form {
     static final String TOPIC = "${name}";
 
-    /// What its hooks have seen.
+    /// The observations of the form's hooks.
     final List<String> notes = new CopyOnWriteArrayList<>();
 
     private final AtomicBoolean hasFailed = new AtomicBoolean();
@@ -24,7 +24,7 @@ abstract class Form {
     @Autowired
     private JdbcTemplate jdbc;
 
-    /// Of the topic and of the group.
+    /// The name of both the topic and the group.
     @Value(TOPIC)
     String name;
 
@@ -37,7 +37,7 @@ abstract class Form {
         failOnce();
     }
 
-    /// For work outside of the listener's transaction: fails once, before its write.
+    /// Fails once, before its write, because the work is outside the listener's transaction.
     void handleElsewhere(Visit visit) {
         failOnce();
         write(visit.patient());
@@ -61,22 +61,22 @@ abstract class Form {
         }
     }
 
-    /// What must be committed for the first visit.
+    /// Returns the effects that must be committed for the first visit.
     List<String> effectsOfAnn() {
         return List.of("ann");
     }
 
-    /// What must be committed for its repetition and for the other type.
+    /// Returns the effects that must be committed for the duplicate and for the other type.
     List<String> effectsBeforeBob() {
         return List.of();
     }
 
-    /// Runs when all visits are handled.
+    /// Runs the final assertions, after all visits are handled.
     void verify() {
         assertThat(hasFailed).isTrue();
     }
 
-    /// Also for a proxy, whose own fields are empty.
+    /// Returns the actual instance, even through a proxy, whose own fields are empty.
     Form target() {
         return this;
     }

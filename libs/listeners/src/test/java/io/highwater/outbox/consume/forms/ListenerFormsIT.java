@@ -55,8 +55,8 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.util.ClassUtils;
 
-/// Every way to write a `@KafkaListener` that spring-kafka offers, each in an application of its own. Its handler
-/// fails once. Either each message takes effect once, or the start is refused.
+/// Tests every way to write a `@KafkaListener` that spring-kafka offers, each in its own application. The handler fails
+/// once. Either each message takes effect once, or the startup fails.
 @ExtendWith(OutputCaptureExtension.class)
 class ListenerFormsIT {
     private static final Map<String, Object> CLIENT = Map.of("bootstrap.servers", TestBroker.bootstrapServers());
@@ -240,7 +240,7 @@ class ListenerFormsIT {
         application(FilterOfRepetitions.class).run(context -> awaitEffects(List.of("ann", "bob")));
     }
 
-    /// Takes lists, so that its filter gets even the first poll at once.
+    /// A listener that accepts lists, so that its filter gets even the first poll as a whole.
     abstract static class Filtered extends Form {
         @KafkaListener(topics = TOPIC, filter = "filter")
         void on(List<Visit> visits) {
@@ -277,7 +277,7 @@ class ListenerFormsIT {
             return record -> record.value().patient().equals("unknown") && throwUndeclared(new IOException("unknown"));
         }
 
-        /// As Kotlin and Lombok do.
+        /// Throws a checked exception without declaring it, as Kotlin and Lombok do.
         @SuppressWarnings("unchecked")
         private static <E extends Exception> boolean throwUndeclared(Exception failure) throws E {
             throw (E) failure;
@@ -346,7 +346,7 @@ class ListenerFormsIT {
         return end.partitionResult(deadLetters).get().offset();
     }
 
-    /// In its only partition; -1 without a commit.
+    /// Returns the committed offset of the topic's only partition, or -1 if there is none.
     private long committed(String topic) throws Exception {
         var offset = ADMIN.listConsumerGroupOffsets(name)
                 .partitionsToOffsetAndMetadata()

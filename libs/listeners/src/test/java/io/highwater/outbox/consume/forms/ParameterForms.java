@@ -27,7 +27,7 @@ import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Payload;
 import org.springframework.messaging.handler.invocation.HandlerMethodArgumentResolver;
 
-/// What a method can take.
+/// Forms that vary the parameters of a listener method.
 interface ParameterForms {
     class Plain extends Form {
         @KafkaListener(topics = TOPIC)

@@ -15,7 +15,7 @@ import org.springframework.scheduling.annotation.EnableAsync;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/// What a method can return.
+/// Forms that vary the return type of a listener method.
 interface ResultForms {
     class Value extends Form {
         @KafkaListener(topics = TOPIC)

@@ -3,18 +3,18 @@ package io.highwater.outbox.consume.forms;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/// What is expected of a [Form], beyond that its messages take effect once.
+/// The expectations for a [Form], in addition to its messages taking effect once.
 @Retention(RetentionPolicy.RUNTIME)
 @interface Row {
-    /// A part of the sentence that stops the start.
+    /// A substring of the expected startup error.
     String refusal() default "";
 
-    /// A part of a warning.
+    /// A substring of the expected warning.
     String warning() default "";
 
     /// Settings of the application.
     String[] properties() default {};
 
-    /// Whether the default tier runs it.
+    /// Whether the default test tier runs the form.
     boolean isQuick() default false;
 }

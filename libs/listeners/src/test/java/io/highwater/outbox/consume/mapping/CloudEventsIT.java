@@ -36,7 +36,7 @@ import org.springframework.kafka.support.KafkaHeaders;
 import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Payload;
 
-/// What a typed listener reads without any setting.
+/// Tests the CloudEvents that a typed listener reads without any configuration.
 @ExtendWith(OutputCaptureExtension.class)
 class CloudEventsIT extends RecordsFixture {
     private static final String[] STRUCTURED = {"content-type", "Application/CloudEvents+JSON; charset=UTF-8"};
@@ -71,7 +71,7 @@ class CloudEventsIT extends RecordsFixture {
         send(null, null, "ce_id", "3", "ce_type", "Closed.v1");
         send(null, event + "'id': '4', 'type': 'Closed.v1'}", STRUCTURED);
         send("a", "{'type': 'cash', 'amount': 8}", "ce_id", "8", "ce_type", "Paid.v1", STRUCTURED[0], STRUCTURED[1]);
-        // Other types, with flaws
+        // Malformed events of other types
         send(null, null, "ce_type", "Opened.v1", "ce_time", "yesterday");
         send(null, "{'type': 'Opened.v1', 'data_base64': '?'}", STRUCTURED);
         // Dead letters

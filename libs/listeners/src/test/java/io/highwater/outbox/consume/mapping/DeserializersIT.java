@@ -33,14 +33,14 @@ import org.springframework.kafka.support.serializer.JacksonJsonDeserializer;
 @Tag("full")
 @ExtendWith(OutputCaptureExtension.class)
 class DeserializersIT extends RecordsFixture {
-    /// As a status: the registry closes the connection.
+    /// A pseudo status code for which the registry closes the connection without a response.
     private static final int NO_ANSWER = 0;
 
     record Visit(String eventId) {}
 
     record Cancellation(String eventId) {}
 
-    /// As the clients of schema registries have one.
+    /// Imitates the exception class of schema registry clients.
     static class RestClientException extends Exception {
         private final int status;
 
@@ -54,7 +54,7 @@ class DeserializersIT extends RecordsFixture {
         }
     }
 
-    /// A value is the id of a schema, which it looks up each time.
+    /// A deserializer that treats each value as a schema id, and looks it up every time.
     static class RegistryDeserializer implements Deserializer<Object> {
         private final HttpClient http = HttpClient.newHttpClient();
         private URI registry;

@@ -62,7 +62,7 @@ class RecordMappingIT extends RecordsFixture {
         send("d", "{'body': 'diagnosis'}", "event-id", "3");
         send("e", "", "event-id", "4");
         send("f", null, "event-id", "5");
-        // Ids that are the same as text, or up to the width of the inbox
+        // Ids that would collide if they were decoded as text, or truncated to the inbox column's width
         for (var id : List.of(new byte[] {-1}, new byte[] {-2}, new byte[200], new byte[201], new byte[201])) {
             var record = record("g", "{\"body\": [{\"patient\": \"eve\"}]}".getBytes(UTF_8));
             record.headers().add("event-id", id);
@@ -263,7 +263,7 @@ class RecordMappingIT extends RecordsFixture {
         send(key, null, "id", "7");
         // A row without a payload is no tombstone.
         send("x", schema.formatted("string", "null"), "id", "8");
-        // The producer's own fields of these names
+        // A payload with its own fields named eventType and payload
         send("a", "{'eventType': 'Other', 'payload': {}, 'patient': 'ann'}", "id", "9");
         // The producer has moved to Highwater's outbox.
         send("b", "{'patient': 'bob'}", "ce_id", "1", "ce_type", "Visit.v1");
@@ -330,7 +330,7 @@ class RecordMappingIT extends RecordsFixture {
         assertThat(log).containsOnlyOnce("as one class");
     }
 
-    /// With the converter that Modulith gives to its `KafkaTemplate`.
+    /// Sends an event through the converter that Modulith sets on its `KafkaTemplate`.
     private void externalize(Object event) {
         var converted = new ByteArrayJacksonJsonMessageConverter()
                 .fromMessage(MessageBuilder.withPayload(event).build(), name);

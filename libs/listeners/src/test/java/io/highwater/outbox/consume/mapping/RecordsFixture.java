@@ -42,10 +42,10 @@ abstract class RecordsFixture {
     static final String TOPIC = "${name}";
     static final Map<String, Object> CLIENT = Map.of("bootstrap.servers", TestBroker.bootstrapServers());
 
-    /// All records have it, so that no id can owe its difference to the clock.
+    /// The timestamp of all records, so that ids cannot differ merely because of the clock.
     private static final long TIMESTAMP = System.currentTimeMillis();
 
-    /// Of the topic and of the group.
+    /// The name of both the topic and the group.
     final String name = "foreign-" + UUID.randomUUID();
 
     final Effects effects = new Effects(new CopyOnWriteArrayList<>());
@@ -119,8 +119,8 @@ abstract class RecordsFixture {
                 .untilAsserted(assertion);
     }
 
-    /// @param value   has `'` for each `"`
-    /// @param headers names and values in turns
+    /// @param value the value, with `'` in place of each `"`
+    /// @param headers alternating names and values
     void send(String key, String value, String... headers) {
         var record = record(key, value == null ? null : value.replace('\'', '"').getBytes(UTF_8));
         for (var index = 0; index < headers.length; index += 2) {
@@ -139,7 +139,7 @@ abstract class RecordsFixture {
         assertThat(sent).succeedsWithin(Duration.ofSeconds(30));
     }
 
-    /// Waits for so many, and fails if there are more.
+    /// Waits for `count` dead letters, and fails if there are more.
     List<ConsumerRecord<byte[], byte[]>> deadLetters(int count) {
         var letters = new ArrayList<ConsumerRecord<byte[], byte[]>>();
         try (var consumer = new KafkaConsumer<>(CLIENT, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
@@ -157,7 +157,7 @@ abstract class RecordsFixture {
         return letters;
     }
 
-    /// @param reasons a part of each
+    /// @param reasons a substring of each dead letter's reason
     void assertDeadLetters(String... reasons) {
         assertThat(deadLetters(reasons.length))
                 .zipSatisfy(

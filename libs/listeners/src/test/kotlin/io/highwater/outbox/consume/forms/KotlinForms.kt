@@ -8,7 +8,7 @@ import org.springframework.kafka.annotation.KafkaListener
 import org.springframework.kafka.support.Acknowledgment
 import org.springframework.messaging.Message
 
-/** What Kotlin adds. Only the full tier compiles it. */
+/** Listener forms that are specific to Kotlin. Only the full test tier compiles them. */
 internal interface KotlinForms {
     class Suspending : Form() {
         @KafkaListener(topics = [TOPIC])

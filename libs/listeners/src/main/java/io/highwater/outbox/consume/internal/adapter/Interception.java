@@ -12,17 +12,17 @@ import org.springframework.kafka.listener.BatchInterceptor;
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
 import org.springframework.kafka.listener.RecordInterceptor;
 
-/// Runs an interceptor around a transaction, as a container does around a `@Transactional` method. The container
-/// itself would show it bytes, and would take its exception for a failure of the whole poll.
+/// Runs an interceptor around a transaction, as a container does around a `@Transactional` method. The container itself
+/// would pass it undecoded bytes, and would treat its exception as a failure of the whole poll.
 record Interception(BatchInterceptor<Object, Object> interceptor, RecordView view, HookInvoker invoker) {
     private static final Logger LOG = LoggerFactory.getLogger(Interception.class);
 
-    /// Must be given one record at a time.
+    /// Adapts a `RecordInterceptor`. The result must be called with one record at a time.
     static Interception ofRecords(RecordInterceptor<Object, Object> interceptor, RecordView view, HookInvoker invoker) {
         return new Interception(new BatchesOfOne(interceptor), view, invoker);
     }
 
-    /// @param handling gets the records as the interceptor has left them
+    /// @param handling called with the records that the interceptor has returned
     void around(
             List<ConsumerRecord<byte[], byte[]>> records,
             Consumer<Object, Object> consumer,
@@ -60,7 +60,7 @@ record Interception(BatchInterceptor<Object, Object> interceptor, RecordView vie
         }
     }
 
-    /// A callback that fails must not change what becomes of the records.
+    /// Runs an interceptor callback, and only logs its failure, which must not affect the records' outcome.
     void report(Runnable callback) {
         try {
             invoker.run(callback);

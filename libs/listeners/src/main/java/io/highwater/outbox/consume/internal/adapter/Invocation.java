@@ -10,15 +10,15 @@ import org.springframework.kafka.listener.ListenerExecutionFailedException;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.util.Assert;
 
-/// One call of a listener's method. spring-kafka's adapter passes it as the `Acknowledgment` to the converter and to
-/// the handler method, which need the rest of it.
+/// One call of a listener method. It implements `Acknowledgment`, so that spring-kafka's adapter passes it on to the
+/// converter and to the handler method, which need its other fields.
 ///
 /// Thread-safety: any thread may acknowledge.
 final class Invocation implements Acknowledgment {
     final Signature signature;
     final List<Delivery> deliveries;
 
-    /// What an earlier call has thrown. If there is one, it goes to the error handler, and the method is not called.
+    /// The exception of an earlier call. If present, the error handler gets it, and the method is not called.
     final @Nullable Exception earlierFailure;
 
     private @Nullable Exception failure;
@@ -32,7 +32,7 @@ final class Invocation implements Acknowledgment {
         this.earlierFailure = earlierFailure;
     }
 
-    /// The offset is committed after the transaction in any case.
+    /// Only records the call. The offset is committed after the transaction in any case.
     @Override
     public synchronized void acknowledge() {
         acknowledged = true;
@@ -50,7 +50,7 @@ final class Invocation implements Acknowledgment {
         nackSleep = sleep;
     }
 
-    /// The records before the index are rolled back too, and are then handled one by one.
+    /// Rolls back the whole batch, including the records before the index. They are then handled one by one.
     @Override
     public void nack(int index, Duration sleep) {
         nack(sleep);
@@ -64,7 +64,7 @@ final class Invocation implements Acknowledgment {
         failure = thrown;
     }
 
-    /// Throws if the transaction must be rolled back.
+    /// Ends the call, and throws if the transaction must be rolled back.
     synchronized void end() {
         ended = true;
         if (failure != null) {
@@ -75,7 +75,7 @@ final class Invocation implements Acknowledgment {
         }
     }
 
-    /// A failure that the listener's error handler has not seen yet.
+    /// A failure that has not yet been passed to the listener's error handler.
     @SuppressWarnings("serial")
     static final class MethodFailedException extends ListenerExecutionFailedException {
         final Exception thrown;

@@ -16,8 +16,8 @@ import org.springframework.kafka.support.converter.MessagingMessageConverter;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.support.GenericMessage;
 
-/// Makes the `Message` of an [Invocation], whose payload is decoded already. Headers are mapped only where they are
-/// needed, so that an odd one fails no other method.
+/// Creates the `Message` for an [Invocation], whose payload is already decoded. Headers are mapped only if they are
+/// needed, so that a malformed header does not fail a method that reads none.
 final class InvocationConverter extends MessagingMessageConverter {
     private static final KafkaHeaderMapper HEADERS = new JsonKafkaHeaderMapper();
 

@@ -15,12 +15,12 @@ import org.springframework.messaging.handler.annotation.support.MessageHandlerMe
 import org.springframework.messaging.handler.invocation.InvocableHandlerMethod;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 
-/// Makes the handler methods of a typed listener. They can take the [Envelope], and return only when an asynchronous
-/// result is complete. An argument resolver would replace the application's own.
+/// Creates the handler methods of a typed listener. They can accept the [Envelope], and block until an asynchronous
+/// result is complete. An argument resolver is not used, because it would replace the application's own.
 ///
-/// @param usual          the application's way to call the methods of listeners
-/// @param defersFailures whether an exception is kept from the adapter, whose error handler would hide it from the
-///                       transaction
+/// @param usual the application's handler method factory
+/// @param defersFailures whether an exception is withheld from the adapter, whose error handler would swallow it before
+///     the transaction is rolled back
 record InvocationMethodFactory(MessageHandlerMethodFactory usual, boolean defersFailures)
         implements MessageHandlerMethodFactory {
 
@@ -45,7 +45,7 @@ record InvocationMethodFactory(MessageHandlerMethodFactory usual, boolean defers
         var delivery = invocation.deliveries.getFirst();
         @Nullable Object[] arguments = Arrays.copyOf(provided, provided.length + 2);
         arguments[provided.length] = delivery.envelope();
-        // The adapter overlooks this parameter if it follows one that it does not know.
+        // The adapter misses a ConsumerRecordMetadata parameter that follows a parameter of an unknown type.
         arguments[provided.length + 1] = AdapterUtils.buildConsumerRecordMetadata(delivery.record());
         try {
             return AsyncResults.await(handler.invoke(message, arguments));
@@ -67,7 +67,7 @@ record InvocationMethodFactory(MessageHandlerMethodFactory usual, boolean defers
         throw new IllegalStateException("a typed listener was called without its container");
     }
 
-    /// The same proxy, with all advice but that of `@Async`.
+    /// Returns a copy of the proxy without the `@Async` advice.
     private static Object withoutAsync(Advised bean) {
         var proxies = new ProxyFactory(bean.getProxiedInterfaces());
         proxies.setTargetSource(bean.getTargetSource());

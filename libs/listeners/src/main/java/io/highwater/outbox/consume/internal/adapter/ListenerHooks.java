@@ -25,8 +25,8 @@ import org.springframework.kafka.support.micrometer.KafkaListenerObservationConv
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Chooses the filter and the interceptors of one typed listener. As in spring-kafka, what is set on the listener or on
-/// its container has precedence over the application's beans.
+/// Chooses the filter and the interceptors of one typed listener. As in spring-kafka, those that are set on the
+/// listener or on its container take precedence over the application's beans.
 ///
 /// Thread-safety: any thread.
 public final class ListenerHooks {
@@ -37,18 +37,18 @@ public final class ListenerHooks {
     private final AbstractMessageListenerContainer<byte[], byte[]> container;
     private final Context context;
     private final @Nullable RecordFilter filter;
-    /// Looked up at the first record, when the application has finished its container.
+    /// The interceptor, resolved at the first record, when the application has finished configuring the container.
     private final SingletonSupplier<Optional<Interception>> interception;
 
-    /// @param shared empty if `highwater.listener.container-beans` is off
-    /// @param filter that of the container factory
+    /// @param shared the application's container beans; empty if `highwater.listener.container-beans` is false
+    /// @param filter the container factory's filter
     public record Context(
             ConfigurableListableBeanFactory beans,
             HandlerTimeout timeout,
             Optional<ContainerBeans> shared,
             @Nullable RecordFilterStrategy<?, ?> filter) {}
 
-    /// @param container as the endpoint has set it up
+    /// @param container the listener container, after the endpoint has set it up
     public ListenerHooks(
             ListenerDeclaration listener,
             RecordDecoder decoder,
@@ -84,21 +84,21 @@ public final class ListenerHooks {
                         untyped(it), viewFor(it, RecordFilterStrategy.class, bean), invokerOf(it), true));
     }
 
-    /// As in spring-kafka, a listener has the kind of interceptor that fits what it takes.
+    /// Chooses the batch interceptor for a list parameter, and otherwise the record interceptor, like spring-kafka.
     private Optional<Interception> chooseInterceptor() {
         return context.shared()
                 .flatMap(shared ->
                         listener.any(ListenerMethod::takesList) ? batchInterceptor(shared) : recordInterceptor(shared));
     }
 
-    /// The container calls one of its own itself.
+    /// Returns the `BatchInterceptor` bean, unless the container has its own interceptor, which it calls itself.
     private Optional<Interception> batchInterceptor(ContainerBeans shared) {
         return shared.batchInterceptor()
                 .filter(bean -> container.getBatchInterceptor() == null)
                 .map(bean -> new Interception(bean, viewIn(shared.format()), invokerOf(bean)));
     }
 
-    @SuppressWarnings("unchecked") // Its view gives it the classes that it expects.
+    @SuppressWarnings("unchecked") // RecordView supplies the classes that the interceptor expects.
     private Optional<Interception> recordInterceptor(ContainerBeans shared) {
         var bean = shared.recordInterceptor();
         return Optional.ofNullable((RecordInterceptor<Object, Object>) (Object) container.getRecordInterceptor())
@@ -107,7 +107,7 @@ public final class ListenerHooks {
                         it, viewFor(it, RecordInterceptor.class, bean.orElse(null)), invokerOf(it)));
     }
 
-    /// @param bean the application's of this kind, which gets records as it does from untyped listeners
+    /// @param bean the application's bean of this kind, which gets records in the format of untyped listeners
     private RecordView viewFor(Object hook, Class<?> kind, @Nullable Object bean) {
         return viewIn(context.shared()
                 .filter(shared -> hook.equals(bean))
@@ -115,7 +115,7 @@ public final class ListenerHooks {
                 .orElseGet(() -> RecordFormat.declaredBy(typeOf(hook, kind))));
     }
 
-    /// Only the definition of a bean has the type arguments of a lambda.
+    /// Returns the hook's generic type. For a lambda, only the bean definition has the type arguments.
     private ResolvableType typeOf(Object hook, Class<?> kind) {
         var beans = context.beans();
         return Stream.of(beans.getBeanNamesForType(kind, false, false))
@@ -139,14 +139,14 @@ public final class ListenerHooks {
         return new RecordView(listener, format, decoder, json);
     }
 
-    @SuppressWarnings("unchecked") // Its view gives it the classes that it expects.
+    @SuppressWarnings("unchecked") // RecordView supplies the classes that the filter expects.
     private static RecordFilterStrategy<Object, Object> untyped(RecordFilterStrategy<?, ?> filter) {
         return (RecordFilterStrategy<Object, Object>) filter;
     }
 
-    /// Also discards the listener's own dead letters. Each would otherwise fail again, and make another one.
+    /// Applies the filter, and discards the listener's own dead letters, which would be dead-lettered again.
     ///
-    /// @param records what the interceptor has made of the fetched ones
+    /// @param records the fetched records, as returned by the interceptor
     List<ConsumerRecord<byte[], byte[]>> filter(
             List<ConsumerRecord<byte[], byte[]>> fetched, List<ConsumerRecord<byte[], byte[]>> records) {
         var pattern = container.getContainerProperties().getTopicPattern();

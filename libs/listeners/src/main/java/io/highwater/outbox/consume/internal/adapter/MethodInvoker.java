@@ -16,7 +16,7 @@ import org.springframework.kafka.support.micrometer.KafkaListenerObservationConv
 
 /// Calls a typed listener's methods for the records of one poll or key.
 ///
-/// @param consumer as the application's code gets it
+/// @param consumer the consumer that is passed to application code
 record MethodInvoker(
         TypedListenerAdapter listener,
         org.apache.kafka.clients.consumer.Consumer<Object, Object> consumer,
@@ -66,7 +66,7 @@ record MethodInvoker(
                 .ifPresentOrElse(it -> it.around(records, consumer, filtered), () -> filtered.accept(records));
     }
 
-    /// A deadlock or a lost connection is not the message's fault, and an error handler would discard it for good.
+    /// Withholds deadlocks and lost connections from the error handler, which would discard a valid message.
     @Override
     public Optional<Invoker> errorHandlerFor(Throwable failure) {
         return failure instanceof Invocation.MethodFailedException method
@@ -76,7 +76,7 @@ record MethodInvoker(
                 : Optional.empty();
     }
 
-    /// Keys that are handled at once also cause conflicts without an SQL error, as over a `@Version`.
+    /// Whether concurrent keys have conflicted. That can happen without an SQL error, as with a `@Version` field.
     private boolean isConflictOfKeys(Exception thrown) {
         return Causes.isContention(thrown)
                 && DelegatingConsumer.unwrap(consumer, ConcurrentConsumer.class).isPresent();

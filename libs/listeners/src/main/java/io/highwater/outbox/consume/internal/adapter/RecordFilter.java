@@ -19,8 +19,8 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.util.ClassUtils;
 
-/// Applies a `RecordFilterStrategy` before the transaction. It asks once about each fetched record, because a filter
-/// that remembers what it has seen would discard a retry.
+/// Applies a `RecordFilterStrategy` before the transaction. The filter is called only once for each fetched record,
+/// because a deduplicating filter would discard a retry.
 ///
 /// Thread-safety: any thread.
 final class RecordFilter {
@@ -34,7 +34,7 @@ final class RecordFilter {
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final Map<ConsumerRecord<?, ?>, Boolean> passes = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /// @param isShared whether it is meant for all listeners, and not named by this one
+    /// @param isShared whether the filter applies to all listeners, and is not named by this one
     RecordFilter(
             RecordFilterStrategy<Object, Object> strategy, RecordView view, HookInvoker invoker, boolean isShared) {
         this.strategy = strategy;
@@ -48,8 +48,8 @@ final class RecordFilter {
 
     /// Returns the records that are not discarded.
     ///
-    /// @param fetched     as the consumer has got them, which stay the same objects for all attempts
-    /// @param intercepted some of them, perhaps as copies
+    /// @param fetched the consumer's original records, which stay the same objects for all attempts
+    /// @param intercepted the records that the interceptor has kept, possibly as copies
     List<ConsumerRecord<byte[], byte[]>> apply(
             List<ConsumerRecord<byte[], byte[]>> fetched, List<ConsumerRecord<byte[], byte[]>> intercepted) {
         var originals = fetched.stream().collect(Collectors.toMap(RecordFailure::position, Function.identity()));
@@ -58,7 +58,7 @@ final class RecordFilter {
         var unjudged = intercepted.stream()
                 .filter(record -> verdict.apply(record) == null)
                 .toList();
-        // With one record in each call, an exception does not take the earlier verdicts with it.
+        // With one record per call, an exception does not lose the results for earlier records.
         var batches = overridesFilterBatch
                 ? List.of(unjudged)
                 : unjudged.stream().map(List::of).toList();
@@ -74,7 +74,7 @@ final class RecordFilter {
         return passes.containsKey(fetched);
     }
 
-    /// Whether they pass, by position. Those that it cannot judge are missing.
+    /// Returns by position whether each record passes. Records that the filter cannot evaluate are omitted.
     private Map<String, Boolean> ask(List<ConsumerRecord<byte[], byte[]>> records) {
         var verdicts = new HashMap<String, Boolean>();
         var shown = view.show(records);
@@ -100,8 +100,8 @@ final class RecordFilter {
         return verdicts;
     }
 
-    /// A listener's own filter may discard a tombstone, a foreign record or another type. If the filter fails for lack
-    /// of the value or of a header, the record is left to the listener.
+    /// Lets a listener's own filter discard a tombstone, a foreign record or another type. If the filter fails for
+    /// lack of the value or of a header, the record passes.
     private boolean passesUndecoded(ConsumerRecord<byte[], byte[]> record) {
         try {
             var isKept = !keptOf(List.of(view.showUndecoded(record))).isEmpty();

@@ -27,7 +27,7 @@ import org.springframework.core.convert.ConversionException;
 import org.springframework.util.Assert;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Shows the records of a listener to a filter or an interceptor, in the format that it expects.
+/// Converts a listener's records to the format that a filter or an interceptor expects, and back.
 ///
 /// Thread-safety: any thread.
 final class RecordView {
@@ -39,7 +39,7 @@ final class RecordView {
     private final JsonMapper json;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    /// @param listener for the log
+    /// @param listener identifies the listener in log messages
     RecordView(Object listener, RecordFormat format, RecordDecoder decoder, JsonMapper json) {
         this.listener = listener;
         this.format = format;
@@ -47,7 +47,7 @@ final class RecordView {
         this.json = EnumNames.addTo(json);
     }
 
-    /// By their positions. A record is left out if the format needs a message that it does not have.
+    /// Returns the converted records by position. Omits a record if the format needs a message that it lacks.
     Map<String, ConsumerRecord<Object, Object>> show(List<ConsumerRecord<byte[], byte[]>> records) {
         var shown = new LinkedHashMap<String, ConsumerRecord<Object, Object>>();
         records.forEach(record -> show(record).ifPresent(it -> shown.put(RecordFailure.position(record), it)));
@@ -67,12 +67,12 @@ final class RecordView {
         }
     }
 
-    /// With its value as bytes, for a record that [#show] has left out.
+    /// Converts a record that [#show] has omitted, and leaves its value as bytes.
     ConsumerRecord<Object, Object> showUndecoded(ConsumerRecord<byte[], byte[]> record) {
         return inFormat(record, byte[].class, null);
     }
 
-    /// A key that cannot be converted stays bytes, so that it fails only a filter or an interceptor that reads it.
+    /// Converts a record. An unconvertible key stays bytes, so that it fails only a hook that reads the key.
     private ConsumerRecord<Object, Object> inFormat(
             ConsumerRecord<byte[], byte[]> record, Class<?> value, @Nullable Object message) {
         try {
@@ -82,11 +82,11 @@ final class RecordView {
         }
     }
 
-    /// The records with the changes of an interceptor, and without those that it has skipped.
+    /// Returns the records with the interceptor's changes, and without those that it has skipped.
     ///
-    /// @param shown    what the interceptor has got
-    /// @param returned what it has made of that
-    /// @throws IllegalStateException if it has made up a position, which would otherwise pass for a skipped record
+    /// @param shown the records that were passed to the interceptor
+    /// @param returned the records that the interceptor has returned
+    /// @throws IllegalStateException if it has changed a position, which would look like a skipped record
     List<ConsumerRecord<byte[], byte[]>> restore(
             List<ConsumerRecord<byte[], byte[]>> records,
             Map<String, ConsumerRecord<Object, Object>> shown,
@@ -114,7 +114,7 @@ final class RecordView {
         if (returned.equals(shown)) {
             return fetched;
         }
-        // The headers that it was shown belong to the unwrapped value.
+        // The interceptor's headers belong to the unwrapped record.
         var record = format.isDecoded()
                 ? decoder.decode(fetched).map(Delivery::unwrapped).orElse(fetched)
                 : fetched;
@@ -135,7 +135,7 @@ final class RecordView {
         };
     }
 
-    /// A bean that was written for the application's other listeners must not make dead letters of these messages.
+    /// Warns once about a skipped hook. A bean written for other listeners must not cause dead letters here.
     void warnOfOtherClasses(String hook, ClassCastException failure) {
         if (!hasWarned.getAndSet(true)) {
             LOG.warn(

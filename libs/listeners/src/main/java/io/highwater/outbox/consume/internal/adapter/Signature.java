@@ -4,9 +4,9 @@ import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
 import io.highwater.outbox.consume.internal.endpoint.RecordFormat;
 import org.springframework.kafka.support.Acknowledgment;
 
-/// What each call needs to know about a method, looked up once.
+/// The cached properties of a listener method that each call needs.
 ///
-/// @param format of the records that spring-kafka's adapter gets
+/// @param format the format of the records that are passed to spring-kafka's adapter
 record Signature(
         ListenerMethod method,
         RecordFormat format,
@@ -16,7 +16,7 @@ record Signature(
         boolean takesAcknowledgment) {
 
     static Signature of(ListenerMethod method) {
-        // The adapter of a list takes payloads and keys from the records. That of a single record has its converter.
+        // The batch adapter reads payloads and keys from the records. The record adapter uses InvocationConverter.
         var byDefault = method.takesList()
                 ? new RecordFormat(method.takesKeyAsBytes() ? byte[].class : String.class, Object.class)
                 : RecordFormat.BYTES;

@@ -32,15 +32,15 @@ import org.springframework.kafka.support.converter.BatchMessagingMessageConverte
 import org.springframework.kafka.support.converter.MessagingMessageConverter;
 import org.springframework.messaging.handler.annotation.support.MessageHandlerMethodFactory;
 
-/// The listener of a typed `@KafkaListener`'s container. It takes batches of bytes, and has spring-kafka's adapter of
-/// the endpoint call the methods, inside the transactions of a [BatchListener].
+/// The message listener in the container of a typed `@KafkaListener`. It receives batches of bytes, and calls the
+/// methods through spring-kafka's adapter for the endpoint, inside the transactions of a [BatchListener].
 ///
 /// Thread-safety: any thread.
 public final class TypedListenerAdapter extends AbstractDelegatingMessageListenerAdapter<Object>
         implements BatchAcknowledgingConsumerAwareMessageListener<byte[], byte[]> {
     private static final Logger LOG = LoggerFactory.getLogger(TypedListenerAdapter.class);
 
-    /// From here on, a shared transaction saves little.
+    /// Call duration above which a shared transaction saves little.
     private static final Duration SLOW_CALL = Duration.ofMillis(20);
 
     private final ListenerDeclaration declaration;
@@ -52,7 +52,7 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private volatile boolean lastCallWasQuick;
 
-    /// @param adapter what the endpoint has set up after [#prepare]
+    /// @param adapter the message listener that the endpoint has set up after [#prepare]
     public TypedListenerAdapter(
             Object adapter, ListenerDeclaration declaration, BatchListener batches, ListenerHooks hooks) {
         super(withoutFilter(adapter));
@@ -71,9 +71,9 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         }
     }
 
-    /// To be called before the endpoint sets up its container.
+    /// Configures the endpoint. Must be called before the endpoint sets up its container.
     ///
-    /// @param usual the application's way to call the methods of listeners
+    /// @param usual the application's handler method factory
     public static void prepare(
             MethodKafkaListenerEndpoint<?, ?> endpoint,
             ListenerDeclaration declaration,
@@ -83,7 +83,7 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         endpoint.setBatchListener(declaration.any(ListenerMethod::takesList));
     }
 
-    /// The [ListenerHooks] apply the filter, before the transaction.
+    /// Removes spring-kafka's filtering adapter, because [ListenerHooks] applies the filter before the transaction.
     private static Object withoutFilter(Object adapter) {
         return adapter instanceof DelegatingMessageListener<?> filter ? filter.getDelegate() : adapter;
     }
@@ -96,12 +96,12 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         batches.onMessages(records, Objects.requireNonNull(consumer), invokerFor(consumer));
     }
 
-    /// To be called by the thread that calls the methods.
+    /// Creates an invoker. Must be called on the thread that calls the listener methods.
     public Invoker invokerFor(Consumer<?, ?> consumer) {
         return new MethodInvoker(this, new HandlerConsumer(consumer), null);
     }
 
-    /// Results are awaited. Otherwise the container would pause until each record is acknowledged.
+    /// Returns false, as results are awaited. Otherwise the container would pause for each acknowledgment.
     @Override
     public boolean isAsyncReplies() {
         return false;
@@ -115,8 +115,8 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         return takesLists;
     }
 
-    /// An interceptor may bind a tenant or a user to the thread, which the commit still needs.
-    /// A filter sees all records of a transaction in advance, which must then be finished however slow they are.
+    /// Whether messages may share a transaction. An interceptor may bind a tenant or user to the thread, which the
+    /// commit still needs. A filter sees all the records in advance, so even slow ones must then be finished.
     boolean sharesTransactions() {
         return takesLists
                 || (!hasEffectsOutsideTransaction
@@ -124,8 +124,8 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
                         && (lastCallWasQuick || !hooks.hasFilter()));
     }
 
-    /// @param deliveries     one, unless the method takes lists
-    /// @param earlierFailure for the error handler, which is then called in place of the method
+    /// @param deliveries exactly one, unless the method accepts lists
+    /// @param earlierFailure if not null, the error handler is called with it instead of the method
     void call(List<Delivery> deliveries, Consumer<Object, Object> consumer, @Nullable Exception earlierFailure) {
         var payload = deliveries.getFirst().payload();
         var signature =

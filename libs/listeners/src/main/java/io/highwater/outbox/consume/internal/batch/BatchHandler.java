@@ -19,30 +19,29 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/// Handles what a consumer has polled in one transaction, as far as the [BatchLimit] allows. The more is waiting, the
-/// less each message costs.
+/// Handles the records of a poll in one transaction, as far as the [BatchLimit] allows. The larger the backlog, the
+/// lower the cost per message.
 ///
-/// When that fails, each record gets a transaction of its own. Those that succeed are done, also behind one that does
-/// not; only records of the same key wait for it. The failures go to the container's error handler, which has the
-/// rest delivered again.
+/// If that transaction fails, each record gets its own. A failed record blocks only later records of the same key.
+/// Failures are passed to the container's error handler, which has the unfinished records redelivered.
 ///
 /// Thread-safety: any thread; the records of a key are handled by one at a time.
 public final class BatchHandler {
 
     private final TransactionalHandler transactions;
 
-    /// What came of records that get a transaction of their own, for as long as they are kept in memory. A record
-    /// that is fetched again is another object, and is left to the inbox.
+    /// Outcomes of records that get their own transaction, kept while the record is in memory. A record that is
+    /// fetched again is a different object, and is deduplicated by the inbox.
     private final Map<ConsumerRecord<?, ?>, Result> results = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /// Follows what fits into the limit, so that a large poll is not decoded and locked anew for every few messages.
+    /// Adaptive transaction size, so that a large poll is not decoded and locked again after every few messages.
     private volatile long maxRecords = Integer.MAX_VALUE;
 
     public BatchHandler(TransactionalHandler transactions) {
         this.transactions = transactions;
     }
 
-    /// What all listeners of a service share.
+    /// The collaborators and settings that all listeners of a service share.
     public record Context(
             PayloadReader payloads,
             Inbox inbox,
@@ -67,7 +66,7 @@ public final class BatchHandler {
         return transactions.preparation().isPresent();
     }
 
-    /// Returns the records that the limit has left untried.
+    /// Handles the records, and returns those that were not attempted because of the limit.
     ///
     /// @throws RecordFailure if a record has failed
     public List<ConsumerRecord<byte[], byte[]>> handle(
@@ -103,12 +102,12 @@ public final class BatchHandler {
         var defects = new ArrayList<RecordFailure.Defect>();
         for (var record : records) {
             var key = RecordKey.of(record);
-            // Spring's error handlers count only the attempts of the first failure, so the next one waits for its turn.
+            // Spring's error handlers count attempts only for the first failure, so postpone further failed records.
             if (!defects.isEmpty() && results.get(record) == Result.FAILED) {
                 waiting.add(key);
             }
             if (waiting.contains(key) || results.get(record) == Result.DONE) {
-                results.remove(record, Result.PENDING); // Those that wait may share a transaction later.
+                results.remove(record, Result.PENDING); // Waiting records may share a transaction later.
                 continue;
             }
             if (!limit.allowsTransaction(!defects.isEmpty())
@@ -139,7 +138,7 @@ public final class BatchHandler {
         return unfinished;
     }
 
-    /// Ends an outage without a message, if the database answers. Returns whether it does.
+    /// Probes the database, and ends its outage if it responds. Returns whether it did.
     boolean recover() {
         var context = transactions.context();
         if (context.probe().databaseIsDown(group())) {
@@ -150,7 +149,7 @@ public final class BatchHandler {
     }
 
     private enum Result {
-        /// Its batch has failed, and it was not yet tried alone.
+        /// The record's batch has failed, and the record has not yet been tried alone.
         PENDING,
         DONE,
         FAILED

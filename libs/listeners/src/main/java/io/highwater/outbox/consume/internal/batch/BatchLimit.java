@@ -8,17 +8,17 @@ import java.util.function.LongSupplier;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
 
-/// Ends the work on one poll early: when its time is up, or when its container stops.
+/// Ends the processing of a poll early, when `max-batch-time` has elapsed or the container stops.
 ///
 /// Thread-safety: none.
 public final class BatchLimit {
-    /// When the rest of a poll can be handed back to the consumer. Otherwise it is handled in further transactions.
+    /// When the rest of a poll can return to the consumer's queue, instead of getting further transactions.
     public enum Deferral {
-        /// A Kafka transaction commits past the consumer's queue, and an interceptor of the container takes all records
-        /// that it has seen for handled.
+        /// Never, because a Kafka transaction's commit bypasses the queue, and a container's interceptor treats
+        /// all records that it has seen as handled.
         NEVER,
-        /// The application's error handler decides about the records behind a failed one, and forgets its attempts
-        /// whenever the listener returns.
+        /// Only at a stop, because the application's error handler controls the records after a failed one, and
+        /// resets its attempt count whenever the listener returns.
         AT_STOP,
         ALWAYS;
 
@@ -32,7 +32,7 @@ public final class BatchLimit {
                     : AT_STOP;
         }
 
-        @SuppressWarnings("removal") // The container still uses it.
+        @SuppressWarnings("removal") // The container still uses getTransactionManager().
         private static boolean hasTransactionManager(ContainerProperties properties) {
             return properties.getKafkaAwareTransactionManager() != null || properties.getTransactionManager() != null;
         }
@@ -52,7 +52,7 @@ public final class BatchLimit {
         this.nowNs = nowNs;
     }
 
-    /// To be asked before each transaction. The first is always allowed, so that each poll makes progress.
+    /// Whether another transaction may begin. The first always may, so that each poll makes progress.
     boolean allowsTransaction(boolean hasFailures) {
         if (batchStartNs.isEmpty()) {
             batchStartNs = OptionalLong.of(nowNs.getAsLong());
@@ -65,8 +65,8 @@ public final class BatchLimit {
         };
     }
 
-    /// To be asked before each handler of a transaction. The time before the first does not count, because a database
-    /// that is slow to lock needs large batches most.
+    /// Whether the transaction may call another handler. The time before the first handler does not count, because
+    /// a database that is slow to lock needs large batches most.
     ///
     /// @param mayDefer false if the record must be finished despite a stop, which is quickest in this transaction
     boolean allowsHandler(int index, boolean mayDefer) {

@@ -10,7 +10,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 
-/// What a container calls: has a batch handled while the consumer stays in its group, and notes whether it goes on.
+/// Handles a container's batch while keeping the consumer in its group, and tracks the start and end of outages.
 public record BatchListener(
         BatchHandler batches,
         BatchHandler.Context context,
@@ -18,7 +18,7 @@ public record BatchListener(
         ConsumerLagMetrics lag,
         IntConsumer onHandled) {
     public void onMessages(List<ConsumerRecord<byte[], byte[]>> records, Consumer<?, ?> consumer, Invoker invoker) {
-        if (!(consumer instanceof ConcurrentConsumer)) { // Its workers have the records already.
+        if (!(consumer instanceof ConcurrentConsumer)) { // The workers already have the records.
             invoker.withThreadState(() -> handlePoll(records, consumer, invoker));
         }
     }
@@ -58,7 +58,7 @@ public record BatchListener(
                 context.transactions().timeout());
     }
 
-    /// The records that waited for the end of an outage may have gone to another instance, with their partitions.
+    /// Ends the outage of an idle consumer, whose waiting records a rebalance may have moved elsewhere.
     void onIdle(Consumer<?, ?> consumer) {
         context.otherServers().up();
         if (!lag.isPaused(consumer)) {

@@ -9,8 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// The gauges of a consumer group, which several listeners may share: `highwater.consumer.running.keys` (keys that
-/// workers have) and `highwater.consumer.paused` (1 while a listener handles nothing because what its handlers need is
-/// down).
+/// workers are handling) and `highwater.consumer.paused` (1 while a listener waits for the end of an outage).
 ///
 /// Thread-safety: any thread.
 public final class ConsumerGroupMetrics {

@@ -16,10 +16,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// Gauges `highwater.consumer.lag` (records of a topic that this process has yet to handle, tagged with group and
-/// topic) and `highwater.consumer.waiting` (those of them that have failed, or wait behind one that has).
+/// The gauges `highwater.consumer.lag` (records of a topic that this process has yet to handle, tagged with group and
+/// topic) and `highwater.consumer.waiting` (the subset that has failed, or waits behind a failed record).
 ///
-/// The client knows its lag as long as it reads. During an outage it does not, so the ends of the logs are asked for.
+/// The Kafka client reports its lag only while it fetches, so during an outage the end offsets are queried.
 ///
 /// Thread-safety: written by the consumer's thread and its workers, read by any thread.
 public final class ConsumerLagMetrics {
@@ -46,7 +46,7 @@ public final class ConsumerLagMetrics {
         paused = consumer;
     }
 
-    /// @param open records that were read, and are neither handled nor in the retry queue
+    /// @param open the records that were fetched, and are neither handled nor in the retry queue
     void measure(List<? extends ConsumerRecord<?, ?>> open, Consumer<?, ?> consumer) {
         try {
             var behind = new HashMap<>(consumer.endOffsets(consumer.assignment(), TIMEOUT));
@@ -55,7 +55,7 @@ public final class ConsumerLagMetrics {
                     new TopicPartition(record.topic(), record.partition()), 1L, (count, one) -> count + one));
             behindInOutage = Map.copyOf(behind);
         } catch (KafkaException | IllegalStateException e) {
-            // The broker is down, too, or the partitions are lost. What was measured last stands.
+            // The broker is down too, or the partitions are lost. Keep the last measurement.
             return;
         }
     }

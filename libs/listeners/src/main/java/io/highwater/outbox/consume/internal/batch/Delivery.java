@@ -5,9 +5,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// A record with its decoded message.
 ///
-/// @param unwrapped the record as the handler gets it: with only the payload as its value, and attributes as headers
-/// @param payload   `KafkaNull` for a tombstone
-/// @param once      whether it is passed over if the inbox knows it
+/// @param unwrapped the record for the handler, with only the payload as its value, and the attributes as headers
+/// @param payload the decoded message, or `KafkaNull` for a tombstone
+/// @param once whether the inbox deduplicates the message
 public record Delivery(
         ConsumerRecord<byte[], byte[]> record,
         ConsumerRecord<byte[], byte[]> unwrapped,

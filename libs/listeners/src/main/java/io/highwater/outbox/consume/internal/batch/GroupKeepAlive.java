@@ -12,24 +12,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps a consumer in its group while a handler takes long. A consumer that does not poll for `max.poll.interval.ms`
-/// loses its partitions, and holds up every rebalance until then. Handlers run on the consumer's own thread, so that a
-/// quick one wakes no other. While a slow one runs, a watch thread polls in its place, with everything paused.
-/// At the [HandlerTimeout] it aborts the handler and stops polling, so one that still hangs loses its partitions.
+/// Keeps a consumer in its group during a slow handler. A consumer that does not poll for `max.poll.interval.ms` loses
+/// its partitions, and blocks every rebalance until then. Handlers run on the consumer's thread, to spare quick ones a
+/// thread switch. While a slow one runs, a watchdog thread polls instead, with all partitions paused. At the
+/// [HandlerTimeout] it aborts the handler and stops polling, so that a handler that still hangs loses its partitions.
 ///
 /// Thread-safety: any thread.
 final class GroupKeepAlive {
     private static final Logger LOG = LoggerFactory.getLogger(GroupKeepAlive.class);
 
-    /// Short for a group that waits for its members, long for handlers: nearly all are done before.
+    /// Poll interval of the watchdog. It delays a rebalance little, and nearly all handlers finish sooner.
     private static final Duration PERIOD = Duration.ofSeconds(1);
 
-    /// Each consumer has a thread of its own.
+    /// One watchdog per consumer, as each consumer has its own thread.
     private static final ThreadLocal<Watch> WATCH = ThreadLocal.withInitial(Watch::new);
 
     private GroupKeepAlive() {}
 
-    /// Runs `work`, which may use the consumer only under the [#lock]. To be called by the consumer's thread.
+    /// Runs `work`, which may use the consumer only under the [#lock]. Must be called on the consumer's thread.
     static <T> T keepDuring(Supplier<T> work, Consumer<?, ?> consumer, HandlerTimeout timeout) {
         var watch = WATCH.get();
         watch.lend(new Loan(consumer, Thread.currentThread(), timeout));
@@ -40,14 +40,14 @@ final class GroupKeepAlive {
         }
     }
 
-    /// What the polls for the current thread's consumer are synchronized on.
+    /// Returns the monitor that the watchdog holds while it polls the current thread's consumer.
     static Object lock() {
         return WATCH.get();
     }
 
     private record Loan(Consumer<?, ?> consumer, Thread owner, HandlerTimeout timeout) {}
 
-    /// Its lock hands the consumer from one thread to the other. Its thread ends after a period without work.
+    /// The watchdog. Its lock hands the consumer over between threads, and its thread ends after an idle period.
     private static final class Watch {
         private @Nullable Loan lent;
         private long lastPollNs;
@@ -57,13 +57,13 @@ final class GroupKeepAlive {
             lent = loan;
             lastPollNs = System.nanoTime();
             if (!watching) {
-                // Not a virtual thread: handlers that keep all processors busy must not keep it from running.
+                // A platform thread, because handlers that keep all processors busy could starve a virtual one.
                 Thread.ofPlatform().name("group-membership").daemon().start(this::watch);
                 watching = true;
             }
         }
 
-        /// Waits for a poll that is under way.
+        /// Returns the consumer to its own thread, after any poll in progress.
         synchronized void takeBack() {
             lent = null;
         }
@@ -74,7 +74,7 @@ final class GroupKeepAlive {
             }
         }
 
-        /// Returns the time until the next poll, or 0 when none is needed.
+        /// Polls if that is due. Returns the nanoseconds until the next poll, or 0 if none is needed.
         private synchronized long pollIfDue() {
             var leftNs = PERIOD.toNanos() - (System.nanoTime() - lastPollNs);
             if (leftNs > 0) {
@@ -88,7 +88,7 @@ final class GroupKeepAlive {
                 if (!lent.timeout().abortIfOverdue(lent.owner())) {
                     pollNothing(lent.consumer());
                 }
-            } catch (RuntimeException e) { // last line of defence: the watch goes on
+            } catch (RuntimeException e) { // the watchdog must survive any failure
                 LOG.atWarn().setCause(e).log("could not poll beside a slow handler");
             }
             lastPollNs = System.nanoTime();
@@ -101,14 +101,14 @@ final class GroupKeepAlive {
         running.removeAll(consumer.paused());
         consumer.pause(running);
         try {
-            // Only partitions that were assigned by this very call can bring records.
+            // Only partitions that this poll has assigned can return records.
             var records = consumer.poll(Duration.ZERO);
             records.partitions()
                     .forEach(partition -> consumer.seek(
                             partition,
                             new OffsetAndMetadata(
                                     records.records(partition).getFirst().offset())));
-        } catch (KafkaException e) { // a shutdown, or something that the container's next poll meets again
+        } catch (KafkaException e) { // a shutdown, or an error that recurs in the container's next poll
             LOG.atDebug()
                     .addKeyValue("error", e.getMessage())
                     .log("a poll beside a handler failed: {}", e.getMessage());

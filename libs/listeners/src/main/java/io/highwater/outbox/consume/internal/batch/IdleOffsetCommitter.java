@@ -17,14 +17,14 @@ import org.springframework.kafka.event.ListenerContainerIdleEvent;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
 
-/// Commits the positions of a consumer that has nothing to do. A container commits the offset after the last record,
-/// and the marker of its transaction lies behind that: every tool would show a lag for ever. Spring's `fixTxOffsets`
-/// would double the commits of a busy consumer, and misses a marker that comes with a later poll. The container of a
-/// [ConcurrentConsumer] is also idle while its workers finish what it has read.
+/// Commits the positions of an idle consumer. A container commits the offset after the last record, but a transaction
+/// marker follows that record, so every tool would show a permanent lag. Spring's `fixTxOffsets` would double the
+/// commits of a busy consumer, and misses a marker that arrives in a later poll. The container of a
+/// [ConcurrentConsumer] is also idle while its workers finish the fetched records.
 ///
 /// Thread-safety: each consumer's own thread publishes its events.
 public final class IdleOffsetCommitter implements ApplicationEventPublisher {
-    /// The former owner of a partition may finish a slow batch later, and commit an older offset.
+    /// Interval for repeating a commit, as a partition's former owner may still commit an older offset.
     private static final Duration REPEAT_PERIOD = Duration.ofSeconds(30);
 
     private final @Nullable ApplicationEventPublisher application;
@@ -36,15 +36,15 @@ public final class IdleOffsetCommitter implements ApplicationEventPublisher {
         this.application = application;
     }
 
-    /// Makes the container publish its idle events soon.
+    /// Shortens the container's poll timeout and idle event interval.
     ///
-    /// @param commitPeriod the container's own commits must be over when it is idle, or they would go back
+    /// @param commitPeriod the container's commit interval. A commit after the idle event would rewind the offsets
     public static void configure(ContainerProperties properties, Duration commitPeriod) {
         properties.setPollTimeout(commitPeriod.toMillis());
         properties.setIdleEventInterval(commitPeriod.multipliedBy(2).toMillis());
     }
 
-    /// @param batches is also told of an idle consumer
+    /// @param batches the listener to notify when a consumer is idle
     public static void commitFor(ConcurrentMessageListenerContainer<?, ?> container, BatchListener batches) {
         container.setApplicationEventPublisher(
                 new IdleOffsetCommitter(container.getApplicationEventPublisher(), batches));
@@ -62,10 +62,10 @@ public final class IdleOffsetCommitter implements ApplicationEventPublisher {
                 commit(idle, concurrent.finishedOffsets());
                 batches.onIdle(consumer);
                 if (concurrent.isBusy()) {
-                    return; // Applications take the event for the end of a backlog.
+                    return; // Applications treat the idle event as the end of a backlog.
                 }
             } else if (!idle.isPaused() && consumer.paused().isEmpty()) {
-                // A consumer is paused while its container keeps records that have failed.
+                // A consumer is paused while its container retains failed records.
                 positionsOf(consumer).ifPresent(positions -> commit(idle, positions));
                 batches.onIdle(consumer);
             }

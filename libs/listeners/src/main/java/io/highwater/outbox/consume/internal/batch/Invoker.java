@@ -7,46 +7,46 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservationConvention;
 
-/// Calls the application's code for a [BatchHandler]. By default, that is one handler for each message.
+/// Calls the application's code for a [BatchHandler]. By default, it calls one handler for each message.
 @FunctionalInterface
 public interface Invoker {
-    /// Runs in the transaction.
+    /// Calls the handler, inside the transaction.
     void invoke(Delivery delivery);
 
-    /// Present for a handler that takes all messages of a transaction at once, in place of [#invoke].
+    /// Returns the handler for all messages of a transaction at once, if there is one. It replaces [#invoke].
     default Optional<Consumer<List<Delivery>>> listHandler() {
         return Optional.empty();
     }
 
-    /// False if a message must not be handled again only because another one of its batch has failed.
+    /// Whether messages may share a transaction, so that one is handled again when another fails.
     default boolean sharesTransactions() {
         return true;
     }
 
-    /// False if a filter has seen the record, and might discard it as a duplicate when it is read again.
+    /// Whether the record may be deferred. A filter that has seen it might discard it as a duplicate the next time.
     default boolean mayDefer(ConsumerRecord<?, ?> record) {
         return true;
     }
 
-    /// Runs around the work of one thread on one poll or key.
+    /// Runs one thread's work on a poll or key, with any thread-bound state set up.
     default void withThreadState(Runnable work) {
         work.run();
     }
 
-    /// Runs around the transaction.
+    /// Runs the interceptor and the filter around the transaction.
     ///
-    /// @param handling takes the records that are to be handled, perhaps with another content
+    /// @param handling called with the records to handle, whose content may have changed
     default void intercept(
             List<ConsumerRecord<byte[], byte[]>> records, Consumer<List<ConsumerRecord<byte[], byte[]>>> handling) {
         handling.accept(records);
     }
 
-    /// What gets a single record in a new transaction, after this failure has rolled back the handler's.
+    /// Returns the error handler for this failure, if any. It gets the single record in a new transaction.
     default Optional<Invoker> errorHandlerFor(Throwable failure) {
         return Optional.empty();
     }
 
-    /// Null for Spring's default.
+    /// Returns the observation convention, or null for Spring's default.
     default @Nullable KafkaListenerObservationConvention observationConvention() {
         return null;
     }

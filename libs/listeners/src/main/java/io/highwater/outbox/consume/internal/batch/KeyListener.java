@@ -17,16 +17,16 @@ import org.springframework.kafka.listener.ListenerUtils;
 import org.springframework.kafka.support.KafkaUtils;
 import org.springframework.util.backoff.BackOffExecution;
 
-/// What the workers of a [ConcurrentConsumer] call in place of the [BatchListener]: has the records of one key handled,
-/// and gives failures to the container's error handler.
+/// The counterpart of the [BatchListener] for the workers of a [ConcurrentConsumer]. It handles the records of one key,
+/// and passes failures to the container's error handler.
 ///
-/// @param invokers call the application's code, which gets this consumer
+/// @param invokers creates the invoker of the application's code for a consumer
 public record KeyListener(BatchListener listener, Function<Consumer<?, ?>, Invoker> invokers, int concurrentKeys)
         implements KeyHandler {
-    /// Slower messages share no transaction, because it would keep their locks from the other keys.
+    /// Slower messages do not share a transaction, because it would hold their locks and block other keys.
     private static final Duration SLOW_MESSAGE = Duration.ofMillis(20);
 
-    /// @throws SetupException if the container takes a record for finished when its listener has returned
+    /// @throws SetupException if the container treats a record as finished as soon as its listener returns
     public void checkContainer() {
         if (BatchLimit.Deferral.of(listener.container()) != BatchLimit.Deferral.ALWAYS) {
             throw new SetupException(
@@ -61,7 +61,7 @@ public record KeyListener(BatchListener listener, Function<Consumer<?, ?>, Invok
         return listener.context().transactions().timeout().abortIfOverdue(worker);
     }
 
-    /// The time for which one key has a worker.
+    /// One run of a worker for one key.
     private record Turn(
             BatchListener listener, Invoker invoker, ConcurrentConsumer consumer, BooleanSupplier isCancelled) {
         void run(List<ConsumerRecord<byte[], byte[]>> records) {
@@ -77,7 +77,7 @@ public record KeyListener(BatchListener listener, Function<Consumer<?, ?>, Invok
             }
         }
 
-        /// Returns false if a record has failed, or the turn is cancelled.
+        /// Handles the records with in-place retries. Returns false after a failure or a cancellation.
         private boolean handle(List<ConsumerRecord<byte[], byte[]>> records) {
             var policy = listener.context().retryPolicies().of(listener.container());
             var retries = new InPlaceRetries(policy);
@@ -107,7 +107,7 @@ public record KeyListener(BatchListener listener, Function<Consumer<?, ?>, Invok
             listener.goesOn();
         }
 
-        /// Returns false if the key gives its worker back.
+        /// Sleeps until an in-place retry. Returns false if the key must release its worker instead.
         private boolean awaitRetry(RecordFailure failure, ConsumerRecord<?, ?> failed, InPlaceRetries retries) {
             var delayMs = retries.nextBackOff(failure);
             if (failure instanceof RecordFailure.Outage outage) {
@@ -120,14 +120,14 @@ public record KeyListener(BatchListener listener, Function<Consumer<?, ?>, Invok
             return delayMs != BackOffExecution.STOP && sleep(delayMs);
         }
 
-        /// Returns the others.
+        /// Marks the first `count` records as finished, and returns the rest.
         private List<ConsumerRecord<byte[], byte[]>> completeFirst(
                 List<ConsumerRecord<byte[], byte[]>> records, int count) {
             records.subList(0, count).forEach(consumer.retryQueue()::completeRecord);
             return records.subList(count, records.size());
         }
 
-        /// Returns false after an interrupt.
+        /// Sleeps for the delay, or until the run is cancelled. Returns false if interrupted.
         private boolean sleep(long delayMs) {
             try {
                 ListenerUtils.conditionalSleep(() -> !isCancelled.getAsBoolean(), delayMs);

@@ -6,10 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import org.slf4j.MDC;
 
-/// Puts the message that a thread is handling into the MDC, for each log line.
+/// Puts the correlation id and selected fields of the current message into the MDC.
 ///
-/// @param fields      of the payload, where it has them
-/// @param correlation the key of the correlation id, unless a field has that name
+/// @param fields the names of the payload fields to log, if the payload has them
+/// @param correlation the MDC key of the correlation id; a field with that name takes precedence
 public record MessageMdc(List<String> fields, String correlation) {
     public void during(Envelope envelope, Object payload, Runnable work) {
         var keys = new HashMap<String, String>();

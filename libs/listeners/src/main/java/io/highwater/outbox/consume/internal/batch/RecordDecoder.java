@@ -7,21 +7,21 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/// Makes messages of one listener's records.
+/// Decodes the records of one listener into messages.
 ///
 /// Thread-safety: any thread.
 public interface RecordDecoder {
-    /// Gives an id to the records that need one. To be called soon after they were fetched, and before [#decode].
+    /// Assigns an id to the records that need one. Must be called soon after the fetch, and before [#decode].
     ///
-    /// @throws ServerUnavailableException if the cluster does not answer
+    /// @throws ServerUnavailableException if the cluster does not respond
     default void assignIds(List<ConsumerRecord<byte[], byte[]>> records) {}
 
-    /// Empty if no handler takes the record's type.
+    /// Decodes a record, or returns empty if no handler accepts its type.
     ///
-    /// @throws UndecodableMessageException if the record is at fault
+    /// @throws UndecodableMessageException if the record is invalid
     /// @throws ServerUnavailableException if a deserializer cannot reach its schema registry
     Optional<Delivery> decode(ConsumerRecord<byte[], byte[]> record);
 
-    /// The names of the types that it takes from a topic; empty if they are not known.
+    /// Returns the type names that the listener handles in a topic, or an empty set if they are unknown.
     Set<String> types(String topic);
 }

@@ -20,18 +20,18 @@ import org.springframework.kafka.support.micrometer.KafkaListenerObservation;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservation.DefaultKafkaListenerObservationConvention;
 import org.springframework.kafka.support.micrometer.KafkaRecordReceiverContext;
 
-/// Handles records in one transaction: inbox, handlers, and what they append to the outbox.
+/// Handles records in one transaction, which covers the inbox, the handlers and their outbox appends.
 ///
 /// Thread-safety: any thread.
 ///
-/// @param group the consumer group, under whose name the inbox remembers what was handled
+/// @param group the consumer group, under whose name the inbox stores the handled messages
 public record TransactionalHandler(
         String group,
         RecordDecoder decoder,
         BatchHandler.Context context,
         RetryPolicy policy,
         Optional<Consumer<List<Object>>> preparation) {
-    /// @throws RecordFailure that names the first record
+    /// @throws RecordFailure for the first record, if the cluster does not respond
     void assignIds(List<ConsumerRecord<byte[], byte[]>> records) {
         try {
             decoder.assignIds(records);
@@ -40,9 +40,9 @@ public record TransactionalHandler(
         }
     }
 
-    /// Returns how many of the first records are done, which is at least one.
+    /// Handles records in order, and returns how many are finished, which is at least one.
     ///
-    /// @throws RecordFailure that names the first record as it was fetched, whatever an interceptor has made of it
+    /// @throws RecordFailure for the first record as it was fetched, even if an interceptor has replaced it
     int handle(List<ConsumerRecord<byte[], byte[]>> records, Invoker invoker, BatchLimit limit) {
         var first = records.getFirst();
         var unhandled = new ArrayList<Delivery>();
@@ -64,7 +64,7 @@ public record TransactionalHandler(
             throw new RecordFailure.OutageElsewhere(first, e);
         } catch (RuntimeException e) { // A filter or an interceptor can fail for the same reasons as a handler.
             throw failureOf(first, e, context.probe().explains(group, e));
-        } catch (StackOverflowError | AssertionError e) { // Unlike other errors, one message can cause them.
+        } catch (StackOverflowError | AssertionError e) { // Unlike other errors, a single message can cause these.
             throw new RecordFailure.Defect(first, e);
         }
     }
@@ -79,7 +79,7 @@ public record TransactionalHandler(
         }
     }
 
-    /// Returns the deliveries that the limit has left unhandled.
+    /// Runs the transaction, and returns the deliveries that were not handled because of the limit.
     private List<Delivery> execute(
             ConsumerRecord<byte[], byte[]> first, List<Delivery> deliveries, Invoker invoker, BatchLimit limit) {
         if (deliveries.isEmpty()) {
@@ -146,7 +146,7 @@ public record TransactionalHandler(
                 .toList();
     }
 
-    /// Notes the messages in the inbox, and leaves out those that it had.
+    /// Inserts the inbox rows, and returns the deliveries without the duplicates.
     private List<Delivery> withoutRepetitions(List<Delivery> deliveries) {
         var unknown = context.inbox().acceptAll(group, identitiesOf(deliveries));
         var open = new ArrayList<Delivery>();
@@ -176,7 +176,7 @@ public record TransactionalHandler(
         observe(delivery, invoker, () -> context.logKeys().during(delivery.envelope(), delivery.payload(), handling));
     }
 
-    /// In the trace that the record's headers name.
+    /// Runs `work` in an observation that continues the trace in the record's headers.
     private void observe(Delivery delivery, Invoker invoker, Runnable work) {
         KafkaListenerObservation.LISTENER_OBSERVATION
                 .observation(

@@ -1,4 +1,4 @@
-/// From the records of a poll to their handlers, and what the consumer does meanwhile and when it is idle.
+/// Passes the records of a poll to their handlers, keeps the consumer in its group, and commits when it is idle.
 @NullMarked
 package io.highwater.outbox.consume.internal.batch;
 

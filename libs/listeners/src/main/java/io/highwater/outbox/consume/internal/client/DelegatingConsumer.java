@@ -28,7 +28,7 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.jspecify.annotations.Nullable;
 
-/// The decorator of a consumer. It forwards every call, and a subclass overrides those that it changes.
+/// Base class for consumer decorators, which forwards every call to the delegate.
 ///
 /// Thread-safety: as the consumer.
 public abstract class DelegatingConsumer<K, V> implements Consumer<K, V> {
@@ -38,7 +38,7 @@ public abstract class DelegatingConsumer<K, V> implements Consumer<K, V> {
         this.delegate = delegate;
     }
 
-    /// The consumer itself, or the first of its delegates, that has this class.
+    /// Returns the outermost consumer of this type in the chain of decorators.
     public static <T> Optional<T> unwrap(@Nullable Consumer<?, ?> consumer, Class<T> type) {
         if (type.isInstance(consumer)) {
             return Optional.ofNullable(type.cast(consumer));
@@ -48,17 +48,17 @@ public abstract class DelegatingConsumer<K, V> implements Consumer<K, V> {
                 : Optional.empty();
     }
 
-    /// Runs around each forwarded call.
+    /// Runs a forwarded call. Subclasses override it to wrap every call.
     protected <T> T call(Supplier<T> forwarded) {
         return forwarded.get();
     }
 
-    /// Returns what is committed in place of these offsets.
+    /// Returns the offsets to commit instead of the given ones.
     protected Map<TopicPartition, OffsetAndMetadata> toCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         return offsets;
     }
 
-    /// Returns what is subscribed in place of this listener.
+    /// Returns the rebalance listener to subscribe instead of the given one.
     protected ConsumerRebalanceListener decorate(ConsumerRebalanceListener listener) {
         return listener;
     }
@@ -71,7 +71,7 @@ public abstract class DelegatingConsumer<K, V> implements Consumer<K, V> {
         return partitions;
     }
 
-    /// The wakeup of a stop is meant for the poll. If that poll was just returning, it aborts a later call instead.
+    /// Retries a call once after a wakeup. A stop's wakeup aborts the next call if the poll was already returning.
     protected static void retryOnWakeup(Runnable call) {
         try {
             call.run();

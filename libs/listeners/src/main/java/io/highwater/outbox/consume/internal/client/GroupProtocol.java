@@ -16,8 +16,8 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Chooses how a new consumer joins its group: by the consumer protocol (KIP-848) where the cluster serves it, so that
-/// the other members go on reading meanwhile, and else by the classic one.
+/// Chooses the group protocol of a new consumer: the consumer protocol (KIP-848) if the cluster supports it, because
+/// other members then keep reading during a rebalance, and otherwise the classic protocol.
 ///
 /// Thread-safety: any thread.
 final class GroupProtocol {
@@ -25,11 +25,11 @@ final class GroupProtocol {
     private static final String CONSUMER = "consumer";
     private static final int TIMEOUT_MS = 5_000;
 
-    /// A killed instance keeps its partitions for so long. Under the consumer protocol, the brokers decide that.
+    /// Time for which a killed instance keeps its partitions. Under the consumer protocol, the brokers set it.
     private static final int CLASSIC_SESSION_MS = 10_000;
 
-    /// With one of these the application has chosen. The consumer protocol forbids the next three, and locks a static
-    /// member out after a crash.
+    /// Settings that disable the negotiation. The consumer protocol forbids the session timeout, heartbeat interval
+    /// and assignment strategy, and locks a static member out after a crash.
     private static final List<String> CHOICES = List.of(
             ConsumerConfig.GROUP_PROTOCOL_CONFIG,
             ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG,
@@ -48,7 +48,7 @@ final class GroupProtocol {
         return CONSUMER.equalsIgnoreCase(String.valueOf(settings.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG)));
     }
 
-    /// Completes a consumer's settings. May ask the cluster, for five seconds at most.
+    /// Adds the protocol's settings to those of a consumer. May query the cluster, for five seconds at most.
     Map<String, Object> negotiate(Map<String, Object> given) {
         var settings = new HashMap<>(given);
         if (CHOICES.stream().noneMatch(given::containsKey)
@@ -61,8 +61,8 @@ final class GroupProtocol {
         return settings;
     }
 
-    /// A cluster that has the feature can still refuse: its brokers have switched the protocol off, or may not convert
-    /// a group with classic members. The group's next consumers in this process are then classic.
+    /// Switches the group's next consumers in this process to the classic protocol after a rejection. Brokers with
+    /// the feature can still have the protocol disabled, or be unable to convert a group with classic members.
     void failed(Map<String, Object> settings, ApiException failure) {
         if (failure instanceof UnsupportedVersionException || failure instanceof GroupIdNotFoundException) {
             refusedGroups.add(groupOf(settings));

@@ -16,10 +16,10 @@ import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaOperations;
 import org.springframework.kafka.core.KafkaTemplate;
 
-/// The clients of typed listeners. They reach the cluster as the application's own do, but carry bytes, whatever
-/// serializers and transactions the application has.
+/// The Kafka clients of typed listeners. They use the application's connection settings, but always transfer byte
+/// arrays, and ignore its serializers and transactions.
 public final class KafkaClients implements AutoCloseable {
-    /// What the inbox and the commits rest on.
+    /// Fixed consumer settings, on which the inbox and the offset commits rely.
     private static final Map<String, Object> CONSUMER = Map.of(
             ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG,
             ByteArrayDeserializer.class,
@@ -27,18 +27,18 @@ public final class KafkaClients implements AutoCloseable {
             ByteArrayDeserializer.class,
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
             false,
-            // A topic that a consumer has asked into being has the broker's defaults, not its owner's settings.
+            // An auto-created topic would have the broker's defaults, not its owner's settings.
             ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
             false,
             // The relay writes in transactions.
             ConsumerConfig.ISOLATION_LEVEL_CONFIG,
             "read_committed");
 
-    /// Unless the application says otherwise.
+    /// Consumer settings that the application may override.
     private static final Map<String, Object> CONSUMER_DEFAULTS =
             Map.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest", ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 100);
 
-    /// A record's offset is committed when its dead letter is acknowledged.
+    /// Fixed producer settings. A record's offset is committed once its dead letter is acknowledged.
     private static final Map<String, Object> PRODUCER = Map.of(
             ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
             ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class,
@@ -48,8 +48,8 @@ public final class KafkaClients implements AutoCloseable {
     private final DefaultKafkaProducerFactory<byte[], byte[]> producers;
 
     /// @param consumer the settings of the application's consumers
-    /// @param producer the settings of its producers
-    /// @param negotiates whether the [GroupProtocol] is chosen by the cluster
+    /// @param producer the settings of the application's producers
+    /// @param negotiates whether the [GroupProtocol] is negotiated with the cluster
     public KafkaClients(Map<String, Object> consumer, Map<String, Object> producer, boolean negotiates) {
         var reading = new HashMap<>(CONSUMER_DEFAULTS);
         reading.putAll(consumer);
@@ -66,8 +66,8 @@ public final class KafkaClients implements AutoCloseable {
         producers = new DefaultKafkaProducerFactory<>(writing);
     }
 
-    /// Lets what watches the application's consumers, such as Micrometer, see these too.
-    @SuppressWarnings("unchecked") // They get the consumer, not its records.
+    /// Applies the listeners of the application's consumer factory, such as Micrometer's, to these consumers.
+    @SuppressWarnings("unchecked") // The factory's listeners get only the consumer, not its records.
     public void watchLike(ConsumerFactory<?, ?> application) {
         ((ConsumerFactory<byte[], byte[]>) application).getListeners().forEach(consumers::addListener);
     }
@@ -86,7 +86,7 @@ public final class KafkaClients implements AutoCloseable {
                         .strip());
     }
 
-    /// The settings of an admin client with the consumers' address and login.
+    /// Returns admin client settings with the consumers' addresses and credentials.
     public Map<String, Object> admin() {
         return adminOf(consumers.getConfigurationProperties());
     }
@@ -100,7 +100,7 @@ public final class KafkaClients implements AutoCloseable {
         return settings;
     }
 
-    /// The cluster's address, for the log.
+    /// Returns the bootstrap servers, for log messages.
     public String cluster() {
         var servers = consumers.getConfigurationProperties().get(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG);
         return servers instanceof Collection<?> list

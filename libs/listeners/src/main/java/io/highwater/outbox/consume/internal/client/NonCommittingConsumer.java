@@ -8,13 +8,13 @@ import org.apache.kafka.clients.consumer.OffsetCommitCallback;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/// A consumer for the application's code, whose commits are skipped.
+/// A consumer for application code that skips all offset commits.
 public abstract class NonCommittingConsumer<K, V> extends DelegatingConsumer<K, V> {
     protected NonCommittingConsumer(Consumer<K, V> delegate) {
         super(delegate);
     }
 
-    /// Runs in place of a method that is not forwarded.
+    /// Called instead of a method that is not forwarded.
     protected void skipped(String method) {}
 
     @Override

@@ -10,12 +10,12 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 
-/// Makes the consumers of typed listeners, for either [GroupProtocol].
+/// Creates the consumers of typed listeners, for either [GroupProtocol].
 public final class TypedConsumerFactory extends DefaultKafkaConsumerFactory<byte[], byte[]> {
     private final GroupProtocol protocol;
     private final boolean negotiates;
 
-    /// @param negotiates false leaves the settings as they are
+    /// @param negotiates whether to negotiate the group protocol; if false, the settings stay unchanged
     TypedConsumerFactory(Map<String, Object> settings, GroupProtocol protocol, boolean negotiates) {
         super(settings);
         this.protocol = protocol;
@@ -28,7 +28,7 @@ public final class TypedConsumerFactory extends DefaultKafkaConsumerFactory<byte
         return GroupProtocol.isConsumer(settings) ? new Member(settings) : super.createRawConsumer(settings);
     }
 
-    /// Only a new consumer can join the group again.
+    /// Signals that the consumer has lost its membership for good. Only a new consumer can rejoin the group.
     public static final class MembershipEndedException extends KafkaException {
         private static final long serialVersionUID = 1;
 
@@ -37,9 +37,9 @@ public final class TypedConsumerFactory extends DefaultKafkaConsumerFactory<byte
         }
     }
 
-    /// Under the consumer protocol, Kafka's client reports a fatal answer to a heartbeat once, and then polls nothing
-    /// for ever. This one fails every poll from then on, because a poll beside a slow handler may have
-    /// been that one.
+    /// A consumer that fails every poll after a fatal heartbeat error. Under the consumer protocol, Kafka's client
+    /// throws that error only once, possibly in a keep-alive poll during a slow handler, and then returns empty
+    /// polls forever.
     private final class Member extends ExtendedKafkaConsumer {
         private final Map<String, Object> settings;
         private @Nullable ApiException fatal;

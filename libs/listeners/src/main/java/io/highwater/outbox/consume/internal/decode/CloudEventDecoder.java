@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/// Decodes the records of a listener that takes only CloudEvents. The type is looked at first, so that a flaw in an
-/// event for others makes no dead letter here.
+/// Decodes the records of a listener that accepts only CloudEvents. It checks the type first, so that a malformed event
+/// of a type that the listener skips does not become a dead letter.
 public record CloudEventDecoder(Routes routes, PayloadReader payloads) implements RecordDecoder {
     @Override
     public Optional<Delivery> decode(ConsumerRecord<byte[], byte[]> record) {
         var event = CloudEventRecord.of(record);
-        // Without a type, reading the envelope throws, and says what is missing.
+        // Without a type, reading the envelope throws an exception that names the missing attribute.
         var type = event.type().orElseGet(() -> envelopeOf(event.inBinaryMode()).type());
         return routeOf(record, type).map(route -> {
             Records.refuseReference(record);
@@ -30,7 +30,7 @@ public record CloudEventDecoder(Routes routes, PayloadReader payloads) implement
             return routes.find(record.topic(), type);
         }
         return Optional.of(routes.tombstones()
-                // A default handler that reads the payload would take a tombstone for an empty value.
+                // A default handler that reads the payload would mistake a tombstone for an empty value.
                 .or(() -> routes.find(record.topic(), type).filter(route -> route.type() == Envelope.class))
                 .orElseThrow(Routes::unexpectedTombstone));
     }

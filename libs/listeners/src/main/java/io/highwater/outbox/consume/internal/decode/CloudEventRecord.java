@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// A record as the Kafka binding of CloudEvents reads it, in either content mode.
+/// A record, interpreted by the Kafka binding of CloudEvents in either content mode.
 ///
-/// @param structured its value in structured mode; null in binary mode
+/// @param structured the parsed value in structured mode; null in binary mode
 record CloudEventRecord(
         ConsumerRecord<byte[], byte[]> record, @Nullable JsonNode structured) {
     static final String ID = "ce_id";
@@ -28,10 +28,10 @@ record CloudEventRecord(
     private static final String JSON_FORMAT = "application/cloudevents+json";
     private static final Set<String> DATA = Set.of("data", "data_base64");
 
-    /// Tracers look for these without the prefix of attributes.
+    /// Attributes whose headers have no `ce_` prefix, because tracers expect the plain names.
     private static final Set<String> TRACE_CONTEXT = Set.of(TRACEPARENT, "tracestate");
 
-    /// @throws UndecodableMessageException if it is in structured mode, and its value cannot be read
+    /// @throws UndecodableMessageException if the record is in structured mode, and its value cannot be read
     static CloudEventRecord of(ConsumerRecord<byte[], byte[]> record) {
         var mediaType = mediaTypeOf(record);
         if (mediaType.equals(JSON_FORMAT) && record.value() != null) {
@@ -44,7 +44,7 @@ record CloudEventRecord(
         return new CloudEventRecord(record, null);
     }
 
-    /// Null if a producer in binary mode has set the wrong content type.
+    /// Parses a structured event. Returns null for a record in binary mode with the wrong content type.
     private static @Nullable JsonNode structuredOf(ConsumerRecord<byte[], byte[]> record) {
         try {
             var value = Records.parse(record.value(), "the CloudEvent");
@@ -57,7 +57,7 @@ record CloudEventRecord(
         }
     }
 
-    /// Whether an outbox has sent it to delete its key. Its type stands for no class.
+    /// Whether the record is an outbox's tombstone, whose type corresponds to no message class.
     static boolean isTombstone(ConsumerRecord<?, ?> record) {
         return record.value() == null
                 && Records.header(record, TYPE)
@@ -65,7 +65,7 @@ record CloudEventRecord(
                         .isPresent();
     }
 
-    /// By its headers alone.
+    /// Whether the record's headers identify it as a CloudEvent. The value is not parsed.
     static boolean isCloudEvent(ConsumerRecord<?, ?> record) {
         return hasAttributes(record)
                 || (record.value() != null && mediaTypeOf(record).equals(JSON_FORMAT));
@@ -90,7 +90,7 @@ record CloudEventRecord(
         return structured == null ? Records.header(record, TYPE) : attribute(structured, "type");
     }
 
-    /// The same event in binary mode, beside the record's other headers.
+    /// Returns the event in binary mode, keeping the record's other headers.
     ConsumerRecord<byte[], byte[]> inBinaryMode() {
         if (structured == null) {
             return record;

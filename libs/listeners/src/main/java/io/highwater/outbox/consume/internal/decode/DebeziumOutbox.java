@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// Removes what Debezium's outbox router and Kafka Connect's `JsonConverter` put around a row's key and payload. Each
-/// of these layers is optional: `{"schema": …, "payload": …}`, `{"payload": …, "eventType": …}`, and the quotes that
-/// make a text of the payload's JSON.
+/// Removes the wrappers that Debezium's outbox router and Kafka Connect's `JsonConverter` put around a row's key and
+/// payload. Each layer is optional: `{"schema": …, "payload": …}`, `{"payload": …, "eventType": …}`, and the encoding
+/// of the payload's JSON as a string.
 final class DebeziumOutbox {
     static final String ID = "id";
 
-    /// The column's name, which is also the default for a header.
+    /// The name of the type column, which is also the default name of the type header.
     static final String TYPE = "type";
 
-    /// The name that Debezium's manual gives to that header or field.
+    /// The name of the type header or field in Debezium's manual.
     static final String EVENT_TYPE = "eventType";
 
     private static final String SCHEMA = "schema";
@@ -27,17 +27,17 @@ final class DebeziumOutbox {
 
     private DebeziumOutbox() {}
 
-    /// @param isJson false if the value is left to a deserializer
+    /// @param isJson false if a deserializer decodes the value, which is then not unwrapped
     static ConsumerRecord<byte[], byte[]> unwrap(ConsumerRecord<byte[], byte[]> record, boolean isJson) {
         if (CloudEventRecord.isCloudEvent(record) && record.headers().lastHeader(ID) == null) {
-            return record; // The router always adds that header.
+            return record; // The router always adds the id header.
         }
         var headers = new RecordHeaders(record.headers().toArray());
         var value = isJson ? unwrap(record.value(), headers) : record.value();
         return RecordFormat.copy(record, unwrap(record.key(), headers), value, headers);
     }
 
-    /// @param headers get a type that is placed beside the payload
+    /// @param headers receives the event type, if the wrapper contains it next to the payload
     private static byte @Nullable [] unwrap(byte @Nullable [] bytes, Headers headers) {
         try {
             var whole = Records.JSON.readTree(Records.orEmpty(bytes));
@@ -53,12 +53,12 @@ final class DebeziumOutbox {
                 return bytesOf(content.path(PAYLOAD));
             }
             return content.isString() || content.isNull() || !content.equals(whole) ? bytesOf(content) : bytes;
-        } catch (JacksonException e) { // Another converter has written it.
+        } catch (JacksonException e) { // A converter other than JsonConverter has written the bytes.
             return bytes;
         }
     }
 
-    /// With further fields, it is more likely an envelope of the producer's own.
+    /// Whether the object has only payload and type. With more fields, it is probably the producer's own envelope.
     private static boolean isTypeBesidePayload(JsonNode content) {
         return content.size() == 2
                 && content.has(PAYLOAD)

@@ -15,10 +15,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.springframework.kafka.support.KafkaNull;
 
-/// Decodes the records of a listener with a `@RecordMapping`. It also reads CloudEvents, so that a producer can change
-/// to them while its topic stays.
+/// Decodes the records of a listener with a `@RecordMapping`. It also reads CloudEvents, so that a producer can migrate
+/// to them without changing its topic.
 ///
-/// @param deserializer empty for JSON
+/// @param deserializer the value deserializer; empty for JSON
 record MappedRecordDecoder(
         Mapping mapping,
         MappedRoutes routes,
@@ -31,7 +31,7 @@ record MappedRecordDecoder(
         positions.assign(records.stream().filter(this::goesByPosition).toList());
     }
 
-    /// A tombstone has no field for an id, and most tools send it without headers.
+    /// Whether the record needs a position id. A tombstone has no id field, and most tools send it without headers.
     private boolean goesByPosition(ConsumerRecord<byte[], byte[]> record) {
         return (!mapping.namesId() || record.value() == null) && !CloudEventRecord.isCloudEvent(record);
     }
@@ -59,13 +59,13 @@ record MappedRecordDecoder(
             if (!isCloudEvent && record.value().length == 0) {
                 throw new UndecodableMessageException("the record's value is empty");
             }
-            // Debezium sends a row without a payload as a tombstone only if it is told to.
+            // Debezium sends a row without a payload as a tombstone only if it is configured to.
             var payload = (isCloudEvent ? route : route.withoutNull()).decode(unwrapped.value(), name, payloads);
             return deliveryOf(record, unwrapped, type, payload, route);
         });
     }
 
-    /// It deletes its key whatever its type, so only a listener that does not ask for tombstones may skip it.
+    /// Decodes a tombstone. It deletes its key whatever its type, so only a listener that accepts none may skip it.
     private Optional<Delivery> decodeTombstone(
             ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> unwrapped, Optional<String> type) {
         var route = routes.forTombstones();
@@ -90,7 +90,7 @@ record MappedRecordDecoder(
         return new Delivery(record, unwrapped, envelopeOf(record, unwrapped, name, payload), payload, route.once());
     }
 
-    /// The topic stands in for the source, because another topic may have the same ids.
+    /// Builds the envelope. The topic serves as the source, because another topic may have the same ids.
     private Envelope envelopeOf(
             ConsumerRecord<byte[], byte[]> record,
             ConsumerRecord<byte[], byte[]> unwrapped,

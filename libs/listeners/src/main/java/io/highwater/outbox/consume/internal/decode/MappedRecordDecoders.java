@@ -18,7 +18,7 @@ import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// Makes the decoders of listeners with a [RecordMapping], and closes their clients and deserializers.
+/// Creates the decoders of listeners with a [RecordMapping], and closes their clients and deserializers.
 ///
 /// Thread-safety: any thread.
 public final class MappedRecordDecoders implements AutoCloseable {
@@ -32,9 +32,9 @@ public final class MappedRecordDecoders implements AutoCloseable {
         this.beans = beans;
     }
 
-    /// @param listener has a mapping
-    /// @param settings of the container's consumers
-    /// @throws SetupException if there can be no deserializer as the mapping names it
+    /// @param listener a listener that has a mapping
+    /// @param settings the settings of the container's consumers
+    /// @throws SetupException if the mapping's deserializer cannot be found, created or configured
     public RecordDecoder create(
             ListenerDeclaration listener,
             MappedRoutes routes,
@@ -55,9 +55,7 @@ public final class MappedRecordDecoders implements AutoCloseable {
                 positionIds(settings));
     }
 
-    /// Listeners with the same cluster and login share one admin client.
-    ///
-    /// @param settings of a consumer
+    /// Returns the [PositionIds] for a consumer's settings. Equal clusters and credentials share one admin client.
     public PositionIds positionIds(Map<String, Object> settings) {
         return positionIds.computeIfAbsent(KafkaClients.adminOf(settings), PositionIds::new);
     }

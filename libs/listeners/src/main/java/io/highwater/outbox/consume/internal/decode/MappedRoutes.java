@@ -23,13 +23,13 @@ import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.util.ClassUtils;
 
 /// Chooses the payload class for a record of any producer, whose type may be unknown or lack a version. A class is
-/// known by its `@MessageType`, or else by its simple name.
+/// matched by its `@MessageType`, or else by its simple name.
 ///
 /// Thread-safety: any thread.
 public final class MappedRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(MappedRoutes.class);
 
-    /// The producer chooses the types, so there may be any number.
+    /// Limit on the logged types, because a producer can send any number of them.
     private static final int MAX_LOGGED_TYPES = 20;
 
     private final ListenerDeclaration listener;
@@ -39,8 +39,8 @@ public final class MappedRoutes {
     private final Map<String, Route> unnamed = new HashMap<>();
     private final Set<String> loggedTypes = ConcurrentHashMap.newKeySet();
 
-    /// @param named  for the classes with a `@MessageType`, and the default handler
-    /// @param isOnce whether a method passes over repeated deliveries
+    /// @param named the routes of the classes with a `@MessageType`, and of the default handler
+    /// @param isOnce whether the inbox deduplicates the messages of a method
     public MappedRoutes(ListenerDeclaration listener, Routes named, Predicate<ListenerMethod> isOnce) {
         this.listener = listener;
         this.named = named;
@@ -61,10 +61,10 @@ public final class MappedRoutes {
         }
     }
 
-    /// Empty if the record is left to others.
+    /// Returns the route for a record's type, or empty if the listener skips the record.
     ///
-    /// @param isDeserialized whether the class of the deserialized value decides in the end, through [#forPayload]
-    /// @throws UndecodableMessageException if the type is needed and missing, or of an unknown version
+    /// @param isDeserialized whether [#forPayload] makes the final choice, by the class of the deserialized value
+    /// @throws UndecodableMessageException if the type is needed and missing, or has an unknown version
     Optional<Route> find(String topic, Optional<String> type, boolean isDeserialized) {
         var first = declared.values().stream().findFirst().or(named::others);
         if (type.isEmpty()) {
@@ -98,7 +98,7 @@ public final class MappedRoutes {
         if (!known.contains(type) && unnamed.containsKey(simpleName)) {
             return Optional.of(unnamed.get(simpleName));
         }
-        // A type without a version is from before its producer had any, so it is the first.
+        // A type without a version predates its producer's versioning, so it maps to the first version.
         var mayLackVersion = !known.contains(type) && MessageTypes.nameOf(type).equals(type);
         var wireName = known.stream()
                 .filter(it -> mayLackVersion && List.of(type, simpleName).contains(MessageTypes.nameOf(it)))
@@ -107,7 +107,7 @@ public final class MappedRoutes {
         return named.find(topic, wireName).map(route -> declared.getOrDefault(route.type(), route));
     }
 
-    /// `OrderPlaced` of `com.example.Orders$OrderPlaced`, and of `OrderPlaced.v1`.
+    /// Returns `OrderPlaced` for `com.example.Orders$OrderPlaced`, and for `OrderPlaced.v1`.
     private static String simpleNameOf(String type) {
         var name = MessageTypes.nameOf(type);
         return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
@@ -117,7 +117,7 @@ public final class MappedRoutes {
         return loggedTypes.size() < MAX_LOGGED_TYPES && loggedTypes.add(type);
     }
 
-    /// @throws UndecodableMessageException if no method takes what a deserializer has made
+    /// @throws UndecodableMessageException if no method accepts the deserialized object
     Route forPayload(Object payload) {
         return declared.values().stream()
                 .filter(route -> ClassUtils.isAssignableValue(route.type(), payload))
@@ -128,7 +128,7 @@ public final class MappedRoutes {
                                 .formatted(payload.getClass().getName(), listener)));
     }
 
-    /// Empty unless a method asks for them.
+    /// Returns the route for tombstones, or empty if no method accepts them.
     Optional<Route> forTombstones() {
         return named.tombstones();
     }

@@ -9,8 +9,8 @@ import org.springframework.util.StringValueResolver;
 
 /// A [RecordMapping] with its preset applied and its placeholders resolved.
 ///
-/// @param typeHeaders the first that a record has names its type
-/// @param isDebezium  whether key and value may be wrapped by Debezium's outbox router
+/// @param typeHeaders the headers that may hold the type; the first one present is used
+/// @param isDebezium whether key and value may be wrapped by Debezium's outbox router
 record Mapping(Optional<String> idHeader, Optional<String> idField, List<String> typeHeaders, boolean isDebezium) {
     static Mapping of(RecordMapping annotation, StringValueResolver placeholders) {
         var isDebezium = annotation.value() == Preset.DEBEZIUM_OUTBOX;

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Derives ids from positions, as `<topic id>-<partition>-<offset>-<timestamp>-<checksum>`, and keeps each in a header
-/// of its record. So a dead letter has it, and brings it back to its new offset.
+/// Derives message ids from record positions, as `<topic id>-<partition>-<offset>-<timestamp>-<checksum>`. Each id is
+/// stored in a header of its record, so that a dead letter keeps it when it is redriven to a new offset.
 ///
-/// The topic id tells a topic from an earlier one of its name. Timestamp and checksum tell a record from one that had
-/// its offset before the log was truncated.
+/// The topic id distinguishes a topic from an earlier one with the same name. Timestamp and checksum distinguish a
+/// record from one that had the same offset before the log was truncated.
 ///
-/// Thread-safety: any thread, for records that no other has.
+/// Thread-safety: any thread, if no other thread uses the same records.
 public final class PositionIds implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PositionIds.class);
     private static final String HEADER = "highwater_id";
@@ -42,14 +42,14 @@ public final class PositionIds implements AutoCloseable {
         this.adminSettings = TopicProvisioner.impatient(adminSettings);
     }
 
-    /// Empty unless the record was assigned one.
+    /// Returns the record's position id, or empty if none was assigned.
     static Optional<String> of(ConsumerRecord<?, ?> record) {
         return Records.header(record, HEADER);
     }
 
-    /// Asks for the topic ids each time, because a consumer does not tell when its topic was made anew.
+    /// Assigns the missing ids. Queries the topic ids each time, as a consumer does not report a recreated topic.
     ///
-    /// @throws ServerUnavailableException if the cluster does not answer, or does not know one of the topics
+    /// @throws ServerUnavailableException if the cluster does not respond, or lacks one of the topics
     void assign(List<? extends ConsumerRecord<?, ?>> records) {
         var lacking = records.stream().filter(record -> !hasOwnId(record)).toList();
         if (lacking.isEmpty()) {
@@ -64,7 +64,7 @@ public final class PositionIds implements AutoCloseable {
         }
     }
 
-    /// For any listener's dead letter: a redrive also reaches the groups that have handled it by its position.
+    /// Assigns an id to any listener's dead letter, as a redrive also reaches groups that use position ids.
     public void assignToDeadLetter(ConsumerRecord<?, ?> record) {
         try {
             if (!CloudEventRecord.isCloudEvent(record)) {
@@ -78,7 +78,7 @@ public final class PositionIds implements AutoCloseable {
         }
     }
 
-    /// An application that copies the headers to another topic or payload has made a new record.
+    /// Whether the id header belongs to this record, and was not copied from another topic or payload.
     private static boolean hasOwnId(ConsumerRecord<?, ?> record) {
         return of(record).filter(id -> id.endsWith(checksumOf(record))).isPresent();
     }
@@ -91,7 +91,7 @@ public final class PositionIds implements AutoCloseable {
         return HexFormat.of().toHexDigits((int) checksum.getValue());
     }
 
-    /// The records of an untyped listener may have text.
+    /// Returns the bytes of a key or value, which may be a string in the record of an untyped listener.
     private static byte[] bytesOf(@Nullable Object content) {
         return content instanceof byte[] bytes
                 ? bytes
@@ -109,7 +109,7 @@ public final class PositionIds implements AutoCloseable {
         }
     }
 
-    /// There can be none while the broker's name does not resolve.
+    /// Creates the admin client lazily, because that fails while the broker's host name does not resolve.
     private synchronized Admin admin() {
         if (admin == null) {
             admin = Admin.create(adminSettings);

@@ -21,14 +21,14 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.JsonNode;
 
-/// Makes ids for the inbox of what producers have put into a header or a field.
+/// Derives inbox ids from the values of headers or payload fields.
 final class RecordIds {
-    /// The width of the inbox's column.
+    /// The width of the inbox's id column.
     private static final int MAX_CHARS = 128;
 
     private RecordIds() {}
 
-    /// The text itself if the inbox can hold it, and otherwise a digest. Decoding would make many binary ids the same.
+    /// Returns the string if the inbox can store it, or else a digest. Lossy decoding would merge binary ids.
     static String of(byte[] bytes) {
         try {
             var text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
@@ -38,11 +38,11 @@ final class RecordIds {
         }
     }
 
-    /// Empty if the field is absent, null or empty.
+    /// Returns the id in a payload field, or empty if the field is absent, null or empty.
     ///
-    /// @param payload a JSON tree, or what a deserializer has made
-    /// @param path    names with dots between them
-    /// @throws UndecodableMessageException if its value cannot be an id
+    /// @param payload a JSON tree, or a deserialized object
+    /// @param path the field names, separated by dots
+    /// @throws UndecodableMessageException if the field's value cannot be an id
     static Optional<String> ofField(Object payload, String path) {
         var value = Optional.of(payload);
         for (var name : StringUtils.delimitedListToStringArray(path, ".")) {
@@ -104,12 +104,12 @@ final class RecordIds {
         return isDefault(field.getType(), value) ? null : value;
     }
 
-    /// Protobuf and Jackson give 0 for a number that was not sent, and all such records would count as one. Avro fails.
+    /// Whether the value is a primitive 0, which Protobuf and Jackson (not Avro) use for an absent number.
     private static boolean isDefault(Class<?> type, @Nullable Object value) {
         return type.isPrimitive() && value instanceof Number number && number.doubleValue() == 0;
     }
 
-    /// By name, because an application need not have Avro.
+    /// Detects an Avro record by its interface name, because Avro need not be on the class path.
     private static boolean isAvro(Object owner) {
         return ClassUtils.getAllInterfacesAsSet(owner).stream()
                 .anyMatch(type -> type.getName().equals("org.apache.avro.generic.GenericRecord"));

@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Reads the parts of a record.
 final class Records {
-    /// Keeps every digit of a number that is written again.
+    /// A mapper that preserves every digit of a number that is parsed and serialized again.
     static final JsonMapper JSON = JsonMapper.builder()
             .enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
@@ -30,7 +30,7 @@ final class Records {
 
     private Records() {}
 
-    /// Empty also for a header with no bytes.
+    /// Returns the value of the last header with this name, or empty if it is absent or has no bytes.
     static Optional<byte[]> headerBytes(ConsumerRecord<?, ?> record, String name) {
         return Optional.ofNullable(record.headers().lastHeader(name))
                 .map(Header::value)
@@ -45,7 +45,7 @@ final class Records {
         return Objects.requireNonNullElse(bytes, EMPTY);
     }
 
-    /// @param what names the bytes in an error
+    /// @param what describes the bytes in an error message
     static JsonNode parse(byte[] json, String what) {
         try {
             return JSON.readTree(json);
@@ -54,15 +54,15 @@ final class Records {
         }
     }
 
-    /// A key or a value that the record lacks is empty in the envelope.
+    /// Reads a record's envelope, in which a null key or value becomes empty.
     ///
-    /// @param attributes those of a CloudEvent in binary mode
+    /// @param attributes the headers of a CloudEvent in binary mode
     static Envelope envelopeOf(ConsumerRecord<byte[], byte[]> record, Headers attributes) {
         return EnvelopeReader.read(
                 RecordFormat.copy(record, orEmpty(record.key()), orEmpty(record.value()), attributes));
     }
 
-    /// A dead letter that has lost its key and value would otherwise pass for a tombstone after a redrive.
+    /// Rejects an oversized dead letter without key and value, which would look like a tombstone after a redrive.
     static void refuseReference(ConsumerRecord<?, ?> record) {
         if (DeadLetterRecoverer.isReference(record)) {
             throw new UndecodableMessageException(

@@ -10,33 +10,33 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.support.KafkaNull;
 
-/// What a listener handles.
+/// Maps message types to the payload classes that a listener handles.
 public interface Routes {
-    /// How to take a message; empty when it is left to others.
+    /// Returns the route for a message type, or empty if the listener skips that type.
     ///
-    /// @param type its name on the wire
-    /// @throws UndecodableMessageException when the listener handles this name, but not this major version
+    /// @param type the message type name, as in `ce_type`
+    /// @throws UndecodableMessageException if the listener handles this name, but not this major version
     Optional<Route> find(String topic, String type);
 
-    /// The names on the wire that it takes from a topic; empty if they are not known.
+    /// Returns the type names that the listener handles in a topic, or an empty set if they are unknown.
     default Set<String> types(String topic) {
         return Set.of();
     }
 
-    /// For the types that no class is named for; empty if they are left to others.
+    /// Returns the route for types without a message class, or empty if the listener skips them.
     default Optional<Route> others() {
         return Optional.empty();
     }
 
-    /// For the records that delete their key, whatever its type; empty unless a method asks for them.
+    /// Returns the route for tombstones of any type, or empty if no method accepts them.
     default Optional<Route> tombstones() {
         return Optional.empty();
     }
 
-    /// @param type        the class of its payload
-    /// @param genericType the same, with its arguments
-    /// @param once        whether a repeated delivery is passed over
-    /// @param takesNull   whether a handler asks for records without a value
+    /// @param type the payload class
+    /// @param genericType the payload class with its type arguments
+    /// @param once whether the inbox deduplicates the messages
+    /// @param takesNull whether a handler accepts records without a value
     record Route(Class<?> type, Type genericType, boolean once, boolean takesNull) {
         public Route(Class<?> type, boolean once) {
             this(type, type, once, false);
@@ -46,11 +46,11 @@ public interface Routes {
             return new Route(type, genericType, once, false);
         }
 
-        /// @param value null for an event without data. An empty one is no deletion
-        /// @param name of the type, for errors
-        /// @throws UndecodableMessageException when the data is not of this class
+        /// @param value the data, or null for an event without data. An empty array is not a tombstone
+        /// @param name the type name, for error messages
+        /// @throws UndecodableMessageException if the data does not match the payload class
         Object decode(byte @Nullable [] value, String name, PayloadReader payloads) {
-            // An event without fields has no data either, and must not pass for a deletion.
+            // An event without fields also has no data, and must not be mistaken for a tombstone.
             if (value == null && takesNull && !isRecordWithoutFields()) {
                 return KafkaNull.INSTANCE;
             }

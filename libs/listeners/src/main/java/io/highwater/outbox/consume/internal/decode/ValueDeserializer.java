@@ -18,42 +18,42 @@ import org.springframework.kafka.support.KafkaUtils;
 import org.springframework.kafka.support.serializer.ErrorHandlingDeserializer;
 import org.springframework.kafka.support.serializer.SerializationUtils;
 
-/// Calls the application's deserializer under the time limit of a handler, and classifies its failures.
+/// Calls the application's deserializer under the handler timeout, and classifies its failures.
 ///
 /// Thread-safety: any thread.
 ///
-/// @param name for health and errors
+/// @param name the deserializer's name, for health details and error messages
 record ValueDeserializer(
         Deserializer<?> delegate, String name, String group, RetryPolicy policy, HandlerTimeout timeout) {
-    /// @param record has a value
-    /// @throws ServerUnavailableException if the schema registry is at fault
-    /// @throws UndecodableMessageException if the record is
+    /// @param record a record whose value is not null
+    /// @throws ServerUnavailableException if the schema registry is unavailable
+    /// @throws UndecodableMessageException if the record is invalid
     Object deserialize(ConsumerRecord<byte[], byte[]> record) {
         Optional<Object> payload;
         try {
             payload = timeout.call(group, name, () -> call(record));
-        } catch (Exception | OutOfMemoryError e) { // Avro allocates whatever length it reads from broken bytes.
+        } catch (Exception | OutOfMemoryError e) { // Avro allocates any length that it reads from corrupt bytes.
             if (policy.isOutage(e) || (policy.isRetryable(e) && RegistryOutages.explain(e))) {
                 throw new ServerUnavailableException(name + " failed", e);
             }
             var reasons = Causes.causes(e).map(Throwable::toString).collect(Collectors.joining(", caused by "));
             throw new UndecodableMessageException("%s failed: %s".formatted(name, reasons), e);
         }
-        // A null must not pass for a tombstone.
+        // A null result must not be mistaken for a tombstone.
         return payload.orElseThrow(() -> new UndecodableMessageException(name + " has returned null"));
     }
 
-    /// A deserializer may remove headers, so it gets copies: a retry and a dead letter need the record as it was.
+    /// Deserializes a copy, as a deserializer may remove headers, and retries and dead letters need the original.
     private Optional<Object> call(ConsumerRecord<byte[], byte[]> record) {
         var headers = new RecordHeaders(record.headers().toArray());
         var value = ByteBuffer.wrap(record.value().clone());
-        synchronized (delegate) { // Kafka gives each consumer its own, so none needs to be thread-safe.
+        synchronized (delegate) { // Deserializers need not be thread-safe: Kafka has one per consumer.
             return Optional.<Object>ofNullable(delegate.deserialize(record.topic(), headers, value))
                     .or(() -> rethrowHiddenFailure(headers));
         }
     }
 
-    /// Spring's `ErrorHandlingDeserializer` puts its delegate's exception into a header, and returns null.
+    /// Rethrows the exception that Spring's `ErrorHandlingDeserializer` stores in a header when it returns null.
     private Optional<Object> rethrowHiddenFailure(Headers headers) {
         var header = headers.lastHeader(KafkaUtils.VALUE_DESERIALIZER_EXCEPTION_HEADER);
         var failure = delegate instanceof ErrorHandlingDeserializer && header != null

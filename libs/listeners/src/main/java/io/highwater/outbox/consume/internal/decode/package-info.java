@@ -1,4 +1,4 @@
-/// From the bytes of a record to its type, id and payload: for CloudEvents, and for the records of other producers.
+/// Decodes the type, id and payload of a record, for CloudEvents and for the records of other producers.
 @NullMarked
 package io.highwater.outbox.consume.internal.decode;
 

@@ -22,13 +22,13 @@ import org.springframework.kafka.support.converter.BatchMessageConverter;
 import org.springframework.kafka.support.converter.BatchMessagingMessageConverter;
 import org.springframework.kafka.support.converter.MessageConverter;
 
-/// Tells whether an application makes the payloads of a listener itself. Such a listener may read records that are no
-/// CloudEvents, so it has to stay with spring-kafka. In doubt, the answer is yes.
+/// Detects whether an application converts a listener's payloads itself, and assumes so when in doubt. Such a listener
+/// may read records that are not CloudEvents, so it must stay with spring-kafka.
 public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationConverters.class);
 
-    /// Whether a listener is typed, where it would otherwise get a plain container of this factory. Warns if it takes
-    /// wrapped messages and is not.
+    /// Whether a listener becomes typed instead of getting a plain container from this factory. Logs a warning if
+    /// it accepts wrapped messages and stays untyped.
     public boolean leaveToLibrary(ListenerDeclaration listener, KafkaListenerContainerFactory<?> factory) {
         if (listener.any(ListenerMethod::isAlwaysTyped)) {
             return true;
@@ -43,13 +43,13 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
         return false;
     }
 
-    /// Whether the listener gets its messages from a plain container of this factory.
+    /// Whether a plain container of this factory would convert the listener's messages.
     private boolean convert(ListenerDeclaration listener, KafkaListenerContainerFactory<?> factory) {
         if (!(factory instanceof AbstractKafkaListenerContainerFactory<?, ?, ?> known)
                 || hasDeserializer(listener, known.getConsumerFactory())) {
             return true;
         }
-        // Converters do not reach into a record.
+        // Converters do not apply to the value inside a ConsumerRecord.
         var takesRecords = listener.methods().stream()
                 .flatMap(ListenerMethod::messageParameters)
                 .allMatch(parameter -> parameter.recordFormat().isPresent());
@@ -59,8 +59,8 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
                         || hasMessageConverter(listener, factory));
     }
 
-    /// As [#convert], but also true where a customizer, an interceptor or a constructor from text might do it.
-    /// To be called when the containers exist.
+    /// Extends [#convert] to conversions that a customizer, an interceptor or a `String` constructor might perform.
+    /// Must be called after the containers are created.
     public boolean mayConvert(ListenerDeclaration listener, KafkaListenerContainerFactory<?> factory) {
         return convert(listener, factory)
                 || anyContainerHasOwnDeserializer()
@@ -72,7 +72,7 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
                                 DefaultConversionService.getSharedInstance().canConvert(String.class, type));
     }
 
-    /// A container does not tell which method it calls.
+    /// Checks all containers for a deserializer, because a container does not expose which method it calls.
     private boolean anyContainerHasOwnDeserializer() {
         return beans.getBeanProvider(KafkaListenerEndpointRegistry.class).stream()
                 .flatMap(registry -> registry.getListenerContainers().stream())
@@ -97,7 +97,7 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
             return mayOverride
                     || consumers == null
                     || RecordFormat.deserializedBy(consumers).isDecoded();
-        } catch (UnsupportedOperationException e) { // A consumer factory need not tell its settings.
+        } catch (UnsupportedOperationException e) { // A consumer factory need not expose its settings.
             return true;
         }
     }
@@ -112,12 +112,12 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
                 || hasConverterBean(listener);
     }
 
-    /// Most applications have some for other classes, such as Flyway's.
+    /// Whether a converter bean produces a message class. Most applications have unrelated ones, such as Flyway's.
     private boolean hasConverterBean(ListenerDeclaration listener) {
         var converters = new FormattingConversionService();
         try {
             ApplicationConversionService.addBeans(converters, beans);
-        } catch (IllegalArgumentException | BeansException e) { // The classes of a converter are not known.
+        } catch (IllegalArgumentException | BeansException e) { // A converter's types cannot be resolved.
             return true;
         }
         return listener.methods().stream()
@@ -129,7 +129,7 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
                         || converters.canConvert(TypeDescriptor.valueOf(byte[].class), type));
     }
 
-    /// A factory has no getters for its converters, but hands the right one to an endpoint.
+    /// Detects the factory's message converter with a probe endpoint, because the factory has no getter for it.
     private static boolean hasMessageConverter(ListenerDeclaration listener, KafkaListenerContainerFactory<?> factory) {
         var probe = new Probe();
         probe.setTopics("probe");
@@ -141,12 +141,12 @@ public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
             return true;
         } catch (Answer answer) {
             return answer.hasConverter;
-        } catch (RuntimeException e) { // A subclass of the factory may need more of an endpoint than the probe has.
+        } catch (RuntimeException e) { // A factory subclass may need endpoint properties that the probe lacks.
             return true;
         }
     }
 
-    /// Ends the creation of its container, before the application's customizers see it.
+    /// An endpoint that aborts the creation of its container, before the application's customizers run.
     public static final class Probe extends MethodKafkaListenerEndpoint<Object, Object> {
         private Probe() {}
 

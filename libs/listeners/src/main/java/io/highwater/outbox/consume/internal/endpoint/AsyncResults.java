@@ -10,7 +10,7 @@ import org.reactivestreams.Subscription;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 
-/// Waits for what a handler returns before its work is done: a future, or any reactive type that Spring knows. A Kotlin
+/// Waits for the asynchronous result of a handler: a future, or any reactive type that Spring supports. A Kotlin
 /// `suspend` function arrives as a `Mono`.
 public final class AsyncResults {
     private AsyncResults() {}
@@ -22,9 +22,9 @@ public final class AsyncResults {
                         && ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null);
     }
 
-    /// Returns the value of an asynchronous result, the last one of a stream, and any other result as it is.
+    /// Returns the value of an asynchronous result, the last value of a stream, and any other result unchanged.
     ///
-    /// @throws Exception what the result has failed with. An interrupt cancels it
+    /// @throws Exception the result's failure, or an `InterruptedException` after cancelling the result
     public static @Nullable Object await(@Nullable Object result) throws Exception {
         return switch (result) {
             case null -> null;
@@ -52,7 +52,7 @@ public final class AsyncResults {
         }
     }
 
-    /// A class of its own, which is loaded only in applications that have Reactive Streams.
+    /// A separate class, so that it is loaded only in applications that have Reactive Streams.
     private static final class LastValue implements Subscriber<Object> {
         private final CompletableFuture<@Nullable Object> completion = new CompletableFuture<>();
         private volatile @Nullable Object last;

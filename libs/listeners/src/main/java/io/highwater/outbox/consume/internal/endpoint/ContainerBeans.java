@@ -17,7 +17,7 @@ import org.springframework.kafka.listener.RecordInterceptor;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservationConvention;
 
-/// The beans that Spring Boot gives to the containers of its default factory. They are looked up late, because the
+/// The beans that Spring Boot applies to the containers of its default factory. They are resolved lazily, because the
 /// class that defines one often has a listener too.
 public record ContainerBeans(
         ObjectProvider<RecordFilterStrategy<Object, Object>> filters,
@@ -30,7 +30,7 @@ public record ContainerBeans(
         KafkaProperties properties,
         ConfigurableListableBeanFactory beans) {
 
-    /// Whether the application has replaced the default factory. It then decides itself which listener gets which bean.
+    /// Whether the application has replaced the default factory, and therefore assigns beans to listeners itself.
     public boolean hasOwnFactory() {
         var name = KafkaListenerAnnotationBeanPostProcessor.DEFAULT_KAFKA_LISTENER_CONTAINER_FACTORY_BEAN_NAME;
         // With the starter, the name is only an alias.
@@ -55,13 +55,13 @@ public record ContainerBeans(
         return shared(rebalanceListeners);
     }
 
-    /// The records that these beans were written for.
+    /// Returns the record format that these beans expect, which is that of the application's untyped listeners.
     public RecordFormat format() {
         return RecordFormat.deserializedBy(consumerFactories.getIfUnique(() -> new DefaultKafkaConsumerFactory<>(
                 KafkaConfigBuilder.of(properties).consumer().build())));
     }
 
-    /// Adds the beans that get no records, where the container has none of their kind.
+    /// Applies the thread names, and the rebalance listener and observation convention if the container has none.
     public void configure(AbstractMessageListenerContainer<?, ?> container) {
         var settings = container.getContainerProperties();
         if (settings.getConsumerRebalanceListener() == null) {

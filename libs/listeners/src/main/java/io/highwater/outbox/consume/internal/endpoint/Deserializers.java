@@ -9,7 +9,7 @@ import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.support.serializer.ErrorHandlingDeserializer;
 import org.springframework.util.ClassUtils;
 
-/// Tells what the deserializers of a consumer make of a key or a value.
+/// Determines the result type of a consumer's key or value deserializer.
 public enum Deserializers {
     KEY(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ErrorHandlingDeserializer.KEY_DESERIALIZER_CLASS),
     VALUE(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ErrorHandlingDeserializer.VALUE_DESERIALIZER_CLASS);
@@ -26,7 +26,7 @@ public enum Deserializers {
         return setting;
     }
 
-    /// `byte[]`, `String`, or `Object` for anything else.
+    /// Returns the deserializer's result type: `byte[]`, `String`, or `Object` for any other.
     Class<?> resultIn(ConsumerFactory<?, ?> consumers) {
         var instance = this == KEY ? consumers.getKeyDeserializer() : consumers.getValueDeserializer();
         var type = instance == null ? typeIn(consumers.getConfigurationProperties()) : instance.getClass();
@@ -34,15 +34,15 @@ public enum Deserializers {
         return result == byte[].class || result == String.class ? result : Object.class;
     }
 
-    /// False if the settings name a deserializer that is sure to make something else. One of the application's own may
-    /// decrypt the bytes, say.
+    /// Returns false if the configured deserializer is certain not to return bytes. A custom deserializer may
+    /// return them, for example after decryption.
     public boolean mayGiveBytes(Map<?, ?> settings) {
         var type = typeIn(settings);
         var result = resultOf(type);
         return result == byte[].class || (result == Object.class && type.getTypeParameters().length == 0);
     }
 
-    /// Whether the settings name a deserializer of anything but text and bytes.
+    /// Whether the settings name a deserializer that returns neither strings nor bytes.
     boolean mayDecode(Map<?, ?> settings) {
         var result = resultOf(typeIn(settings));
         return settings.containsKey(setting) && result != byte[].class && result != String.class;
@@ -60,7 +60,7 @@ public enum Deserializers {
                 .toClass();
     }
 
-    /// Kafka takes a class or its name as a setting. `Object` if there is none, which the client will report.
+    /// Resolves a class or a class name. Returns `Object` for an invalid setting, which Kafka will report.
     static Class<?> classOf(@Nullable Object setting) {
         if (setting instanceof Class<?> type) {
             return type;

@@ -32,13 +32,13 @@ import org.springframework.kafka.support.converter.MessagingMessageConverter;
 import org.springframework.messaging.handler.annotation.SendTo;
 import org.springframework.util.StringUtils;
 
-/// Refuses a typed listener that cannot work as it is written. If it can, but one part has no effect, it only warns.
+/// Rejects a typed listener that cannot work as declared, and logs a warning for each part that has no effect.
 public record EndpointCheck(
         MethodKafkaListenerEndpoint<?, ?> endpoint, ListenerDeclaration listener, ListableBeanFactory beans) {
     private static final Logger LOG = LoggerFactory.getLogger(EndpointCheck.class);
 
-    /// @param replyTemplate of the container factory
-    /// @throws SetupException which names the method, and what to write instead
+    /// @param replyTemplate the container factory's reply template
+    /// @throws SetupException if the listener cannot work; the message names the method and the remedy
     public void run(@Nullable KafkaTemplate<?, ?> replyTemplate) {
         new MappingCheck(endpoint, listener).run();
         for (var method : listener.methods()) {
@@ -104,7 +104,7 @@ public record EndpointCheck(
         }
     }
 
-    /// spring-kafka drops a reply that the template cannot serialize, without a word.
+    /// Whether the template can serialize the method's reply. Otherwise spring-kafka would drop it silently.
     private static boolean canSend(KafkaTemplate<?, ?> template, ListenerMethod method) {
         var result = new PayloadParameter(
                 ResolvableType.forMethodReturnType(method.method()), PayloadParameter.Messages.NAMED);

@@ -20,19 +20,19 @@ import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.kafka.support.KafkaNull;
 import org.springframework.util.StringUtils;
 
-/// What an application has written for one listener. An endpoint has no getters for some attributes of its
-/// annotation, so they are read from the annotation again.
+/// The methods and annotations of one listener. An endpoint has no getters for some annotation attributes, so they are
+/// read from the annotation again.
 ///
-/// @param filter      the listener's own; null without one, and before there is an endpoint
-/// @param annotations none for an endpoint that is registered by code, and several if they are repeated
-/// @param isComplete  whether they have all its attributes. An `AnnotationEnhancer` of the application may add some
+/// @param filter the listener's own filter; null if it has none, or if there is no endpoint yet
+/// @param annotations none for a programmatically registered endpoint, and several if they are repeated
+/// @param isComplete whether the annotations hold all attributes. An application's `AnnotationEnhancer` may add some
 public record ListenerDeclaration(
         @Nullable RecordFilterStrategy<?, ?> filter,
         List<ListenerMethod> methods,
         List<KafkaListener> annotations,
         boolean isComplete) {
 
-    /// To be called before a container factory adds its own filter to the endpoint.
+    /// Reads an endpoint's declaration. Must be called before a container factory adds its own filter to it.
     public static ListenerDeclaration of(MethodKafkaListenerEndpoint<?, ?> endpoint, ListableBeanFactory beans) {
         var type = AopUtils.getTargetClass(endpoint.getBean());
         var handlers = endpoint instanceof MultiMethodKafkaListenerEndpoint<?, ?> multi ? multi.getMethods() : null;
@@ -49,7 +49,7 @@ public record ListenerDeclaration(
                 filterOf(endpoint), methods, List.copyOf(annotations), !annotations.isEmpty() && !isEnhanced);
     }
 
-    /// The endpoint's getter is protected. The annotations cannot tell the filter if they are repeated or enhanced.
+    /// Reads the filter by reflection: its getter is protected, and repeated or enhanced annotations are ambiguous.
     private static @Nullable RecordFilterStrategy<?, ?> filterOf(MethodKafkaListenerEndpoint<?, ?> endpoint) {
         return (RecordFilterStrategy<?, ?>) new DirectFieldAccessor(endpoint).getPropertyValue("recordFilterStrategy");
     }
@@ -62,7 +62,7 @@ public record ListenerDeclaration(
         return annotations.stream().map(attribute).anyMatch(StringUtils::hasText);
     }
 
-    /// The method that spring-kafka calls for a payload.
+    /// Returns the method that spring-kafka calls for a payload.
     public ListenerMethod methodFor(Object payload) {
         return methods.size() == 1
                 ? methods.getFirst()
@@ -73,20 +73,20 @@ public record ListenerDeclaration(
                         .orElse(methods.getFirst());
     }
 
-    /// Empty for a listener of CloudEvents.
+    /// Returns the listener's mapping, or empty if it reads only CloudEvents.
     public Optional<RecordMapping> mapping() {
         return methods.stream().flatMap(method -> method.mapping().stream()).findFirst();
     }
 
-    /// The method that asks for records without a value. Among `@KafkaHandler` methods, spring-kafka chooses it by the
-    /// class `KafkaNull`.
+    /// Returns the method that accepts records without a value. Among `@KafkaHandler` methods, spring-kafka chooses
+    /// it by the class `KafkaNull`.
     public Optional<ListenerMethod> methodForNull() {
         return Optional.of(methodFor(KafkaNull.INSTANCE))
                 .filter(ListenerMethod::takesNull)
                 .filter(method -> !method.has(KafkaHandler.class) || method.accepts(KafkaNull.INSTANCE));
     }
 
-    /// Names the first method that takes messages.
+    /// Names the first method that accepts messages.
     @Override
     public String toString() {
         return methods.stream()

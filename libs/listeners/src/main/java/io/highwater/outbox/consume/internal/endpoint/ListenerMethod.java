@@ -59,12 +59,12 @@ public final class ListenerMethod {
     private final Messages messages;
     private final List<PayloadParameter> payloads;
 
-    /// @param beanType resolves the type variables of an inherited method
+    /// @param beanType the bean's class, which resolves the type variables of an inherited method
     public ListenerMethod(Method method, Class<?> beanType) {
         this(method, beanType, true);
     }
 
-    /// @param mayBeBatch false if its annotation says so
+    /// @param mayBeBatch false if the annotation specifies `batch = "false"`
     ListenerMethod(Method method, Class<?> beanType, boolean mayBeBatch) {
         this.method = method;
         this.beanType = beanType;
@@ -99,22 +99,22 @@ public final class ListenerMethod {
         return method;
     }
 
-    /// Its own, or that of its class.
+    /// Returns the mapping on the method, or else that on the bean's class.
     public Optional<RecordMapping> mapping() {
         return mapping;
     }
 
-    /// Whether it is typed whatever converters the application has.
+    /// Whether the method is typed regardless of the application's converters.
     public boolean isAlwaysTyped() {
         return mapping.isPresent() || takesPlainMessage();
     }
 
-    /// As [#messageClasses], with their type arguments.
+    /// Returns the [#messageClasses] with their type arguments.
     public Stream<ResolvableType> messageTypes() {
         return messageParameters().map(PayloadParameter::resolvedPayloadType);
     }
 
-    /// The classes of its parameters that stand for messages, without their wrappers.
+    /// Returns the message classes of the parameters, without their wrappers.
     public List<Class<?>> messageClasses() {
         return messageParameters().<Class<?>>map(PayloadParameter::payloadClass).toList();
     }
@@ -136,7 +136,7 @@ public final class ListenerMethod {
         return Stream.of(method.getParameterTypes()).anyMatch(MessageClasses::standsForMessages);
     }
 
-    /// The class that the payload of any type is decoded as, if this is the default handler.
+    /// Returns the class to which a default handler's payloads are decoded, whatever their type.
     public Class<?> payloadClass() {
         return payloads.stream()
                 .<Class<?>>map(PayloadParameter::payloadClass)
@@ -149,7 +149,7 @@ public final class ListenerMethod {
         return payloads.stream().anyMatch(parameter -> parameter.type().isInstance(payload));
     }
 
-    /// Whether it asks for records without a value, in one of spring-kafka's ways.
+    /// Whether a parameter accepts a null value: `Optional`, `ConsumerRecord` or `@Payload(required = false)`.
     boolean takesNull() {
         return messageParameters().anyMatch(parameter -> parameter.type().toClass() == Optional.class)
                 || messageParameters()
@@ -167,8 +167,8 @@ public final class ListenerMethod {
         return messageParameters().anyMatch(PayloadParameter::isList);
     }
 
-    /// Empty unless it takes whole records. Beside a plain message, a key of another class than `String` stays bytes:
-    /// 1.0.0 ran such a method, whose keys need not be text.
+    /// Returns the format of a `ConsumerRecord` parameter, if any. Next to a plain message parameter, a key that is
+    /// not a `String` stays bytes: version 1.0.0 ran such methods, whose keys need not be text.
     public Optional<RecordFormat> recordFormat() {
         return payloads.stream()
                 .flatMap(parameter -> parameter.recordFormat().stream())
@@ -196,7 +196,7 @@ public final class ListenerMethod {
                         .anyMatch(this::takes);
     }
 
-    /// Whether it has a parameter that neither spring-kafka nor the library knows.
+    /// Whether the method has a parameter that neither spring-kafka nor the library resolves.
     public boolean mayUseArgumentResolver() {
         return payloads.stream()
                         .filter(parameter -> parameter.recordFormat().isEmpty())
@@ -204,7 +204,7 @@ public final class ListenerMethod {
                 > 1;
     }
 
-    /// Spring gives the payload of a default handler to every parameter of its class.
+    /// Whether Spring would pass a default handler's payload to a `@Header` parameter of the same class.
     boolean confusesHeaderWithPayload() {
         return isDefault()
                 && !mentionsMessages()
@@ -228,12 +228,12 @@ public final class ListenerMethod {
         return handler != null && handler.isDefault();
     }
 
-    /// Whether its work may go on after it has returned.
+    /// Whether the method's work may continue after it has returned.
     public boolean returnsAsyncResult() {
         return KotlinDetector.isSuspendingFunction(method) || AsyncResults.isAsync(method.getReturnType());
     }
 
-    /// Whether Spring would run it on another thread, with no result to wait for.
+    /// Whether Spring would run the method on another thread, with no result to wait for.
     public boolean isFireAndForgetOn(Object bean) {
         return method.getReturnType() == void.class
                 && (has(Async.class) || AnnotatedElementUtils.hasAnnotation(beanType, Async.class))
@@ -241,25 +241,25 @@ public final class ListenerMethod {
                 && Stream.of(proxy.getAdvisors()).anyMatch(AsyncAnnotationAdvisor.class::isInstance);
     }
 
-    /// Whether spring-kafka sends its result to a topic.
+    /// Whether spring-kafka sends the method's result to a topic.
     public boolean replies() {
         return method.getReturnType() != void.class
                 && (has(SendTo.class) || KafkaUtils.returnTypeMessageOrCollectionOf(method));
     }
 
-    /// Whether the method has the annotation, or the class of a `@KafkaHandler`.
+    /// Whether the annotation is on the method or, for a `@KafkaHandler`, on the bean's class.
     public boolean has(Class<? extends Annotation> annotation) {
         return AnnotatedElementUtils.hasAnnotation(implementation(), annotation)
                 || (AnnotatedElementUtils.hasAnnotation(implementation(), KafkaHandler.class)
                         && AnnotatedElementUtils.hasAnnotation(beanType, annotation));
     }
 
-    /// For a JDK proxy, an endpoint has the method of the interface.
+    /// Returns the method of the bean's class. For a JDK proxy, the endpoint has that of the interface.
     Method implementation() {
         return AopUtils.getMostSpecificMethod(method, beanType);
     }
 
-    /// Beside a plain message, another type that mentions one is the record, or comes from an argument resolver.
+    /// Returns the message parameters. A plain message excludes others, which are records or resolved arguments.
     Stream<PayloadParameter> messageParameters() {
         if (messages != Messages.NAMED) {
             return mappedParameter().filter(PayloadParameter::mentionsMessages).stream();
@@ -268,7 +268,7 @@ public final class ListenerMethod {
         return payloads.stream().filter(parameter -> hasPlain ? parameter.isPlain() : parameter.mentionsMessages());
     }
 
-    /// Where any class may be the message, the others come from argument resolvers.
+    /// Chooses the payload parameter under a `@RecordMapping`. The other parameters come from argument resolvers.
     private Optional<PayloadParameter> mappedParameter() {
         var annotated = parameters.stream()
                 .filter(parameter -> parameter.hasParameterAnnotation(Payload.class))
@@ -280,7 +280,7 @@ public final class ListenerMethod {
                 .findFirst();
     }
 
-    /// As `Loans.on(BookLent, Envelope)`.
+    /// Returns the signature in the form `Loans.on(BookLent, Envelope)`.
     @Override
     public String toString() {
         return Stream.of(method.getParameterTypes())

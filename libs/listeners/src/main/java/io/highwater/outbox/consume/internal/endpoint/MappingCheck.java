@@ -8,7 +8,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.config.KafkaListenerEndpoint;
 
-/// Refuses a [RecordMapping] that cannot work as it is written.
+/// Rejects a [RecordMapping] that cannot work as declared.
 record MappingCheck(KafkaListenerEndpoint endpoint, ListenerDeclaration listener) {
     void run() {
         for (var method : listener.methods()) {

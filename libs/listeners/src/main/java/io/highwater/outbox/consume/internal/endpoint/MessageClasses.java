@@ -2,12 +2,12 @@ package io.highwater.outbox.consume.internal.endpoint;
 
 import io.highwater.outbox.MessageTypes;
 import java.util.stream.Stream;
-/// Finds the classes that have a name on the wire.
+/// Finds the classes that have a message type name.
 
 public final class MessageClasses {
     private MessageClasses() {}
 
-    /// The class itself if it has a name, or those that it permits if it is sealed.
+    /// Returns the class itself if it has a type name, or the message classes that it permits if it is sealed.
     public static Stream<Class<?>> of(Class<?> type) {
         return type.isSealed()
                 ? Stream.of(type.getPermittedSubclasses()).flatMap(MessageClasses::of)

@@ -11,20 +11,20 @@ import org.springframework.core.ResolvableType;
 import org.springframework.kafka.support.KafkaNull;
 import org.springframework.messaging.Message;
 
-/// A parameter that gets the payload: by itself, in a wrapper, or as a list of either.
+/// A parameter that receives the payload: directly, in a wrapper, or as a list of either.
 record PayloadParameter(ResolvableType type, Messages messages) {
-    /// A type such as `Enum<E extends Enum<E>>` has arguments at any depth.
+    /// Recursion limit, because a type such as `Enum<E extends Enum<E>>` has arguments at any depth.
     private static final int MAX_DEPTH = 4;
 
     private static final List<Class<?>> WRAPPERS = List.of(ConsumerRecord.class, Message.class, Optional.class);
 
-    /// Which classes stand for messages.
+    /// The rule for which classes count as messages.
     enum Messages {
-        /// Those with a name on the wire.
+        /// Only classes with a message type name.
         NAMED,
-        /// Any but the wrappers. A collection has the messages of a poll.
+        /// All classes but the wrappers. A collection holds the messages of a poll.
         ANY,
-        /// Any but the wrappers. A collection is the payload of one record.
+        /// All classes but the wrappers. A collection is the payload of one record.
         ANY_ALSO_COLLECTIONS
     }
 
@@ -52,12 +52,12 @@ record PayloadParameter(ResolvableType type, Messages messages) {
         };
     }
 
-    /// Whether it could also be meant for one record's JSON array.
+    /// Whether this list parameter could also be meant for the JSON array of a single record.
     boolean mayBeArray() {
         return isList() && isMessage(element()) && !MessageClasses.standsForMessages(payloadClass());
     }
 
-    /// Whether spring-kafka can fill it with messages. It knows wrapped elements only in a `List` and in
+    /// Whether spring-kafka can pass messages in this type. It supports wrapped elements only in a `List` and in
     /// `ConsumerRecords`. A `Set` would merge messages whose payloads are equal.
     boolean isSupported() {
         if (!isList()) {
@@ -73,7 +73,7 @@ record PayloadParameter(ResolvableType type, Messages messages) {
         return payloadType().toClass();
     }
 
-    /// With classes in place of all variables and wildcards.
+    /// Returns the payload type with all type variables and wildcards resolved to classes.
     ResolvableType resolvedPayloadType() {
         return resolve(payloadType(), 2 * MAX_DEPTH);
     }
@@ -99,7 +99,7 @@ record PayloadParameter(ResolvableType type, Messages messages) {
         return isWrapper ? element.getGeneric(0) : element;
     }
 
-    /// Empty unless it takes whole records.
+    /// Returns the declared format, or empty unless the parameter or its elements are `ConsumerRecord`s.
     Optional<RecordFormat> recordFormat() {
         return is(element(), ConsumerRecord.class)
                 ? Optional.of(RecordFormat.declaredBy(element().as(ConsumerRecord.class)))

@@ -10,17 +10,17 @@ import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.support.KafkaNull;
 
-/// The classes of key and value that the application's code expects in a record. A typed listener's consumer reads
-/// bytes, so that a dead letter keeps them.
+/// The key and value classes that application code expects in a record. A typed listener's consumer reads bytes, so
+/// that a dead letter preserves them.
 ///
-/// @param key   `byte[]`, or a class that the key's text is converted to
-/// @param value `byte[]`, `String`, or a supertype of the decoded messages that the code gets
+/// @param key `byte[]`, or a class that the key is converted to from a string
+/// @param value `byte[]`, `String`, or a supertype of the decoded messages
 public record RecordFormat(Class<?> key, Class<?> value) {
     public static final RecordFormat BYTES = new RecordFormat(byte[].class, byte[].class);
 
-    /// Code that leaves both classes open gets bytes, which is what programs for 1.0.0 rely on.
+    /// Returns a type's format. If both classes are unspecified, it is bytes, which programs for 1.0.0 rely on.
     ///
-    /// @param type with the classes of key and value as its two arguments
+    /// @param type a generic type whose two arguments are the key and value classes
     public static RecordFormat declaredBy(ResolvableType type) {
         var key = type.getGeneric(0).toClass();
         var value = type.getGeneric(1).toClass();
@@ -30,8 +30,8 @@ public record RecordFormat(Class<?> key, Class<?> value) {
         return new RecordFormat(key == Object.class ? String.class : key, value);
     }
 
-    /// What the untyped listeners of these consumers get. The decoded message stands in for the result of any
-    /// deserializer other than those of text and bytes.
+    /// Returns the format that untyped listeners get from this factory. The decoded message replaces the result of
+    /// any deserializer that returns neither strings nor bytes.
     public static RecordFormat deserializedBy(ConsumerFactory<?, ?> consumers) {
         var key = Deserializers.KEY.resultIn(consumers);
         return new RecordFormat(key == Object.class ? String.class : key, Deserializers.VALUE.resultIn(consumers));
@@ -41,9 +41,9 @@ public record RecordFormat(Class<?> key, Class<?> value) {
         return value != byte[].class && value != String.class;
     }
 
-    /// The record in this format, with the same `Headers` object.
+    /// Converts a record to this format. The result shares its `Headers` object.
     ///
-    /// @param message its decoded value; needed only if [#isDecoded]. `KafkaNull` for a tombstone
+    /// @param message the decoded value, or `KafkaNull` for a tombstone; needed only if [#isDecoded]
     public ConsumerRecord<Object, Object> apply(ConsumerRecord<byte[], byte[]> record, @Nullable Object message) {
         var shown = isDecoded() || value.isInstance(message) ? message : convert(record.value(), value);
         return copy(record, convert(record.key(), key), shown instanceof KafkaNull ? null : shown, record.headers());
@@ -55,7 +55,7 @@ public record RecordFormat(Class<?> key, Class<?> value) {
                 : DefaultConversionService.getSharedInstance().convert(new String(bytes, UTF_8), type);
     }
 
-    /// A record at the same position, with other content.
+    /// Returns a record with the same position, and the given key, value and headers.
     public static <T> ConsumerRecord<T, T> copy(
             ConsumerRecord<?, ?> record, @Nullable T key, @Nullable T value, Headers headers) {
         return new ConsumerRecord<>(

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
 
-/// Tells the application's rebalance listener bean about a typed listener's partitions, but does not let it move or
-/// pause them. The bean may be written for untyped listeners, and its offsets would make this one skip messages.
+/// Notifies the application's rebalance listener bean of a typed listener's partitions, but skips its seeks, pauses and
+/// commits. The bean may be written for untyped listeners, and its offsets would make a typed one skip messages.
 ///
 /// Thread-safety: any consumer's thread.
 final class SharedRebalanceListener implements ConsumerAwareRebalanceListener {

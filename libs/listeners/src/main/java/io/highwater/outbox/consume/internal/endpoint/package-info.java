@@ -1,5 +1,4 @@
-/// Reads what a `@KafkaListener` and its application declare, and refuses or warns of what a typed
-/// listener cannot honour.
+/// Reads the declarations of a `@KafkaListener` and its application, and reports the unsupported ones.
 @NullMarked
 package io.highwater.outbox.consume.internal.endpoint;
 

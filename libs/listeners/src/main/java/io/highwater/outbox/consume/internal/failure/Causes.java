@@ -12,14 +12,14 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.kafka.listener.BatchListenerFailedException;
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
 
-/// Looks into what a listener has thrown.
+/// Inspects the exceptions that a listener has thrown.
 public final class Causes {
     /// SQLSTATE of a serialization failure and of a deadlock, for code whose exceptions Spring does not translate.
     private static final Set<String> CONFLICTS = Set.of("40001", "40P01");
 
     private Causes() {}
 
-    /// What a handler threw, without what the container has put around it.
+    /// Returns the handler's exception without the container's wrappers.
     static Throwable causeOf(@Nullable Throwable thrown) {
         return switch (thrown) {
             case ListenerExecutionFailedException container
@@ -30,24 +30,24 @@ public final class Causes {
         };
     }
 
-    /// An exception and all its causes, the outermost first.
+    /// Returns an exception and all its causes, the outermost first.
     public static Stream<Throwable> causes(@Nullable Throwable thrown) {
         return Stream.ofNullable(thrown).flatMap(first -> Stream.iterate(first, Objects::nonNull, Throwable::getCause));
     }
 
-    /// Empty unless a typed listener has thrown it.
+    /// Returns the [RecordFailure] among the causes. Only a typed listener throws one.
     static Optional<Throwable> failureOf(@Nullable Throwable thrown) {
         return causes(thrown).filter(RecordFailure.class::isInstance).findFirst();
     }
 
-    /// A typed listener has asked the servers. Of any other, only the exception is known.
+    /// Whether a failure is an outage. A typed listener has probed the servers; for others, the exception decides.
     static boolean isOutage(@Nullable Throwable thrown) {
         return failureOf(thrown)
                 .map(RecordFailure.Outage.class::isInstance)
                 .orElseGet(() -> Failure.of(causeOf(thrown)) == Failure.INFRASTRUCTURE);
     }
 
-    /// Whether another transaction was in the way: a deadlock, say.
+    /// Whether the cause is a conflict with another transaction, such as a deadlock.
     public static boolean isContention(@Nullable Throwable thrown) {
         return causes(thrown)
                 .anyMatch(cause -> cause instanceof ConcurrencyFailureException

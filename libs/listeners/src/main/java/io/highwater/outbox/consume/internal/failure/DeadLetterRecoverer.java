@@ -13,35 +13,34 @@ import org.springframework.kafka.listener.DeadLetterPublishingRecoverer.HeaderNa
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
 import org.springframework.kafka.support.KafkaHeaders;
 
-/// Moves records to `<topic>-dlt`, with their bytes and headers as they were and the cause beside them
-/// (`kafka_dlt-*`). Where the cause makes a record too large for the topic, a reference to it is stored: the
-/// headers alone.
+/// Publishes failed records to `<topic>-dlt` with their original bytes and headers, and adds the cause in `kafka_dlt-*`
+/// headers. If the result is too large for the topic, it publishes a reference, which has only the headers.
 public final class DeadLetterRecoverer extends DeadLetterPublishingRecoverer {
     public static final String SUFFIX = "-dlt";
 
-    /// The header that tells a record without key and value from a reference.
+    /// The header that distinguishes a record without key and value from a reference.
     private static final String EMPTY = "highwater_empty";
 
-    /// A longer header of a record that is too large may be what makes it so.
+    /// Longer headers are omitted from a reference, because they may be the reason why the record is too large.
     private static final int MAX_REFERENCE_HEADER_BYTES = 1_000;
 
     private final java.util.function.Consumer<String> createIfMissing;
 
-    /// @param createIfMissing gets the topic of each dead letter, before that is sent
+    /// @param createIfMissing called with the topic of each dead letter, before it is sent
     public DeadLetterRecoverer(KafkaOperations<?, ?> template, java.util.function.Consumer<String> createIfMissing) {
         super(
                 template,
                 (record, cause) -> new TopicPartition(record.topic() + DeadLetterRecoverer.SUFFIX, record.partition()));
         this.createIfMissing = createIfMissing;
         excludeHeader(HeadersToAdd.EX_STACKTRACE);
-        // Spring asks through the consumer, where each request waits behind a fetch.
+        // Spring would verify the partition through the consumer, where each request waits behind a fetch.
         setVerifyPartition(false);
     }
 
-    /// Returns when the broker has it.
+    /// Publishes the dead letter, and blocks until the broker has acknowledged it.
     @Override
     public void accept(ConsumerRecord<?, ?> record, @Nullable Consumer<?, ?> consumer, Exception thrown) {
-        // The cause of what the recoverer is given goes into the headers.
+        // The superclass writes the cause of the given exception into the headers.
         var cause = Causes.causeOf(thrown);
         super.accept(record, consumer, new ListenerExecutionFailedException(String.valueOf(cause.getMessage()), cause));
     }
@@ -69,7 +68,7 @@ public final class DeadLetterRecoverer extends DeadLetterPublishingRecoverer {
         }
     }
 
-    /// Whether it stands for a dead letter that was too large, and has been redriven or is read as a dead letter.
+    /// Whether the record is a reference to an oversized dead letter, either redriven or in the dead letter topic.
     public static boolean isReference(ConsumerRecord<?, ?> record) {
         var headers = record.headers();
         return isEmpty(record)

@@ -18,26 +18,26 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.TransactionTimedOutException;
 
-/// Tracks outages of what a handler needs beside the listener's database and broker: a second database, Redis, another
-/// cluster. The [OutageProbe] cannot ask those servers, so the exception decides.
+/// Tracks outages of servers other than the listener's database and broker, such as a second database, Redis or another
+/// cluster. The [OutageProbe] cannot probe those servers, so the handler's exception decides.
 ///
 /// Thread-safety: [#down] and [#up] by the thread that calls the handler; the rest by any.
 public final class DependencyOutages {
-    /// SQLSTATE of a connection that was not made: no server, rejected, too many clients, starting or stopping.
+    /// SQLSTATE codes of a failed connection attempt: no server, rejected, too many clients, starting or stopping.
     private static final Set<String> NO_CONNECTION = Set.of("08001", "08004", "53300", "57P03");
 
     private static final String ABORTED = "25P02";
 
     private final boolean areWaitedFor;
 
-    /// For each consumer or worker, because the success of one says nothing about the server that another needs.
+    /// One log per consumer or worker thread, because each may depend on a different server.
     private final Map<Thread, OutageLog> outages = new ConcurrentHashMap<>();
 
     public DependencyOutages(boolean areWaitedFor) {
         this.areWaitedFor = areWaitedFor;
     }
 
-    /// Whether what a handler threw says that a server is away.
+    /// Whether a handler's exception indicates that a server is down. Always false if such outages are not awaited.
     public boolean explain(RuntimeException thrown) {
         return areWaitedFor
                 && Failure.of(thrown) == Failure.INFRASTRUCTURE
@@ -68,7 +68,7 @@ public final class DependencyOutages {
                 .toList();
     }
 
-    /// With its causes, because any of them may be the one that names the server.
+    /// Joins the messages of all causes, because any of them may name the server.
     private static String reasonOf(Throwable thrown) {
         return Causes.causes(thrown)
                 .map(cause -> Objects.requireNonNullElse(cause.getMessage(), cause.toString()))
@@ -78,7 +78,7 @@ public final class DependencyOutages {
 
     private static boolean hadNoConnection(Throwable cause) {
         return switch (cause) {
-            // Also thrown for a savepoint in a transaction that has failed.
+            // Spring also throws this for a savepoint in an aborted transaction.
             case CannotCreateTransactionException failure ->
                 failure.getCause() != null
                         && !(failure.getMostSpecificCause() instanceof SQLException sql
@@ -90,8 +90,8 @@ public final class DependencyOutages {
         };
     }
 
-    /// A server has taken the request, and it was slow, in conflict, or for a wrong topic. If the server went down
-    /// meanwhile, the next attempt gets no connection.
+    /// Whether a server has accepted the request, which then was slow, conflicted, or named a wrong topic. If the
+    /// server went down meanwhile, the next attempt gets no connection.
     private static boolean mayBelongToTheMessage(Throwable cause) {
         return cause instanceof SQLException
                 || cause instanceof ConcurrencyFailureException
@@ -99,7 +99,7 @@ public final class DependencyOutages {
                 || cause instanceof TransactionTimedOutException
                 || cause instanceof UnknownTopicOrPartitionException
                 || cause instanceof AuthorizationException
-                // Kafka's producer tells a missing partition only in words.
+                // Kafka's producer reports a missing partition only in the exception's message.
                 || (cause instanceof TimeoutException
                         && String.valueOf(cause.getMessage()).contains("with partition count"));
     }

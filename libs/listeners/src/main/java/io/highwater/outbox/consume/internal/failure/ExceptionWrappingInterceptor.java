@@ -8,8 +8,8 @@ import org.springframework.kafka.listener.BatchInterceptor;
 import org.springframework.kafka.listener.CompositeBatchInterceptor;
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
 
-/// Marks what an untyped listener's batch interceptor throws. The [RetainingErrorHandler] would otherwise take it for a
-/// failure of the consumer, and go on behind a batch that the listener has not seen.
+/// Wraps the exceptions of an untyped listener's batch interceptor. Otherwise the [RetainingErrorHandler] would treat
+/// them as consumer failures, and continue after a batch that the listener has not received.
 public final class ExceptionWrappingInterceptor<K, V> extends CompositeBatchInterceptor<K, V> {
     private ExceptionWrappingInterceptor(BatchInterceptor<K, V> delegate) {
         super(delegate);

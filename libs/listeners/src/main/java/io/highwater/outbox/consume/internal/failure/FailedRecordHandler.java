@@ -10,8 +10,8 @@ import org.springframework.kafka.listener.RetryListener;
 import org.springframework.util.backoff.BackOff;
 import org.springframework.util.backoff.BackOffExecution;
 
-/// Gives each failed record of a batch its next time in the [RetryQueue], or to the recoverer. Spring's own tracker
-/// follows only one record of a partition, and waits on the consumer's thread.
+/// Schedules the retry of each failed record in the [RetryQueue], or passes the record to the recoverer. Spring's own
+/// tracker follows only one record per partition, and sleeps on the consumer's thread.
 record FailedRecordHandler(
         ConsumerAwareRecordRecoverer recoverer,
         Predicate<RecordFailure.Defect> isRetryable,
@@ -19,9 +19,9 @@ record FailedRecordHandler(
         List<RetryListener> listeners) {
     private static final long AFTER_FAILED_RECOVERY_MS = 5_000;
 
-    /// @param defects their records wait in the queue
+    /// @param defects the failures, whose records must already be in the queue
     void handle(List<RecordFailure.Defect> defects, RetryQueue queue, Consumer<?, ?> consumer) {
-        // Each recovery that fails may take as long as the producer tries, and the consumer has to poll.
+        // Stop recovering after a failure: each can last the producer's whole timeout, and the consumer must poll.
         var recovererWorks = true;
         for (var defect : defects) {
             var record = defect.record();

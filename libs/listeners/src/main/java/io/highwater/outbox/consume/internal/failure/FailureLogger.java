@@ -25,14 +25,14 @@ import org.springframework.messaging.MessagingException;
 public final class FailureLogger implements RetryListener {
     private static final Logger LOG = LoggerFactory.getLogger(FailureLogger.class);
 
-    /// A broken handler fails hundreds of times a second.
+    /// Minimum interval between stack traces of one exception class. A handler can fail hundreds of times a second.
     private static final Duration BETWEEN_STACK_TRACES = Duration.ofSeconds(1);
 
     private final OutageLog outages;
     private final MeterRegistry meters;
     private final Map<Class<?>, Long> lastStackTraceNs = new ConcurrentHashMap<>();
 
-    /// @param meters counts in `highwater.consumer.dead.letters` the dead letters, by topic
+    /// @param meters the registry for the counter `highwater.consumer.dead.letters`, tagged by topic
     public FailureLogger(OutageLog outages, MeterRegistry meters) {
         this.outages = outages;
         this.meters = meters;
@@ -92,7 +92,7 @@ public final class FailureLogger implements RetryListener {
 
     private boolean isStackTraceDue(Throwable cause) {
         if (NestedExceptionUtils.getMostSpecificCause(cause) instanceof MessagingException) {
-            return false; // A stack trace begins with the text that the reason leaves out.
+            return false; // The stack trace would begin with the message content that reason() omits.
         }
         var nowNs = System.nanoTime();
         return nowNs
@@ -104,7 +104,7 @@ public final class FailureLogger implements RetryListener {
 
     private static String reason(Throwable thrown) {
         if (thrown.getCause() == null) {
-            // The text of a MessagingException has the whole message.
+            // MessagingException.toString() includes the whole failed message.
             return LogText.of(
                     thrown instanceof MessagingException
                             ? thrown.getClass().getName() + ": " + thrown.getMessage()
@@ -113,7 +113,7 @@ public final class FailureLogger implements RetryListener {
         return thrown instanceof UndecodableMessageException ? withoutContent(thrown) : reason(thrown.getCause());
     }
 
-    /// A parser's message quotes the record. It follows the first colon, and only the dead letter has it.
+    /// Cuts the error at the first colon, where a parser quotes the record. Only the dead letter has the rest.
     private static String withoutContent(Throwable undecodable) {
         return LogText.of("%s: %s (%s; the dead letter says more)"
                 .formatted(

@@ -3,16 +3,15 @@ package io.highwater.outbox.consume.internal.failure;
 import java.time.Duration;
 import org.springframework.util.backoff.BackOffExecution;
 
-/// The retries of one record for which its key keeps its worker, and which use up no attempt: those
-/// in an outage, and those after a
-/// conflict with another transaction. Each worker that sleeps is one less to press on the server or on the row.
+/// The back-off for retries of one record that keep its worker and use up no attempt: during an outage, and after a
+/// conflict with another transaction. A sleeping worker also reduces the load on the server or the row.
 ///
 /// Thread-safety: none.
 public final class InPlaceRetries {
     private static final RetryPolicy.Delays CONFLICT_DELAYS =
             new RetryPolicy.Delays(Duration.ofMillis(10), 2, Duration.ofMillis(500), Duration.ofMillis(10));
 
-    /// A message can also conflict by itself, as with an outdated version, and must become a dead letter in the end.
+    /// Conflicts per attempt. A message that always conflicts, as with a stale version, must become a dead letter.
     private static final int MAX_CONFLICTS = 50;
 
     private final RetryPolicy policy;
@@ -29,7 +28,7 @@ public final class InPlaceRetries {
         return failures;
     }
 
-    /// Returns milliseconds, or [BackOffExecution#STOP] if the failure counts as an attempt.
+    /// Returns the delay in milliseconds, or [BackOffExecution#STOP] if the failure counts as an attempt.
     public long nextBackOff(RecordFailure failure) {
         failures++;
         if (failure instanceof RecordFailure.Outage) {

@@ -1,7 +1,7 @@
 package io.highwater.outbox.consume.internal.failure;
 
 import java.time.Duration;
-/// A handler has asked by `Acknowledgment.nack` to get its message again later. That uses up none of its attempts.
+/// Signals that a handler has requested a later redelivery with `Acknowledgment.nack`, which uses up no attempt.
 
 @SuppressWarnings("serial")
 public final class NackException extends RuntimeException {

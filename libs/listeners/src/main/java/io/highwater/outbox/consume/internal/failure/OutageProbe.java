@@ -12,33 +12,33 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.springframework.transaction.TransactionTimedOutException;
 
-/// Tells an outage from a failure that belongs to a message. The exception cannot: one message can cause a time-out or
-/// lose its connection, and a handler can hide an outage behind an exception of its own. So the servers are asked.
+/// Distinguishes an outage from a message's own failure by probing the servers. The exception is not enough: a message
+/// can cause a timeout or a lost connection, and a handler can hide an outage behind its own exception.
 ///
 /// Thread-safety: any thread.
 public record OutageProbe(ListenerTransactions transactions, Inbox inbox, ClusterProbe cluster) {
     private static final String DISK_FULL = "53100";
 
-    /// Whether an outage explains what a handler threw. To be called outside of a transaction.
+    /// Whether an outage explains a handler's exception. Must be called outside a transaction.
     public boolean explains(String group, RuntimeException thrown) {
         return isCertain(thrown) || databaseIsDown(group) || (isFromKafka(thrown) && clusterIsDown());
     }
 
-    /// Whether a failure means an outage, if no message can have caused it.
+    /// Whether a failure that no message can have caused indicates an outage.
     public static boolean isUnavailability(RuntimeException thrown) {
         return thrown instanceof SetupException
                 || thrown instanceof TransactionTimedOutException
                 || Failure.of(thrown) == Failure.INFRASTRUCTURE;
     }
 
-    /// Outages in which the servers answer. The probe's row may still fit into a page that exists.
+    /// Detects outages that a probe can miss. On a full disk, the probe's row may still fit into an existing page.
     private static boolean isCertain(RuntimeException thrown) {
         return Causes.causes(thrown)
                 .anyMatch(cause -> cause instanceof NotEnoughReplicasException
                         || (cause instanceof SQLException sql && DISK_FULL.equals(sql.getSQLState())));
     }
 
-    /// Writes, because a former primary still answers queries.
+    /// Probes the database with a write, because a former primary still serves queries.
     public boolean databaseIsDown(String group) {
         try {
             transactions.execute(group, "a probe of the database", transaction -> {
@@ -58,7 +58,7 @@ public record OutageProbe(ListenerTransactions transactions, Inbox inbox, Cluste
     private boolean clusterIsDown() {
         try {
             return cluster.connectionComplaint().isPresent();
-        } catch (InterruptedException e) { // the application is stopping, and no message is at fault
+        } catch (InterruptedException e) { // the application is stopping, which is not the message's failure
             Thread.currentThread().interrupt();
             return true;
         }

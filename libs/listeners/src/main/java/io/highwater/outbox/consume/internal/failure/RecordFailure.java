@@ -6,15 +6,15 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.kafka.listener.BatchListenerFailedException;
 
-/// Names the first record of a batch that has not taken effect, and says why. Each reason is a class, because Spring's
-/// error handler counts attempts anew exactly when the class changes.
+/// Identifies the first record of a batch that has not taken effect, and the reason. Each reason is a subclass, because
+/// Spring's error handler resets the attempt count exactly when the exception class changes.
 @SuppressWarnings("serial")
 public abstract sealed class RecordFailure extends BatchListenerFailedException {
     private RecordFailure(ConsumerRecord<?, ?> record, Throwable cause) {
         super(String.valueOf(cause.getMessage()), cause, record);
     }
 
-    /// As `topic-partition@offset`.
+    /// Formats a record's position as `topic-partition@offset`.
     public static String position(ConsumerRecord<?, ?> message) {
         return message.topic() + "-" + message.partition() + "@" + message.offset();
     }
@@ -23,21 +23,21 @@ public abstract sealed class RecordFailure extends BatchListenerFailedException 
         return Objects.requireNonNull(getRecord());
     }
 
-    /// The database or the broker is down. The record waits.
+    /// An outage of the database or the broker. The record waits until it ends.
     public static sealed class Outage extends RecordFailure {
         public Outage(ConsumerRecord<?, ?> record, Throwable cause) {
             super(record, cause);
         }
     }
 
-    /// One of the [DependencyOutages] is down.
+    /// An outage of another server, which [DependencyOutages] tracks.
     public static final class OutageElsewhere extends Outage {
         public OutageElsewhere(ConsumerRecord<?, ?> record, Throwable cause) {
             super(record, cause);
         }
     }
 
-    /// The servers answer, so this uses up one of the record's attempts.
+    /// A failure while the servers are up, which uses up one of the record's attempts.
     public static final class Defect extends RecordFailure {
         private final List<Defect> later;
         private final List<? extends ConsumerRecord<?, ?>> unfinished;
@@ -56,8 +56,8 @@ public abstract sealed class RecordFailure extends BatchListenerFailedException 
             this.unfinished = unfinished;
         }
 
-        /// @param defects    of its records, in their order; not empty
-        /// @param unfinished these records, and those that were not tried
+        /// @param defects the failures of the batch's records, in order; not empty
+        /// @param unfinished the failed records, and those that were not attempted
         public static Defect ofBatch(List<Defect> defects, List<? extends ConsumerRecord<?, ?>> unfinished) {
             var first = defects.getFirst();
             return new Defect(
@@ -67,7 +67,7 @@ public abstract sealed class RecordFailure extends BatchListenerFailedException 
                     unfinished);
         }
 
-        /// This one, and the others of its batch.
+        /// Returns all failures of the batch, beginning with this one.
         List<Defect> all() {
             return Stream.concat(Stream.of(this), later.stream()).toList();
         }

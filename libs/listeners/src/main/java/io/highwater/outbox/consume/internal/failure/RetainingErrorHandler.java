@@ -25,16 +25,16 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.listener.SeekUtils;
 import org.springframework.util.backoff.BackOff;
 
-/// Retains failed records, instead of fetching them again for each attempt. After a defect they wait in the consumer's
-/// [RetryQueue], while it reads on. After an outage the container retains the batch and pauses, as Spring does it. No
-/// offset is committed beyond a record that is neither handled nor recovered.
+/// Retains failed records instead of fetching them again for each attempt. After a defect they wait in the consumer's
+/// [RetryQueue], while it continues to read. In an outage the container retains the batch and pauses, as usual in
+/// Spring. No offset is committed beyond a record that is neither handled nor recovered.
 ///
 /// Thread-safety: each consumer's own thread, and its workers.
 public final class RetainingErrorHandler extends DefaultErrorHandler {
-    /// Short, so that a container can stop while the broker is down.
+    /// Timeout for offset queries. It is short, so that a container can stop while the broker is down.
     private static final Duration LOOK_UP_TIMEOUT = Duration.ofSeconds(2);
 
-    /// Spring does not tell the back-off function which container has failed.
+    /// The failed container's policy. Spring does not pass the container to the back-off function.
     private static final ThreadLocal<RetryPolicy> POLICY = new ThreadLocal<>();
 
     private final ConsumerAwareRecordRecoverer recoverer;
@@ -69,7 +69,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         this.backOffs = backOffs;
     }
 
-    /// For an untyped listener. The container acknowledges a waiting record, and the queue keeps the offset before it.
+    /// Queues an untyped listener's failed record. The container acknowledges it, but the queue limits commits.
     @Override
     public boolean handleOne(
             Exception thrown,
@@ -86,14 +86,14 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         return super.handleOne(thrown, record, consumer, container);
     }
 
-    /// For a worker, whose record is in the queue already.
+    /// Handles a worker's failed record, which is already in the queue.
     public void handleDefect(
             RecordFailure.Defect defect, RetryingConsumer consumer, MessageListenerContainer container) {
         POLICY.set(policies.of(container));
         failedRecords().handle(List.of(defect), consumer.retryQueue(), consumer);
     }
 
-    /// For a worker, which waits for the end of the outage itself.
+    /// Notifies the retry listeners of a worker's outage. The worker itself waits for its end.
     public void handleOutage(RecordFailure.Outage outage, int attempt) {
         getRetryListeners().forEach(listener -> listener.failedDelivery(outage.record(), outage, attempt));
     }
@@ -108,8 +108,8 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         super.handleRemaining(thrown, records, consumer, container);
     }
 
-    /// The container acknowledges all records of the batch that precede the first one returned here. Spring regroups
-    /// the remaining ones in a hash map, so their order is restored.
+    /// Returns the remaining records in their original order, which Spring loses in a hash map. The order matters,
+    /// because the container acknowledges all records of the batch that precede the first one returned.
     @Override
     public <K, V> ConsumerRecords<K, V> handleBatchAndReturnRemaining(
             Exception thrown,
@@ -155,9 +155,9 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         }
     }
 
-    /// After a rebalance the container commits between a poll and the listener. If that is broken off, it drops the
-    /// polled records, and the position is beyond them. Other commits fail alike, and then records are read twice.
-    /// The container also drops a poll whose interceptor fails before a Kafka transaction.
+    /// Rewinds to the committed offsets if the container may have dropped a poll. It does so if the commit between
+    /// poll and listener, which follows a rebalance, is aborted, or if an interceptor fails before a Kafka
+    /// transaction. Other failed commits look the same, and cause records to be read twice.
     @Override
     public void handleOtherException(
             Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer container, boolean batchListener) {
@@ -165,7 +165,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             retrying.retryQueue().redeliver();
         }
         if (thrown instanceof TypedConsumerFactory.MembershipEndedException) {
-            // Health then shows it, and Listeners starts it again.
+            // The health indicator then reports the stopped container, and ListenerMonitor restarts it.
             new CommonContainerStoppingErrorHandler().handleOtherException(thrown, consumer, container, batchListener);
             return;
         }
@@ -178,7 +178,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         super.handleOtherException(thrown, consumer, container, batchListener);
     }
 
-    /// By the rules of the superclass, which keeps them to itself.
+    /// Creates a handler with the superclass's exception classification and back-off, which it does not expose.
     private FailedRecordHandler failedRecords() {
         return new FailedRecordHandler(
                 recoverer,
@@ -188,16 +188,16 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
                 getRetryListeners());
     }
 
-    /// What a listener throws arrives wrapped. So this batch has taken effect, and only its offsets are to be committed
-    /// again. Spring would deliver it once more, and in the end make dead letters of all its records. What a typed
-    /// container's `BatchInterceptor` throws is not wrapped either, but then the queue still has the batch.
+    /// Whether only the offset commit failed. Spring would redeliver the handled batch, and finally dead-letter all
+    /// its records. A listener's exception arrives wrapped, and a commit's does not. That of a typed container's
+    /// `BatchInterceptor` is not wrapped either, but then the queue still has the batch.
     private static boolean isFromCommit(Exception thrown, ConsumerRecords<?, ?> batch, Consumer<?, ?> consumer) {
         return thrown instanceof KafkaException
                 && !(consumer instanceof RetryingConsumer retrying
                         && retrying.retryQueue().hasDelivered(batch.partitions()));
     }
 
-    /// Returns false while the broker does not answer, or if partitions were lost meanwhile.
+    /// Seeks to the committed offsets. Returns false if the broker does not respond, or partitions were lost.
     private static boolean seekToCommitted(Consumer<?, ?> consumer) {
         try {
             var committed = consumer.committed(consumer.assignment(), LOOK_UP_TIMEOUT);
@@ -215,7 +215,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         }
     }
 
-    /// Where nothing is known about the polls, only the beginning of the log is sure to lose no record.
+    /// Seeks to the first polled record. If polls are not tracked, only the beginning of the log loses no record.
     private static void seekToFirstPolled(Consumer<?, ?> consumer, TopicPartition partition) {
         DelegatingConsumer.unwrap(consumer, OffsetResettingConsumer.class)
                 .ifPresentOrElse(

@@ -9,7 +9,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 
 /// The [RetryPolicy] of each listener.
 ///
-/// @param overrides by the id or the group of a listener
+/// @param overrides the policies of individual listeners, by listener id or group
 public record RetryPolicies(RetryPolicy defaults, Map<String, RetryPolicy> overrides) {
     public RetryPolicy of(MessageListenerContainer container) {
         return overrides.isEmpty()
@@ -17,12 +17,12 @@ public record RetryPolicies(RetryPolicy defaults, Map<String, RetryPolicy> overr
                 : overrideOf(container).map(overrides::get).orElse(defaults);
     }
 
-    /// The key of the override that applies.
+    /// Returns the key of the override that applies to the container.
     public Optional<String> overrideOf(MessageListenerContainer container) {
         return overrideOf(container, overrides.keySet());
     }
 
-    /// The name of an environment variable has lost its case and punctuation.
+    /// Finds the container's id or group in `keys`. Environment variables lose case and punctuation.
     public static Optional<String> overrideOf(MessageListenerContainer container, Set<String> keys) {
         return Stream.concat(Stream.of(container.getListenerId()), Stream.ofNullable(container.getGroupId()))
                 .flatMap(name -> Stream.of(name, name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "")))

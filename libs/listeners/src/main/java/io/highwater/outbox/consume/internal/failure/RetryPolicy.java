@@ -11,11 +11,11 @@ import org.springframework.util.ExceptionTypeFilter;
 import org.springframework.util.backoff.BackOff;
 import org.springframework.util.backoff.ExponentialBackOff;
 
-/// How often a listener's records are tried, and after which waits.
+/// The number of attempts and the back-off for a listener's records.
 ///
-/// @param attempts     how often a message is handed to a defective handler before it is a dead letter
-/// @param notRetryable exceptions that make a dead letter at once
-/// @param outages      exceptions for which the listener waits without a limit
+/// @param attempts the number of calls of a failing handler before the message becomes a dead letter
+/// @param notRetryable exceptions that cause a dead letter without a retry
+/// @param outages exceptions for which the listener waits indefinitely
 public record RetryPolicy(
         int attempts,
         Delays delays,
@@ -40,7 +40,7 @@ public record RetryPolicy(
 
     public BackOff backOff(@Nullable Throwable thrown) {
         if (isOutageOfAnyKind(thrown)) {
-            // The consumer sleeps through these waits, so longer ones could cost it its partitions.
+            // The consumer's thread sleeps during this back-off, so longer delays could lose its partitions.
             return Delays.DEFAULT.backOff();
         }
         var backOff = delays.backOff();
@@ -48,22 +48,22 @@ public record RetryPolicy(
         return backOff;
     }
 
-    /// Whether it is one of the [#outages].
+    /// Whether the exception's closest match is in [#outages].
     public boolean isOutage(@Nullable Throwable thrown) {
         return closestMatch(thrown).filter(outages::contains).isPresent();
     }
 
-    /// False if it is [#notRetryable].
+    /// Returns false if the exception's closest match is in [#notRetryable].
     public boolean isRetryable(@Nullable Throwable thrown) {
         return closestMatch(thrown).filter(notRetryable::contains).isEmpty();
     }
 
-    /// A typed listener has applied the lists already, after it has asked the servers.
+    /// Whether a failure is a built-in or listed outage. A typed listener has already applied the lists.
     boolean isOutageOfAnyKind(@Nullable Throwable thrown) {
         return Causes.isOutage(thrown) || (Causes.failureOf(thrown).isEmpty() && isOutage(thrown));
     }
 
-    /// The outermost listed exception decides, by the nearest of its listed superclasses.
+    /// Returns the nearest listed class or superclass of the outermost cause that has one.
     private Optional<Class<? extends Throwable>> closestMatch(@Nullable Throwable thrown) {
         var listed = Stream.concat(notRetryable.stream(), outages.stream()).toList();
         var filter = new ExceptionTypeFilter(listed, List.of(), false);
@@ -77,7 +77,7 @@ public record RetryPolicy(
         if (Causes.isUndecodable(cause) || !isRetryable(cause)) {
             return 1;
         }
-        // A deadlock, a time-out or a lost connection often passes.
+        // A deadlock, a timeout or a lost connection is often transient.
         return Failure.of(cause) == Failure.INFRASTRUCTURE ? 2L * attempts : attempts;
     }
 }

@@ -1,6 +1,6 @@
 package io.highwater.outbox.consume.internal.failure;
 
-/// A record cannot be decoded yet, because a server that is needed for it does not answer.
+/// Signals that a record cannot be decoded yet, because a required server does not respond.
 @SuppressWarnings("serial")
 public final class ServerUnavailableException extends RuntimeException {
     public ServerUnavailableException(String message, Throwable cause) {

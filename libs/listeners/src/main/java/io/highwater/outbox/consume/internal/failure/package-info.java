@@ -1,4 +1,4 @@
-/// What a failure means, and what follows from it: a wait, a retry or a dead letter.
+/// Classifies failures, and reacts by waiting, retrying or publishing a dead letter.
 @NullMarked
 package io.highwater.outbox.consume.internal.failure;
 

@@ -2,5 +2,5 @@ package io.highwater.outbox.consume.internal.position;
 
 import org.apache.kafka.common.TopicPartition;
 
-/// A partition as one consumer group reads it.
+/// A partition, together with the consumer group that reads it.
 record GroupPartition(String group, TopicPartition partition) {}

@@ -1,10 +1,10 @@
 package io.highwater.outbox.consume.internal.position;
 
-/// Where a log ends for a consumer, and the epoch of its leader. Each is -1 if the cluster does not tell.
+/// A partition's end offset for a consumer, and its leader epoch. Each is -1 if the cluster does not report it.
 record LogEnd(long offset, int leaderEpoch) {
     static final LogEnd NO_LEADER = new LogEnd(-1, -1);
 
-    /// Epochs only grow, so a higher one than the leader's belongs to an earlier topic of the same name.
+    /// Whether the epoch exceeds the leader's. Epochs only grow, so it is then from an earlier topic.
     boolean lacksEpoch(int epoch) {
         return leaderEpoch >= 0 && leaderEpoch < epoch;
     }

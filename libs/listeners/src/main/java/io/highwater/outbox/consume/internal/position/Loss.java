@@ -1,13 +1,13 @@
 package io.highwater.outbox.consume.internal.position;
 
-/// What a listener has missed by an [OffsetReset]. Not every offset is a message: transactions have markers.
+/// The offsets that a listener has missed through an [OffsetReset]. Some may be transaction markers, not messages.
 ///
-/// @param position the next offset that it would have read
+/// @param position the next offset that the listener would have read
 record Loss(Cause cause, long position, OffsetReset reset) {
     enum Cause {
         /// The log begins after the position.
         DELETED,
-        /// The cluster has no offset of the group any more.
+        /// The group's committed offset has expired or was deleted.
         EXPIRED,
         /// The log ends before the position, or has other records there.
         TRUNCATED

@@ -11,7 +11,7 @@ import java.util.SequencedMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reports each [Loss]: in the log, in the counter `highwater.consumer.lost.offsets`, and for a day in health.
+/// Logs each [Loss], counts it in `highwater.consumer.lost.offsets`, and lists it in the health details for a day.
 ///
 /// Thread-safety: any thread.
 public final class LostRecordsReporter {
@@ -32,14 +32,14 @@ public final class LostRecordsReporter {
         this.clock = clock;
     }
 
-    /// A sentence for each of the last losses, the oldest first.
+    /// Returns a description of each recent loss, the oldest first.
     public synchronized List<String> recent() {
         recent.values().removeIf(clock.instant().minus(SHOWN_FOR)::isAfter);
         return List.copyOf(recent.keySet());
     }
 
     synchronized void report(Loss loss) {
-        // Until the new position is committed, each rebalance meets the loss again.
+        // Until the new position is committed, each rebalance detects the same loss again.
         if (recent().contains(loss.describe())) {
             return;
         }

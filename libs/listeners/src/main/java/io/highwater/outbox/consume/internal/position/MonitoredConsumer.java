@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Shows the [StallMonitor] where a consumer is, and how long it has waited for Kafka. Time in handlers does not count.
+/// Records a consumer's positions and its time waiting for Kafka, without handler time, for the [StallMonitor].
 ///
-/// Thread-safety: as the consumer; the monitor's thread may call the methods that are not the consumer's.
+/// Thread-safety: as the consumer; the monitor's thread may call the methods that are not part of `Consumer`.
 final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
     static final long UNKNOWN = -1;
 
     private static final Logger LOG = LoggerFactory.getLogger(MonitoredConsumer.class);
     private static final Duration SAMPLE_PERIOD = Duration.ofSeconds(2);
 
-    /// A busy consumer spends much of its time in shorter calls, such as commits.
+    /// Minimum duration for a call other than a poll to count as waiting. A busy consumer makes many shorter ones.
     private static final Duration SLOW_CALL = Duration.ofSeconds(1);
 
     private final LongSupplier nowNs;
@@ -41,7 +41,7 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
     private @Nullable Thread owner;
     private long nextSampleNs;
 
-    /// Rebalance listeners make calls inside of a poll.
+    /// Nesting depth of calls. Rebalance listeners call the consumer inside a poll.
     private int openCalls;
 
     private long callStartNs;
@@ -55,12 +55,12 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
         this.nextSampleNs = nowNs.getAsLong() + SAMPLE_PERIOD.toNanos();
     }
 
-    /// The recent positions of the partitions that are not paused. They may be [#UNKNOWN].
+    /// Returns the recent positions of the partitions that are not paused. A position may be [#UNKNOWN].
     Map<TopicPartition, Long> positions() {
         return Map.copyOf(positions);
     }
 
-    /// The one that it has last read or committed; -1 if there was none.
+    /// Returns the leader epoch that the consumer has last read or committed, or -1 if there is none.
     int leaderEpoch(TopicPartition partition) {
         return leaderEpochs.getOrDefault(partition, -1);
     }
@@ -69,7 +69,7 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
         return Duration.ofNanos(waitedNs + (openCalls == 0 ? 0 : nowNs.getAsLong() - callStartNs));
     }
 
-    /// Has this offset committed when the consumer stops, unless it then reaches the partition's leader.
+    /// Commits this offset when the consumer stops, unless it then reaches the partition's leader.
     ///
     /// @param beforeCommit runs first, because a commit that times out may still have been stored
     void commitAtStop(TopicPartition partition, long offset, Runnable beforeCommit) {
@@ -83,7 +83,7 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
     @Override
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
         owner = Objects.requireNonNullElseGet(owner, Thread::currentThread);
-        // Another thread polls only beside a slow handler, and has paused everything.
+        // Another thread polls only during a slow handler, with all partitions paused.
         if (Thread.currentThread().equals(owner) && nowNs.getAsLong() - nextSampleNs >= 0) {
             samplePositions();
         }
@@ -93,7 +93,7 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
         return records;
     }
 
-    /// The container asks this when it gets a partition, and may then wait inside of a poll for minutes.
+    /// Starts to track the partition. The container calls this on assignment, and may then block for minutes.
     @Override
     public long position(TopicPartition partition) {
         positions.putIfAbsent(partition, UNKNOWN);
@@ -120,7 +120,7 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
         closed = true;
     }
 
-    /// Only a member can change the offsets of a group that is not empty.
+    /// Commits the scheduled offsets before leaving, as only a member can change the offsets of a non-empty group.
     private void commitResets() {
         resets.forEach((partition, reset) -> {
             try {
@@ -139,7 +139,7 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
         resets.clear();
     }
 
-    /// If it does, its epoch is right, and the monitor has asked a deposed leader.
+    /// Whether the leader responds. If so, the consumer's epoch is valid, and the monitor saw a deposed leader.
     private boolean reachesLeader(TopicPartition partition) {
         try {
             retryOnWakeup(() -> delegate.endOffsets(Set.of(partition), ResetPolicy.LOOK_UP_TIMEOUT));
@@ -172,8 +172,8 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
         }
     }
 
-    /// Under the consumer protocol, asking for an unknown position can block despite the zero timeout. So this gives up
-    /// after a slow call, and takes at most a fifth of the time.
+    /// Samples the positions. Under the consumer protocol, querying an unknown position can block despite the zero
+    /// timeout, so sampling stops after a slow call, and uses at most a fifth of the time.
     private void samplePositions() {
         var startNs = nowNs.getAsLong();
         var partitions = unpaused();
@@ -181,7 +181,7 @@ final class MonitoredConsumer extends DelegatingConsumer<byte[], byte[]> {
         for (var partition : partitions) {
             try {
                 positions.put(partition, delegate.position(partition, Duration.ZERO));
-            } catch (TimeoutException | IllegalStateException e) { // It is being looked up, or was just revoked.
+            } catch (TimeoutException | IllegalStateException e) { // still being looked up, or just revoked
                 positions.put(partition, UNKNOWN);
                 if (nowNs.getAsLong() - startNs >= SLOW_CALL.toNanos()) {
                     break;

@@ -1,7 +1,7 @@
 package io.highwater.outbox.consume.internal.position;
 
-/// A listener goes on at another offset than its own.
+/// A reset of a listener's position in one partition.
 ///
-/// @param offset where it goes on
-/// @param logEnd where the log ends, or ended when it was cut
+/// @param offset the offset at which the listener continues
+/// @param logEnd the log's end offset, or the offset at which it was truncated
 record OffsetReset(GroupPartition place, long offset, long logEnd) {}

@@ -26,8 +26,8 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Resets the offsets of a consumer with `auto.offset.reset=none`, and reports what it misses by that. With any other
-/// setting, Kafka's client resets them itself and tells only its own log.
+/// Resets the offsets of a consumer with `auto.offset.reset=none`, and reports the records that it misses. With any
+/// other setting, Kafka's client resets the offsets itself, and only logs that.
 ///
 /// Thread-safety: as the consumer.
 public final class OffsetResettingConsumer extends DelegatingConsumer<byte[], byte[]> {
@@ -38,10 +38,10 @@ public final class OffsetResettingConsumer extends DelegatingConsumer<byte[], by
     private final PositionTracker tracker;
     private final LostRecordsReporter losses;
 
-    /// Resets whose offsets are still to be looked up, with the former position if there was one.
+    /// Resets whose new offsets are still to be looked up, each with the former position if there was one.
     private final Map<TopicPartition, OptionalLong> unreported = new HashMap<>();
 
-    /// Where the application has sent the consumer, until it gets records. The library seeks by `OffsetAndMetadata`.
+    /// Targets of the application's seeks, until records arrive. The library's own seeks use `OffsetAndMetadata`.
     private final Map<TopicPartition, Long> sought = new HashMap<>();
 
     /// Partitions that were reset for lack of a committed offset.
@@ -50,7 +50,7 @@ public final class OffsetResettingConsumer extends DelegatingConsumer<byte[], by
     private final Map<TopicPartition, Markers> markers = new HashMap<>();
     private final Map<TopicPartition, Long> firstPolled = new HashMap<>();
 
-    /// The offsets behind the last record of a poll that have no message.
+    /// The range of offsets after a poll's last record that hold no messages, such as transaction markers.
     private record Markers(long first, OffsetAndMetadata next) {}
 
     OffsetResettingConsumer(
@@ -66,7 +66,7 @@ public final class OffsetResettingConsumer extends DelegatingConsumer<byte[], by
         this.losses = losses;
     }
 
-    /// The first record that a poll has returned since the partition was last reset; empty if there was none.
+    /// Returns the offset of the first record polled since the partition's last reset, or empty if there was none.
     public Optional<OffsetAndMetadata> firstPolled(TopicPartition partition) {
         return Optional.ofNullable(firstPolled.get(partition)).map(OffsetAndMetadata::new);
     }
@@ -77,7 +77,7 @@ public final class OffsetResettingConsumer extends DelegatingConsumer<byte[], by
         super.seek(partition, offset);
     }
 
-    /// Besides a poll, `position` meets invalid offsets.
+    /// Resets invalid offsets and repeats the call, because `position` can also detect them, not only `poll`.
     @Override
     protected <T> T call(Supplier<T> forwarded) {
         while (true) {
@@ -121,7 +121,7 @@ public final class OffsetResettingConsumer extends DelegatingConsumer<byte[], by
         }
     }
 
-    /// Commits behind the marker of a transaction. When retention deletes it, it would look like an unread record.
+    /// Moves the commit past transaction markers, which would look like unread records once retention deletes them.
     @Override
     protected Map<TopicPartition, OffsetAndMetadata> toCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         var commit = new HashMap<>(offsets);
@@ -145,7 +145,7 @@ public final class OffsetResettingConsumer extends DelegatingConsumer<byte[], by
         var partitions = new HashSet<>(invalid.partitions());
         partitions.retainAll(delegate.assignment());
         if (invalid instanceof NoOffsetForPartitionException) {
-            // The client can throw one finding twice. If it is a new one, it comes again.
+            // The client can throw twice for one missing offset. Skip the second; a new case is thrown again.
             partitions.removeIf(started::remove);
             started.addAll(partitions);
         }
@@ -175,7 +175,7 @@ public final class OffsetResettingConsumer extends DelegatingConsumer<byte[], by
                 : OptionalLong.empty();
     }
 
-    /// A partition without a leader must not hold up the others.
+    /// Reports the resets of partitions that have a leader, so that one without a leader does not block the others.
     private void reportResets() {
         try {
             var partitions =

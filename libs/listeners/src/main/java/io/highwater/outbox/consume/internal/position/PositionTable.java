@@ -9,7 +9,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// The table `inbox_position`.
+/// Reads and writes the table `inbox_position`, which holds a copy of the groups' offsets.
 ///
 /// Thread-safety: any thread.
 public final class PositionTable {
@@ -19,12 +19,12 @@ public final class PositionTable {
 
     public PositionTable(DataSource database, Tables tables) {
         this.jdbc = JdbcClient.create(database);
-        // The application's pool may not commit by itself.
+        // The application's connection pool may have auto-commit disabled.
         this.transactions = new TransactionTemplate(new JdbcTransactionManager(database));
         this.tables = tables;
     }
 
-    /// @param offset the next one to read
+    /// @param offset the next offset to read
     record Position(GroupPartition place, long offset, Instant reachedAt) {}
 
     Optional<Position> find(GroupPartition place) {
@@ -40,8 +40,8 @@ public final class PositionTable {
                 .optional();
     }
 
-    /// The former owner of a partition may save later than the new one, so the time decides. Also forgets the groups
-    /// that have read nothing for a year: some applications make up a name at each start.
+    /// Stores positions. The latest timestamp wins, as a partition's former owner may save after the new one. Also
+    /// deletes other groups' rows that are a year old, as some applications generate a group id at each start.
     void save(List<Position> positions) {
         var upsert = jdbc.sql(tables.in("""
             WITH forgotten AS (

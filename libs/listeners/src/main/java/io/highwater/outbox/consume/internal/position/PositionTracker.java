@@ -23,14 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 
-/// Keeps a copy of the groups' offsets in the [PositionTable], and compares it with where a group begins that has none
-/// in the cluster. It has a thread of its own, so that no consumer waits for the database.
+/// Copies the groups' offsets to the [PositionTable], and compares the copy with the start offset of a group that has
+/// no committed offset. It runs on its own thread, so that no consumer waits for the database.
 ///
 /// Thread-safety: any thread.
 public final class PositionTracker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PositionTracker.class);
 
-    /// After a crash, the copy is behind by so much.
+    /// Interval between saves, and thus the amount by which the copy can lag after a crash.
     private static final Duration SAVE_PERIOD = Duration.ofMinutes(1);
 
     private static final Duration LAST_SAVE_TIMEOUT = Duration.ofSeconds(2);
@@ -48,7 +48,7 @@ public final class PositionTracker implements AutoCloseable {
     private Set<Position> saved = Set.of();
     private boolean hasWarned;
 
-    /// @param before what this process knew, which the table may lack
+    /// @param before the last position in this process, which may not yet be in the table
     private record Start(OffsetReset reset, @Nullable Position before) {}
 
     @SuppressWarnings("FutureReturnValueIgnored") // the task reports its own failures
@@ -60,15 +60,15 @@ public final class PositionTracker implements AutoCloseable {
                 this::synchronize, SAVE_PERIOD.toSeconds(), SAVE_PERIOD.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /// The consumer with a watch on its positions.
+    /// Decorates a consumer, so that its offset resets are tracked and reported.
     ///
-    /// @param consumer made with `auto.offset.reset=none`
-    /// @param policy   what the application has set in its place
+    /// @param consumer a consumer created with `auto.offset.reset=none`
+    /// @param policy the reset policy that the application has configured
     public Consumer<byte[], byte[]> addTo(Consumer<byte[], byte[]> consumer, String group, ResetPolicy policy) {
         return new OffsetResettingConsumer(consumer, group, policy, this, losses);
     }
 
-    /// A partition's first offset is saved at once.
+    /// Records committed offsets. The first offset of a partition is saved immediately.
     void reached(Map<GroupPartition, Long> offsets) {
         var areKnown = latest.keySet().containsAll(offsets.keySet());
         offsets.forEach(this::note);
@@ -77,7 +77,7 @@ public final class PositionTracker implements AutoCloseable {
         }
     }
 
-    /// The cluster has no offsets of the group for these partitions.
+    /// Records the start offsets of partitions for which the group has no committed offset.
     void started(List<OffsetReset> resets) {
         for (var reset : resets) {
             starts.add(new Start(reset, latest.get(reset.place())));
@@ -94,7 +94,7 @@ public final class PositionTracker implements AutoCloseable {
     }
 
     private void synchronize() {
-        // Taken first, so that it cannot overwrite what a later start has to be compared with.
+        // Take the snapshot first, so that saving it cannot overwrite the position that a later start is compared with.
         var current = Set.copyOf(latest.values());
         try {
             for (var start = starts.peek(); start != null; start = starts.peek()) {
@@ -118,7 +118,7 @@ public final class PositionTracker implements AutoCloseable {
         saved = current;
     }
 
-    /// A group that has no earlier position is new, and has lost nothing.
+    /// Compares a start offset with the latest known position. A group without one is new, and has lost nothing.
     private void compare(Start start) {
         Stream.concat(table.find(start.reset().place()).stream(), Stream.ofNullable(start.before()))
                 .max(Comparator.comparing(Position::reachedAt))

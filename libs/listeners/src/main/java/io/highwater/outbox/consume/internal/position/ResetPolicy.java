@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 
-/// Where `auto.offset.reset` sends a consumer that has no valid position.
+/// The `auto.offset.reset` policy for a consumer that has no valid position.
 public sealed interface ResetPolicy {
-    /// Short, so that the other partitions go on while a broker is down.
+    /// Timeout for offset queries. It is short, so that the other partitions continue while a broker is down.
     Duration LOOK_UP_TIMEOUT = Duration.ofSeconds(2);
 
-    /// Empty for `none`, and for any other value that is better left to Kafka's client.
+    /// Parses the setting. Returns empty for `none`, and for unrecognized values, which are left to Kafka's client.
     static Optional<ResetPolicy> parse(String setting) {
         return switch (setting) {
             case "earliest" -> Optional.of(new Earliest());
@@ -25,10 +25,10 @@ public sealed interface ResetPolicy {
         };
     }
 
-    /// @param partitions not empty
+    /// @param partitions the partitions to reset; must not be empty
     void seek(Consumer<?, ?> consumer, Set<TopicPartition> partitions);
 
-    /// Asks the cluster where that leads.
+    /// Queries the cluster for the offsets to which [#seek] leads.
     Map<TopicPartition, Long> offsets(Consumer<?, ?> consumer, Set<TopicPartition> partitions);
 
     record Earliest() implements ResetPolicy {
@@ -55,8 +55,8 @@ public sealed interface ResetPolicy {
         }
     }
 
-    /// To the first record that is not older than `age`, or else to the end. The client has no seek for that which
-    /// it would carry out later, so this one waits for the leaders.
+    /// Seeks to the first record that is not older than `age`, or else to the end. Kafka's client has no lazy seek
+    /// by timestamp, so this policy blocks until the partitions have leaders.
     record ByDuration(Duration age) implements ResetPolicy {
         private static final String PREFIX = "by_duration:";
 

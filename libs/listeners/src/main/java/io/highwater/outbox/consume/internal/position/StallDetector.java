@@ -11,7 +11,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Compares the positions of one consumer with the ends of its logs.
+/// Detects stalled partitions by comparing one consumer's positions with the end offsets.
 ///
 /// Thread-safety: [#stalls] by any thread, the rest by one.
 final class StallDetector {
@@ -25,14 +25,14 @@ final class StallDetector {
 
     private record Position(TopicPartition partition, long offset) {}
 
-    /// @param limit for how long the consumer may wait for Kafka without a position moving
+    /// @param limit how long the consumer may wait for Kafka without a position advancing
     StallDetector(MonitoredConsumer consumer, String group, Duration limit) {
         this.consumer = consumer;
         this.group = group;
         this.limit = limit;
     }
 
-    /// A sentence for each partition that stands still.
+    /// Returns a description of each stalled partition.
     Stream<String> stalls() {
         var positions = consumer.positions();
         return stalls.entrySet().stream()
@@ -47,7 +47,7 @@ final class StallDetector {
         stalls = Map.of();
     }
 
-    /// Returns the partitions that stand still.
+    /// Returns the stalled partitions, and logs the new ones.
     Set<TopicPartition> check(Map<TopicPartition, LogEnd> ends) {
         var waited = consumer.waited();
         var behind = new HashMap<Position, String>();
@@ -72,7 +72,7 @@ final class StallDetector {
         return behind.keySet().stream().map(Position::partition).collect(Collectors.toSet());
     }
 
-    /// A position may lie beyond the end while a transaction is open.
+    /// Whether the position should advance. One beyond the end offset is normal while a transaction is open.
     private boolean shouldMove(Position position, LogEnd end) {
         return end.equals(LogEnd.NO_LEADER)
                 || position.offset() < end.offset()

@@ -27,16 +27,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// Finds partitions that a running consumer does not read, of which Kafka's client tells nothing.
+/// Finds partitions that a running consumer does not read, which Kafka's client does not report.
 ///
-/// It recovers from one cause. A commit for a deleted topic can reach a new one of the same name, with the old leader
-/// epoch. Each consumer that has seen this commit ignores the new leader as outdated, so both must be replaced.
+/// It recovers from one cause: a commit for a deleted topic can reach a new topic of the same name, with the old leader
+/// epoch. A consumer that has seen this commit ignores the new leader as outdated, so commit and consumer are replaced.
 ///
 /// Thread-safety: [#check] and [#reset] by one thread; the rest by any.
 public final class StallMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StallMonitor.class);
 
-    /// Beyond what a poll and a fetch may take.
+    /// Time without progress that counts as a stall, in addition to the poll timeout and `fetch.max.wait.ms`.
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final LostRecordsReporter losses;
@@ -44,7 +44,7 @@ public final class StallMonitor {
     private final Collection<Member> members = new ConcurrentLinkedQueue<>();
     private final Map<Access, Admin> admins = new ConcurrentHashMap<>();
 
-    /// How a consumer sees its cluster. Each listener may have another cluster or login.
+    /// A consumer's connection settings and isolation level. Listeners may differ in cluster or credentials.
     public record Access(Map<String, Object> adminSettings, IsolationLevel isolation) {}
 
     private record Member(
@@ -72,7 +72,7 @@ public final class StallMonitor {
         return monitored;
     }
 
-    /// For health: the partitions that stand still.
+    /// Describes the stalled partitions, for the health indicator.
     public List<String> waitingFor() {
         return members.stream()
                 .filter(member -> !member.consumer().isClosed())
@@ -81,7 +81,7 @@ public final class StallMonitor {
                 .toList();
     }
 
-    /// Asks the clusters, which may take some seconds. Returns the containers that the caller must restart.
+    /// Queries the clusters, which may take some seconds. Returns the containers that the caller must restart.
     public Set<MessageListenerContainer> check() throws InterruptedException {
         members.removeIf(member -> member.consumer().isClosed());
         var byAccess = members.stream()
@@ -93,7 +93,7 @@ public final class StallMonitor {
             try {
                 check(cluster.getKey(), cluster.getValue(), restarts);
             } catch (ExecutionException | KafkaException e) {
-                // The consumers have the same access, and report its errors.
+                // The consumers use the same settings, and report such errors themselves.
                 LOG.debug("could not check the progress of the listeners", e);
                 disconnect(cluster.getKey());
             }
@@ -101,7 +101,7 @@ public final class StallMonitor {
         return restarts;
     }
 
-    /// Forgets what was found, and closes the connections.
+    /// Clears the detected stalls, and closes the admin clients.
     public void reset() {
         members.forEach(member -> member.detector().reset());
         admins.keySet().forEach(this::disconnect);
@@ -122,7 +122,7 @@ public final class StallMonitor {
         if (ends.containsValue(LogEnd.NO_LEADER)
                 || readers.stream()
                         .anyMatch(member -> member.detector().stalls().findAny().isPresent())) {
-            disconnect(access); // An admin client remembers the leaders, also one that is gone or deposed.
+            disconnect(access); // An admin client caches leaders, even dead or deposed ones.
         }
     }
 
@@ -149,8 +149,8 @@ public final class StallMonitor {
         return ends;
     }
 
-    /// Without a commit that belongs to the new topic, the group starts at its beginning, whatever
-    /// `auto.offset.reset` is.
+    /// Schedules an offset reset if the topic was recreated, and returns whether it was. Without a commit that
+    /// belongs to the new topic, the group starts at its beginning, regardless of `auto.offset.reset`.
     private boolean resetIfTopicIsNew(Member member, TopicPartition partition, LogEnd end, Admin admin)
             throws ExecutionException, InterruptedException {
         if (end.equals(LogEnd.NO_LEADER)) {

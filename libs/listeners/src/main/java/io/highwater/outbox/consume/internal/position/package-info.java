@@ -1,4 +1,4 @@
-/// Notices that a listener has lost its position in a partition, and says which records it has missed.
+/// Detects stalled partitions and lost positions, and reports the records that a listener has missed.
 @NullMarked
 package io.highwater.outbox.consume.internal.position;
 

@@ -19,23 +19,23 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A consumer whose keys are handled at once. Every record waits in the [RetryQueue] until a worker of the
-/// [KeyExecutor] has finished it. The container only acknowledges the records, and the queue keeps each commit before
-/// the first unfinished one.
+/// A consumer whose keys are handled concurrently. Every record stays in the [RetryQueue] until a worker of the
+/// [KeyExecutor] has finished it. The container only acknowledges the records, and the queue limits each commit to the
+/// first unfinished offset.
 ///
-/// Thread-safety: the container's thread polls. Handlers may call it too, and wait for that poll.
+/// Thread-safety: the container's thread polls. Handlers may also call the consumer, and then wait for that poll.
 public final class ConcurrentConsumer extends RetryingConsumer {
     private static final Logger LOG = LoggerFactory.getLogger(ConcurrentConsumer.class);
 
-    /// Workers cannot end a poll when the buffer has room again, a retry is due, or a handler wants the consumer.
+    /// Short poll timeout, as workers cannot end a poll for free buffer space, a due retry or a handler's call.
     private static final Duration BUSY_POLL = Duration.ofMillis(50);
 
-    /// For so long, running handlers may keep their group waiting. The next owner then waits for their inbox rows.
+    /// How long running handlers may delay a rebalance. The next owner then waits for their inbox rows.
     private static final Duration WAIT_FOR_HANDLERS = Duration.ofSeconds(1);
 
     private static final Duration LAST_COMMIT_TIMEOUT = Duration.ofSeconds(2);
 
-    /// Fair, or the container's thread would take it again after each poll.
+    /// The lock is fair, or the container's thread would reacquire it after each poll.
     private final Lock lock = new ReentrantLock(true);
 
     private final RetryQueue queue;
@@ -48,12 +48,12 @@ public final class ConcurrentConsumer extends RetryingConsumer {
         this.workers = new KeyExecutor(this, queue, handler, group);
     }
 
-    /// Whether a key is running.
+    /// Whether a worker is handling any key.
     public boolean isBusy() {
         return workers.isBusy();
     }
 
-    /// Starts no further handler, even if the container is started again before this consumer is closed.
+    /// Prevents further handler calls, even if the container is restarted before this consumer is closed.
     public void stopWorkers() {
         workers.shutdown();
     }
@@ -77,14 +77,14 @@ public final class ConcurrentConsumer extends RetryingConsumer {
         return fetched;
     }
 
-    /// The container calls itself paused before its next poll.
+    /// Also cancels the partitions' running keys, because the container reports the pause before its next poll.
     @Override
     public void pause(Collection<TopicPartition> partitions) {
         super.pause(partitions);
         workers.cancel(partitions);
     }
 
-    /// The container names only partitions that it has just read, but workers also advance the others.
+    /// Adds the other partitions that workers advance, as the container commits only those that it has just read.
     @Override
     protected Map<TopicPartition, OffsetAndMetadata> toCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         var all = new HashMap<>(offsets);
@@ -105,11 +105,11 @@ public final class ConcurrentConsumer extends RetryingConsumer {
     public void unsubscribe() {
         stopWorkers();
         drain();
-        commitFinished(); // Assigned partitions are not revoked.
+        commitFinished(); // Manually assigned partitions get no revocation callback.
         super.unsubscribe();
     }
 
-    /// After a fatal error the container does not unsubscribe, and its successor must not wait for a slow key.
+    /// Leaves the group first, so that no slow key delays a successor. After a fatal error the container does not.
     @Override
     protected void beforeClose() {
         stopWorkers();
@@ -124,20 +124,20 @@ public final class ConcurrentConsumer extends RetryingConsumer {
         super.beforeClose();
     }
 
-    /// Waits for all handlers that do not hang, and stays in the group meanwhile.
+    /// Waits for all handlers that have not timed out, and keeps polling to stay in the group.
     private void drain() {
         while (workers.mayFinish() && awaitIdle(queue.runningPartitions())) {
             try {
                 if (isBusy()) {
                     call(() -> fetchAndEnqueue(unpaused(), Duration.ZERO));
                 }
-            } catch (KafkaException | IllegalStateException e) { // a wakeup, or it has left its group
+            } catch (KafkaException | IllegalStateException e) { // a wakeup, or the consumer has left its group
                 LOG.debug("a poll beside the last handlers failed", e);
             }
         }
     }
 
-    /// Returns false after an interrupt.
+    /// Waits briefly for the running keys of these partitions. Returns false if interrupted.
     private boolean awaitIdle(Set<TopicPartition> partitions) {
         try {
             workers.awaitIdle(partitions, WAIT_FOR_HANDLERS);
@@ -148,7 +148,7 @@ public final class ConcurrentConsumer extends RetryingConsumer {
         }
     }
 
-    /// The container has acknowledged these records before they were finished, and sees nothing left to commit.
+    /// Commits the finished offsets. The container will not, as it acknowledged the records before they finished.
     private void commitFinished() {
         try {
             retryOnWakeup(() -> commitSync(Map.of(), LAST_COMMIT_TIMEOUT));
@@ -167,13 +167,13 @@ public final class ConcurrentConsumer extends RetryingConsumer {
         }
     }
 
-    /// Must not wait for the poll that it ends.
+    /// Bypasses the lock, which is held by the poll that the wakeup must end.
     @Override
     public void wakeup() {
         delegate.wakeup();
     }
 
-    /// The client allows it during a poll.
+    /// Bypasses the lock, because Kafka's client allows this call during a poll.
     @Override
     public Map<MetricName, ? extends Metric> metrics() {
         return delegate.metrics();

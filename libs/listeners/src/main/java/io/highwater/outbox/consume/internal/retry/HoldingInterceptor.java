@@ -5,12 +5,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.RecordInterceptor;
 
-/// Holds back a record whose key waits in the [RetryQueue], and keeps it from the application's interceptor, which
-/// would take it for handled.
+/// Holds back a record whose key is waiting in the [RetryQueue], and hides it from the application's interceptor, which
+/// would treat it as handled.
 ///
 /// Thread-safety: any consumer's thread.
 final class HoldingInterceptor<K, V> implements RecordInterceptor<K, V> {
-    /// Each consumer has a thread of its own.
+    /// One flag per consumer, as each consumer has its own thread.
     private static final ThreadLocal<Boolean> HOLDS = ThreadLocal.withInitial(() -> false);
 
     private final RecordInterceptor<K, V> delegate;
@@ -24,7 +24,7 @@ final class HoldingInterceptor<K, V> implements RecordInterceptor<K, V> {
         return HOLDS.get();
     }
 
-    /// Passes a held record on too, because the container leaves it to the listener's adapters to end its observation.
+    /// Returns a held record too, because the container relies on the listener's adapters to end its observation.
     @Override
     public @Nullable ConsumerRecord<K, V> intercept(ConsumerRecord<K, V> record, Consumer<K, V> consumer) {
         HOLDS.set(consumer instanceof RetryingConsumer retrying
@@ -32,7 +32,7 @@ final class HoldingInterceptor<K, V> implements RecordInterceptor<K, V> {
         return holds() ? record : delegate.intercept(record, consumer);
     }
 
-    /// Also called for a record that the delegate has skipped, and that the listener therefore does not finish.
+    /// Marks the record as finished, which the listener does not do for a record that the delegate has skipped.
     @Override
     public void success(ConsumerRecord<K, V> record, Consumer<K, V> consumer) {
         if (consumer instanceof RetryingConsumer retrying) {

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The worker threads of a [ConcurrentConsumer]. Each takes the key that has waited longest from the [RetryQueue]. A
-/// worker that is done starts the next key itself, because the consumer's thread may be waiting in a poll.
+/// worker that has finished dispatches the next key itself, because the consumer's thread may be blocked in a poll.
 ///
 /// Thread-safety: any thread.
 final class KeyExecutor {
@@ -33,19 +33,19 @@ final class KeyExecutor {
     private final KeyHandler handler;
     private final ThreadPoolExecutor pool;
 
-    /// Applies the time limit of handlers. The consumer's thread cannot, because it may wait for the broker.
+    /// Enforces the handler timeout. The consumer's thread cannot, because it may be waiting for the broker.
     private final ScheduledExecutorService watch;
 
     private final Set<Thread> busyThreads = ConcurrentHashMap.newKeySet();
     private volatile Set<TopicPartition> partitions = Set.of();
     private volatile @Nullable Error error;
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The watch ends itself.
+    @SuppressWarnings("FutureReturnValueIgnored") // The periodic task shuts its own executor down.
     KeyExecutor(ConcurrentConsumer consumer, RetryQueue queue, KeyHandler handler, String group) {
         this.consumer = consumer;
         this.queue = queue;
         this.handler = handler;
-        // On Java 21, virtual threads would block each other while a handler waits inside of a monitor.
+        // Platform threads: on Java 21, a handler that waits inside a monitor would block other virtual threads.
         var threads = Thread.ofPlatform().daemon().name(group + "-key-", 1).factory();
         var size = handler.concurrentKeys();
         this.pool = new ThreadPoolExecutor(size, size, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), threads);
@@ -55,13 +55,13 @@ final class KeyExecutor {
         this.watch.scheduleWithFixedDelay(this::watch, 0, WATCH_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /// Starts the keys of these partitions that are due, and cancels those of all others.
+    /// Starts the due keys of these partitions, and cancels the keys of all other partitions.
     synchronized void runOnly(Set<TopicPartition> wanted) {
         partitions = Set.copyOf(wanted);
         dispatch();
     }
 
-    /// Running keys of these partitions call no further handler, and no other is started.
+    /// Cancels these partitions: their running keys call no further handler, and no other key is started.
     synchronized void cancel(Collection<TopicPartition> unwanted) {
         var kept = new HashSet<>(partitions);
         kept.removeAll(unwanted);
@@ -76,12 +76,12 @@ final class KeyExecutor {
         }
     }
 
-    /// Also between two turns of one key.
+    /// Whether any key is running. Synchronized, so that it stays true between two runs of one key.
     synchronized boolean isBusy() {
         return queue.runningCount() > 0;
     }
 
-    /// Whether a handler runs that is not past its time limit.
+    /// Aborts overdue handlers, and returns whether any other handler is still running.
     boolean mayFinish() {
         return abortOverdue() < queue.runningCount();
     }
@@ -93,7 +93,7 @@ final class KeyExecutor {
     private void watch() {
         try {
             abortOverdue();
-        } catch (RuntimeException e) { // It would cancel all further runs.
+        } catch (RuntimeException e) { // An exception would cancel the periodic task.
             LOG.warn("could not abort a handler", e);
         }
         if (pool.isTerminated()) {
@@ -101,7 +101,7 @@ final class KeyExecutor {
         }
     }
 
-    /// An `Error` of a handler stops the container, as it does on the consumer's own thread.
+    /// Rethrows a worker's `Error`, which then stops the container, as one on the consumer's thread does.
     void rethrowError() {
         var thrown = error;
         if (thrown != null) {
@@ -125,21 +125,21 @@ final class KeyExecutor {
             }
             try {
                 pool.execute(() -> run(records));
-            } catch (OutOfMemoryError e) { // The system allows no further thread.
+            } catch (OutOfMemoryError e) { // The operating system cannot create another thread.
                 queue.endKey(RecordKey.of(records.getFirst()));
                 fail(e);
             }
         }
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes"}) // The queue gives back what the consumer has fetched.
+    @SuppressWarnings({"unchecked", "rawtypes"}) // The queue returns the consumer's own byte array records.
     private void run(List<ConsumerRecord<?, ?>> records) {
         var first = records.getFirst();
         var key = RecordKey.of(first);
         busyThreads.add(Thread.currentThread());
         try {
             handler.handle((List) records, consumer, () -> isCancelled(key, records.getLast()));
-        } catch (RuntimeException e) { // The failures of handlers do not get here, but those of the error handler do.
+        } catch (RuntimeException e) { // Only the error handler's exceptions arrive here, not those of handlers.
             LOG.error("could not handle a key of {}, and will try again", key.partition(), e);
             queue.postponeKey(key, AFTER_UNEXPECTED_FAILURE.toMillis());
         } catch (Error e) {

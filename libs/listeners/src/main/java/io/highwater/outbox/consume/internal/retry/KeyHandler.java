@@ -8,17 +8,17 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 ///
 /// Thread-safety: any thread.
 public interface KeyHandler {
-    /// How many keys each consumer handles at once.
+    /// Returns the number of keys that each consumer handles concurrently.
     int concurrentKeys();
 
-    /// Handles the first records of one key, and tells the consumer's queue which are finished and which have failed.
-    /// The others come again.
+    /// Handles the first records of one key, and marks them as finished or failed in the consumer's queue. Unmarked
+    /// records are redelivered.
     ///
-    /// @param isCancelled true after a stop, a pause, a revocation or a seek
+    /// @param isCancelled returns true after a stop, a pause, a revocation or a seek
     void handle(List<ConsumerRecord<byte[], byte[]>> records, ConcurrentConsumer consumer, BooleanSupplier isCancelled);
 
     boolean isStopping();
 
-    /// Aborts the handler on this thread if it is past its time limit, and returns whether it is.
+    /// Aborts the worker's handler if it has exceeded the handler timeout, and returns whether it has.
     boolean abortIfOverdue(Thread worker);
 }

@@ -16,22 +16,22 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/// The unfinished records of one partition: those that wait, those that are deferred, and those that the container has
-/// got. One that is tried again both waits and is delivered.
+/// The unfinished records of one partition. A record is waiting, deferred, or delivered to the container. During a
+/// retry it is both waiting and delivered.
 ///
 /// Thread-safety: none.
 final class PartitionQueue {
     private final NavigableMap<Long, WaitingRecord> byOffset = new TreeMap<>();
     private final Map<RecordKey, NavigableSet<WaitingRecord>> byKey = new HashMap<>();
 
-    /// The first of each key that is not running, by the time at which it is due.
+    /// The first record of each key that is not running, ordered by due time.
     private final NavigableSet<WaitingRecord> heads = new TreeSet<>(
             Comparator.<WaitingRecord>comparingLong(head -> head.dueMs).thenComparingLong(WaitingRecord::offset));
 
     private final Set<RecordKey> running;
     private List<ConsumerRecord<?, ?>> delivered = List.of();
 
-    /// The rest of a batch that has ended early, in order. None of their keys waits.
+    /// The rest of a batch that has ended early, in order. None of these records' keys is waiting.
     private final List<ConsumerRecord<?, ?>> deferred = new ArrayList<>();
 
     private long deferredSinceMs;
@@ -40,14 +40,14 @@ final class PartitionQueue {
     /// Whether records also wait for a worker, and not only because of a failure.
     private boolean hasWorkers;
 
-    /// @param running the keys that workers have, shared with the consumer's other partitions
+    /// @param running the keys that workers are handling, shared with the consumer's other partitions
     PartitionQueue(Set<RecordKey> running) {
         this.running = running;
     }
 
-    /// Keeps the records whose key waits, and delivers the others.
+    /// Queues the records whose key is waiting, and returns the others as delivered.
     ///
-    /// @param fetched not empty
+    /// @param fetched the records of a poll; must not be empty
     List<ConsumerRecord<?, ?>> admit(List<? extends ConsumerRecord<?, ?>> fetched, long nowMs) {
         removeFrom(fetched.getFirst().offset());
         var free = new ArrayList<ConsumerRecord<?, ?>>();
@@ -62,21 +62,19 @@ final class PartitionQueue {
         return free;
     }
 
-    /// Keeps all records for the workers.
-    ///
-    /// @param fetched not empty
+    /// Queues all fetched records, of which there must be at least one, for the workers.
     void enqueue(List<? extends ConsumerRecord<?, ?>> fetched, long nowMs) {
         hasWorkers = true;
         removeFrom(fetched.getFirst().offset());
         fetched.forEach(record -> add(record, nowMs));
     }
 
-    /// After a seek or a rebalance, records come again.
+    /// Removes the records from this offset on, which are fetched again after a seek or a rebalance.
     private void removeFrom(long offset) {
         List.copyOf(byOffset.tailMap(offset).values()).forEach(this::remove);
     }
 
-    /// `Long.MAX_VALUE` if none waits.
+    /// Returns the earliest due time, or `Long.MAX_VALUE` if no record is waiting.
     long nextDueMs() {
         return heads.isEmpty() ? Long.MAX_VALUE : heads.first().dueMs;
     }
@@ -92,7 +90,7 @@ final class PartitionQueue {
         return records;
     }
 
-    /// Puts a key whose worker has ended behind the keys that are due already.
+    /// Requeues a key whose worker has finished, behind the keys that are already due.
     void requeue(RecordKey key, long nowMs) {
         headOf(key).ifPresent(head -> postpone(head, Math.max(head.dueMs, nowMs)));
     }
@@ -101,7 +99,7 @@ final class PartitionQueue {
         return Optional.ofNullable(byKey.get(key)).map(NavigableSet::first);
     }
 
-    /// Records of the key that is due first. One that has failed comes alone, or it would fail its batch.
+    /// Returns records of the key that is due first. A failed record is returned alone, or it would fail its batch.
     private List<ConsumerRecord<?, ?>> next(int maxRecords) {
         var head = heads.first();
         return Objects.requireNonNull(byKey.get(RecordKey.of(head.record))).stream()
@@ -116,7 +114,7 @@ final class PartitionQueue {
         return new ArrayList<>(delivered);
     }
 
-    /// Ends the delivery. Failed records wait, with the later ones of their keys. Other unfinished ones are deferred.
+    /// Ends the delivery. Failed records and later ones of their keys wait; other unfinished ones are deferred.
     void settle(LongPredicate isUnfinished, LongPredicate hasFailed, long nowMs) {
         for (var record : delivered) {
             if (!isUnfinished.test(record.offset())) {
@@ -131,14 +129,14 @@ final class PartitionQueue {
         delivered = List.of();
     }
 
-    /// For a container that handles its records one after the other: those before this offset are done.
+    /// Marks the delivered records before this offset as finished, for a container that handles them sequentially.
     void completeBefore(long offset) {
         while (!delivered.isEmpty() && delivered.getFirst().offset() < offset) {
             find(takeDelivered().offset()).ifPresent(this::remove);
         }
     }
 
-    /// Lets the next delivered record wait. Returns false if that is not the one at this offset.
+    /// Moves the delivered record at this offset to the waiting ones. Returns false if there is no such record.
     boolean hold(long offset, long nowMs) {
         completeBefore(offset);
         if (delivered.isEmpty() || delivered.getFirst().offset() != offset) {
@@ -148,7 +146,7 @@ final class PartitionQueue {
         return true;
     }
 
-    /// Whether an earlier record of its key is not done.
+    /// Whether an earlier record with the same key is waiting.
     boolean isBehindOther(ConsumerRecord<?, ?> record) {
         var ofKey = byKey.isEmpty() ? null : byKey.get(RecordKey.of(record));
         return ofKey != null && ofKey.first().offset() < record.offset();
@@ -184,7 +182,7 @@ final class PartitionQueue {
         }
     }
 
-    /// `Long.MAX_VALUE` if all are finished.
+    /// Returns the lowest unfinished offset, or `Long.MAX_VALUE` if all records are finished.
     long firstUnfinishedOffset() {
         return Math.min(
                 byOffset.isEmpty() ? Long.MAX_VALUE : byOffset.firstKey(),
@@ -207,7 +205,7 @@ final class PartitionQueue {
         return byOffset.size();
     }
 
-    /// The records that have failed, or wait behind one that has.
+    /// Counts the records that have failed, or wait behind a failed record.
     int failingCount() {
         return hasWorkers
                 ? byKey.values().stream()
@@ -229,7 +227,7 @@ final class PartitionQueue {
         }
     }
 
-    /// Changes the records of a key, and sorts its head in again.
+    /// Changes the records of a key, and updates the key's entry in `heads`.
     private void change(WaitingRecord waiting, Consumer<Set<WaitingRecord>> change) {
         var key = RecordKey.of(waiting.record);
         var ofKey =

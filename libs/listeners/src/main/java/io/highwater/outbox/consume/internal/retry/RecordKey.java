@@ -12,8 +12,8 @@ public record RecordKey(TopicPartition partition, @Nullable Object key) {
         return new RecordKey(partitionOf(record), comparable(record.key()));
     }
 
-    /// The deserializer of an untyped listener may make keys without `equals`. They count as none, and
-    /// so keep their order.
+    /// Returns a key with value equality. Keys of other classes, from an untyped listener's deserializer, may lack
+    /// `equals`, so they count as null and keep their order.
     private static @Nullable Object comparable(@Nullable Object key) {
         if (key instanceof byte[] bytes) {
             return ByteBuffer.wrap(bytes);

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/// The records that one consumer has fetched and not finished. It decides which are delivered next, which partitions
-/// must pause, and how far offsets may be committed. Pure: no I/O, and the time is an argument.
+/// The records that one consumer has fetched and not finished. The queue decides which are delivered next, which
+/// partitions must pause, and how far offsets may be committed. It does no I/O, and its clock is injected.
 ///
 /// Thread-safety: any thread.
 public final class RetryQueue {
-    /// What has made the container drop a batch may happen again.
+    /// Delay before a dropped batch is redelivered, because the cause may recur.
     private static final long REDELIVERY_DELAY_MS = 1_000;
 
     private final long maxBytes;
@@ -28,30 +28,30 @@ public final class RetryQueue {
     private final LongSupplier nowMs;
     private final Map<TopicPartition, PartitionQueue> partitions = new HashMap<>();
 
-    /// Where the container has acknowledged an unfinished record. A partition stays here when it is revoked, because
-    /// the container may commit that later, even after the partition has come back.
+    /// Partitions in which the container has acknowledged an unfinished record. A revoked partition stays in the
+    /// set, because the container may commit that acknowledgment later, even after the partition is reassigned.
     private final Set<TopicPartition> reordered = new HashSet<>();
 
-    /// The keys that workers have. A key stays here when its partition is revoked, because that may come back at once.
+    /// The keys that workers are handling. They outlast a revocation, as the partition may be reassigned at once.
     private final Set<RecordKey> running = new HashSet<>();
 
-    /// @param maxBytes of heap for waiting records, from which on partitions are [#full]
-    /// @param nowMs    not negative, and never goes back
+    /// @param maxBytes the heap size of the waiting records at which partitions become [#full]
+    /// @param nowMs a monotonic clock that is never negative
     RetryQueue(long maxBytes, int maxPollRecords, LongSupplier nowMs) {
         this.maxBytes = maxBytes;
         this.maxPollRecords = maxPollRecords;
         this.nowMs = nowMs;
     }
 
-    /// What was delivered of these partitions is finished.
+    /// Marks all delivered records of these partitions as finished.
     public synchronized void complete(Collection<TopicPartition> delivered) {
         queuesOf(delivered).forEach(queue -> queue.settle(offset -> false, offset -> false, nowMs()));
     }
 
-    /// As [#complete], except for the unfinished records. Those that need not wait are deferred: they come again in
-    /// their order, before their partition is read on.
+    /// Marks the delivered records as finished, except for `unfinished`. Of these, records that need not wait are
+    /// deferred: they are redelivered in order, before more is fetched from their partition.
     ///
-    /// @param failed those of the unfinished ones whose keys must wait; they are due at once
+    /// @param failed the unfinished records whose keys must wait; they are due immediately
     public synchronized void completeExcept(
             Collection<TopicPartition> delivered,
             Collection<? extends ConsumerRecord<?, ?>> unfinished,
@@ -74,14 +74,14 @@ public final class RetryQueue {
                         RecordKey::partitionOf, Collectors.mapping(ConsumerRecord::offset, Collectors.toSet())));
     }
 
-    /// For a listener of single records: this one is finished, and so are those that were delivered before it.
+    /// Marks a record listener's record as finished, together with those that were delivered before it.
     synchronized void completeThrough(ConsumerRecord<?, ?> record) {
         queueOf(RecordKey.partitionOf(record)).ifPresent(queue -> queue.completeBefore(record.offset() + 1));
     }
 
-    /// For a listener of single records: this one waits, and is due at once.
+    /// Moves a record listener's delivered record to the waiting ones, where it is due immediately.
     ///
-    /// @return false if it is not known as delivered, as after a revocation
+    /// @return false if the record is not among the delivered ones, as after a revocation
     public synchronized boolean hold(ConsumerRecord<?, ?> record) {
         var partition = RecordKey.partitionOf(record);
         var queue = partitions.get(partition);
@@ -92,8 +92,8 @@ public final class RetryQueue {
         return true;
     }
 
-    /// As [#hold], if an earlier record of its key waits. After a failed commit, the container brings a record again
-    /// that waits already.
+    /// Calls [#hold] if an earlier record with the same key is waiting, and returns whether this record waits.
+    /// After a failed commit, the container redelivers a record that is already waiting.
     synchronized boolean holdIfKeyWaits(ConsumerRecord<?, ?> record) {
         var queue = partitions.get(RecordKey.partitionOf(record));
         if (queue == null) {
@@ -103,17 +103,17 @@ public final class RetryQueue {
         return queue.isBehindOther(record) && (hold(record) || find(record).isPresent());
     }
 
-    /// Whether the listener has not finished what was delivered of these partitions.
+    /// Whether these partitions have delivered records that the listener has not finished.
     public synchronized boolean hasDelivered(Collection<TopicPartition> delivered) {
         return queuesOf(delivered).anyMatch(PartitionQueue::hasDelivered);
     }
 
-    /// For a container that has dropped its batch: a retry must not count as finished, or its key would go on.
+    /// Requeues a batch that the container has dropped. If a retry counted as finished, its key would continue.
     public synchronized void redeliver() {
         queuesOf(reordered).forEach(queue -> queue.redeliverAt(nowMs() + REDELIVERY_DELAY_MS));
     }
 
-    /// Empty if it does not wait: its partition was revoked while it was handled.
+    /// Returns the record's entry, or empty if it is not waiting, as after a revocation during its handling.
     public synchronized Optional<WaitingRecord> find(ConsumerRecord<?, ?> record) {
         return queueOf(RecordKey.partitionOf(record)).flatMap(queue -> queue.find(record.offset()));
     }
@@ -122,29 +122,29 @@ public final class RetryQueue {
         queueOf(RecordKey.partitionOf(waiting.record)).ifPresent(queue -> queue.postpone(waiting, nowMs() + delayMs));
     }
 
-    /// For one that has become a dead letter.
+    /// Removes a record that is finished or has become a dead letter.
     public synchronized void remove(WaitingRecord waiting) {
         queueOf(RecordKey.partitionOf(waiting.record)).ifPresent(queue -> queue.remove(waiting));
     }
 
-    /// Forgets their records. The next owner reads them again.
+    /// Drops the records of revoked partitions. The next owner fetches them again.
     synchronized void revoke(Collection<TopicPartition> revoked) {
         revoked.forEach(partitions::remove);
     }
 
-    /// These partitions share the limit. All others count as revoked.
+    /// Sets the partitions that share the memory limit. All others count as revoked.
     synchronized void assign(Set<TopicPartition> assignment) {
         partitions.keySet().retainAll(assignment);
         assignment.forEach(this::queueFor);
     }
 
-    /// Keeps the records whose key waits, and delivers the others.
+    /// Queues the records whose key is waiting, and returns the others as delivered.
     synchronized List<ConsumerRecord<?, ?>> admit(
             TopicPartition partition, List<? extends ConsumerRecord<?, ?>> fetched) {
         return fetched.isEmpty() ? List.of() : queueFor(partition).admit(fetched, nowMs());
     }
 
-    /// Keeps all records for the workers of a [ConcurrentConsumer].
+    /// Queues all records for the workers of a [ConcurrentConsumer].
     synchronized void enqueue(TopicPartition partition, List<? extends ConsumerRecord<?, ?>> fetched) {
         if (!fetched.isEmpty()) {
             reordered.add(partition);
@@ -152,12 +152,12 @@ public final class RetryQueue {
         }
     }
 
-    /// Returns records of one key, which counts as running until [#endKey]; none if nothing is due.
+    /// Returns records of one key, which counts as running until [#endKey], or an empty list if no key is due.
     synchronized List<ConsumerRecord<?, ?>> startKey(Set<TopicPartition> among) {
         return dueFirst(among).map(queue -> queue.startNext(maxPollRecords)).orElse(List.of());
     }
 
-    /// A worker has finished this record.
+    /// Removes a record that a worker has finished.
     public synchronized void completeRecord(ConsumerRecord<?, ?> record) {
         findSame(record).ifPresent(this::remove);
     }
@@ -171,12 +171,12 @@ public final class RetryQueue {
         queueOf(key.partition()).ifPresent(queue -> queue.requeue(key, nowMs()));
     }
 
-    /// False after a revocation or a seek, and when the record is finished.
+    /// Whether the record is still queued. False after a revocation or a seek, and once it is finished.
     public synchronized boolean contains(ConsumerRecord<?, ?> record) {
         return findSame(record).isPresent();
     }
 
-    /// Empty if the record was fetched anew, because earlier ones of its key may have come again with it.
+    /// Finds this very object. A refetched copy does not match, as earlier records of its key may precede it.
     private Optional<WaitingRecord> findSame(ConsumerRecord<?, ?> record) {
         return find(record).filter(waiting -> waiting.record.equals(record));
     }
@@ -189,12 +189,12 @@ public final class RetryQueue {
         return running.stream().map(RecordKey::partition).collect(Collectors.toSet());
     }
 
-    /// When the next record of these partitions is due; `Long.MAX_VALUE` if none waits.
+    /// Returns the earliest due time in these partitions, or `Long.MAX_VALUE` if no record is waiting.
     synchronized long nextDueMs(Set<TopicPartition> among) {
         return queuesOf(among).mapToLong(PartitionQueue::nextDueMs).min().orElse(Long.MAX_VALUE);
     }
 
-    /// Records of one key; none if nothing is due in these partitions.
+    /// Delivers records of one due key, or none if no key of these partitions is due.
     synchronized List<ConsumerRecord<?, ?>> deliverDue(Set<TopicPartition> among) {
         return dueFirst(among).map(queue -> queue.deliverNext(maxPollRecords)).orElse(List.of());
     }
@@ -205,7 +205,7 @@ public final class RetryQueue {
                 .filter(queue -> queue.nextDueMs() <= nowMs());
     }
 
-    /// The records of the partition that has been deferred longest; none if these partitions have none.
+    /// Delivers the deferred records of the partition that has waited longest, if any.
     synchronized List<ConsumerRecord<?, ?>> deliverDeferred(Set<TopicPartition> among) {
         return queuesOf(withDeferred(among))
                 .min(Comparator.comparingLong(PartitionQueue::deferredSinceMs))
@@ -213,7 +213,7 @@ public final class RetryQueue {
                 .orElse(List.of());
     }
 
-    /// Those of the partitions that have deferred records, and therefore must not be fetched.
+    /// Returns the partitions that have deferred records, and therefore must not be fetched.
     synchronized List<TopicPartition> withDeferred(Set<TopicPartition> among) {
         return among.stream()
                 .filter(partition ->
@@ -221,8 +221,8 @@ public final class RetryQueue {
                 .toList();
     }
 
-    /// The partitions that have used their equal share, once the limit is reached. The others can still fill theirs,
-    /// so less than twice the limit waits, and one poll for each partition.
+    /// Returns the partitions that have used their equal share, once the memory limit is reached. The others can
+    /// still fill theirs, so the queue holds less than twice the limit, plus one poll per partition.
     synchronized Set<TopicPartition> full() {
         if (partitions.values().stream().mapToLong(PartitionQueue::bytes).sum() < maxBytes) {
             return Set.of();
@@ -233,7 +233,7 @@ public final class RetryQueue {
                 .collect(Collectors.toSet());
     }
 
-    /// Those of the [#full] partitions whose records mostly wait because of failures, and not for a worker.
+    /// Returns the [#full] partitions whose records mostly wait because of failures, and not for a worker.
     synchronized List<TopicPartition> fullOfFailures() {
         return full().stream()
                 .filter(partition -> 2 * queueFor(partition).failingCount()
@@ -241,7 +241,7 @@ public final class RetryQueue {
                 .toList();
     }
 
-    /// Whether the container's acknowledgements do not tell how far a partition is finished.
+    /// Whether the container's acknowledgments may include unfinished records of this partition.
     synchronized boolean isReordered(TopicPartition partition) {
         return reordered.contains(partition);
     }
@@ -260,7 +260,7 @@ public final class RetryQueue {
                 .sum();
     }
 
-    /// How many records wait or are running.
+    /// Returns the number of waiting and running records.
     public synchronized int size() {
         return partitions.values().stream().mapToInt(PartitionQueue::size).sum();
     }

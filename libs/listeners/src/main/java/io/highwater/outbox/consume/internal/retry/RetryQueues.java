@@ -9,7 +9,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 
-/// The queues of all consumers of an application.
+/// The retry queues of all consumers of an application.
 ///
 /// Thread-safety: any thread.
 public final class RetryQueues {
@@ -17,7 +17,7 @@ public final class RetryQueues {
     private final LongSupplier nowMs;
     private final Map<RetryQueue, String> groups = new ConcurrentHashMap<>();
 
-    /// @param maxBytes for each consumer; see [RetryQueue]
+    /// @param maxBytes the memory limit of each consumer's [RetryQueue]
     public RetryQueues(long maxBytes, LongSupplier nowNs) {
         var startNs = nowNs.getAsLong();
         this.maxBytes = maxBytes;
@@ -41,17 +41,17 @@ public final class RetryQueues {
         return queue;
     }
 
-    /// How many records wait because of failures.
+    /// Returns the number of records that wait because of failures.
     public int size(String group, String topic) {
         return count(group, topic, PartitionQueue::failingCount);
     }
 
-    /// How many keys workers have.
+    /// Returns the number of keys that workers are handling.
     public int running(String group) {
         return queuesOf(group).mapToInt(RetryQueue::runningCount).sum();
     }
 
-    /// How many records wait, are running or are deferred.
+    /// Returns the number of waiting, running and deferred records.
     public int lag(String group, String topic) {
         return count(group, topic, queue -> queue.size() + queue.deferredCount());
     }
@@ -66,7 +66,7 @@ public final class RetryQueues {
                 .map(Map.Entry::getKey);
     }
 
-    /// For health: the partitions that pause for their retries.
+    /// Describes the partitions that are paused because failed records fill the buffer, for the health indicator.
     public List<String> waitingFor() {
         return groups.entrySet().stream()
                 .flatMap(each -> each.getKey().fullOfFailures().stream()

@@ -20,19 +20,19 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Puts a [RetryQueue] between a consumer and its container. A record that is due comes out of a poll like any other,
-/// so interceptors, filters and pauses apply to it, and every commit passes the queue.
+/// Puts a [RetryQueue] between a consumer and its container. A poll returns a due record like any other, so
+/// interceptors, filters and pauses apply to it. Every offset commit is limited by the queue.
 ///
 /// Thread-safety: as the consumer.
 public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> permits ConcurrentConsumer {
-    /// Under the consumer protocol, a poll needs a moment of the client's background thread.
+    /// Minimum poll timeout. Under the consumer protocol, a poll waits for the client's background thread.
     private static final long MIN_POLL_MS = 5;
 
     private final RetryQueue queue;
     private final Runnable onClose;
     private final Set<TopicPartition> pausedForPoll = new HashSet<>();
 
-    /// Under the consumer protocol they keep their positions for a moment, beyond the records that were forgotten.
+    /// Revoked partitions. Under the consumer protocol they briefly keep positions beyond the dropped records.
     private final Set<TopicPartition> revoked = new HashSet<>();
 
     private final TimeSlice retrySlice = new TimeSlice();
@@ -49,12 +49,12 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
         return queue;
     }
 
-    /// How many records the current batch had before any were deferred.
+    /// Returns the size of the current batch before any of its records were deferred.
     public int pollSize() {
         return pollSize;
     }
 
-    /// For polls beside a handler. They must neither deliver records nor use up the turn of new ones.
+    /// Returns the delegate for keep-alive polls, which must not deliver records or use up a time slice.
     public Consumer<byte[], byte[]> withoutQueue() {
         return delegate;
     }
@@ -64,7 +64,7 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
         return new Revocations(container);
     }
 
-    /// Runs while the queue still has the records of these partitions.
+    /// Called on a revocation, while the queue still has the records of these partitions.
     protected void beforeRevocation(Collection<TopicPartition> partitions) {}
 
     @Override
@@ -92,7 +92,7 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
         commitAsync(finishedOffsets(), callback);
     }
 
-    /// What is committed in place of the positions, which lie beyond the unfinished records.
+    /// Returns the offsets that are safe to commit. The consumer's positions may lie beyond unfinished records.
     public Map<TopicPartition, OffsetAndMetadata> finishedOffsets() {
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
         for (var partition : assignment()) {
@@ -104,7 +104,7 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
     @Override
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
         var wanted = unpaused();
-        // A container pauses while it still has records. So it has finished these, though perhaps by a filter.
+        // A container pauses while it retains records, so those of unpaused partitions are finished or filtered.
         queue.complete(wanted);
         var records = next(wanted, timeout);
         // An empty poll would make the container publish an idle event in the middle of a backlog.
@@ -142,7 +142,7 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
         return fetched;
     }
 
-    /// Partitions pause only for the poll, so that this never undoes a pause of the application, nor the reverse.
+    /// Polls with the full partitions paused. That lasts only for the poll, to preserve the application's pauses.
     ConsumerRecords<byte[], byte[]> pollUnlessFull(Set<TopicPartition> wanted, Duration timeout) {
         queue.full().stream().filter(wanted::contains).forEach(pausedForPoll::add);
         try {
@@ -168,11 +168,11 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
         try {
             delegate.resume(List.of(partition));
         } catch (IllegalStateException e) {
-            // It was revoked, and its pause has gone with it.
+            // The partition was revoked, which has also ended its pause.
         }
     }
 
-    /// The container's offset is too high while a record waits, and too low when that record is finished last.
+    /// Corrects the container's offsets, which are too high while a record waits, and too low if it finishes last.
     @Override
     protected Map<TopicPartition, OffsetAndMetadata> toCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         var safe = new HashMap<>(offsets);
@@ -185,14 +185,14 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
         return safe;
     }
 
-    /// Empty if the partition was revoked, or its position is being looked up.
+    /// Returns the offset to commit, or empty if the partition was revoked, or its position is being looked up.
     private Optional<OffsetAndMetadata> committable(TopicPartition partition, OffsetAndMetadata acknowledged) {
         if (revoked.contains(partition)) {
             return Optional.empty();
         }
         try {
             var offset = queue.committableOffset(partition, position(partition, Duration.ZERO));
-            // A leader epoch is true only for its own offset.
+            // A leader epoch is valid only for its own offset.
             return Optional.of(
                     offset == acknowledged.offset()
                             ? acknowledged
@@ -202,12 +202,12 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
         }
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes"}) // The queue gives back what this consumer has fetched.
+    @SuppressWarnings({"unchecked", "rawtypes"}) // The queue returns this consumer's own byte array records.
     private static ConsumerRecords<byte[], byte[]> batchOf(Map<TopicPartition, List<ConsumerRecord<?, ?>>> records) {
         return new ConsumerRecords(records, Map.of());
     }
 
-    /// An eager rebalance takes a partition and gives it back within one poll. The container drops its records then.
+    /// Drops revoked records, like the container. An eager rebalance can revoke and reassign within one poll.
     private final class Revocations implements ConsumerRebalanceListener {
         private final ConsumerRebalanceListener container;
 

@@ -11,8 +11,8 @@ import org.springframework.kafka.listener.adapter.AsyncRepliesAware;
 import org.springframework.kafka.listener.adapter.FilteringMessageListenerAdapter;
 import org.springframework.kafka.support.Acknowledgment;
 
-/// Lets an untyped listener of single records use a [RetryQueue]. Its container goes on with the records of a poll
-/// after one has failed, so this filters out those that the [HoldingInterceptor] has held back.
+/// Lets an untyped record listener use a [RetryQueue]. Its container continues with the rest of a poll after a record
+/// has failed, so this adapter filters out the records that the [HoldingInterceptor] has held back.
 ///
 /// Thread-safety: any consumer's thread.
 public final class RetryingRecordListener<K, V> extends FilteringMessageListenerAdapter<K, V> {
@@ -22,7 +22,7 @@ public final class RetryingRecordListener<K, V> extends FilteringMessageListener
         super(delegate, record -> HoldingInterceptor.holds());
     }
 
-    /// Does nothing to a listener of batches, or to one with asynchronous results. Without a queue, it has no effect.
+    /// Wraps the container's listener, unless it is a batch or asynchronous one. Has no effect without a queue.
     @SuppressWarnings("unchecked")
     public static <K, V> void install(AbstractMessageListenerContainer<K, V> container) {
         var listener = container.getContainerProperties().getMessageListener();
@@ -35,8 +35,9 @@ public final class RetryingRecordListener<K, V> extends FilteringMessageListener
                 new RetryingRecordListener<>((AcknowledgingConsumerAwareMessageListener<K, V>) records));
     }
 
-    /// False if the application has replaced a part since, or decides itself when a record is done. False too if it
-    /// counts attempts by a header, which only Spring's blocking retries set.
+    /// Whether the container can use the queue. It cannot if the application has replaced the listener or
+    /// interceptor, acknowledges records itself, or uses the delivery attempt header, which only Spring's blocking
+    /// retries set.
     public static boolean isActiveIn(AbstractMessageListenerContainer<?, ?> container) {
         var properties = container.getContainerProperties();
         return properties.getMessageListener() instanceof RetryingRecordListener
@@ -50,7 +51,7 @@ public final class RetryingRecordListener<K, V> extends FilteringMessageListener
     public void onMessage(
             ConsumerRecord<K, V> record, @Nullable Acknowledgment acknowledgment, @Nullable Consumer<?, ?> consumer) {
         super.onMessage(record, acknowledgment, consumer);
-        // With AckMode.RECORD, the container commits before it tells the interceptor.
+        // With AckMode.RECORD, the container commits before it calls the interceptor's success().
         if (consumer instanceof RetryingConsumer retrying) {
             retrying.retryQueue().completeThrough(record);
         }

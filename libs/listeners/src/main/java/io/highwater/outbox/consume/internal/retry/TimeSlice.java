@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/// Shares a consumer's thread between one source of records and those of lower priority. A handler cannot be
-/// interrupted at the end of a slice, so the others then get as much time as the slice has really taken.
+/// Shares a consumer's thread between one source of records and the sources of lower priority. A handler cannot be
+/// interrupted at the end of a slice, so the other sources then get as much time as the slice actually took.
 ///
 /// Thread-safety: none.
 final class TimeSlice {
@@ -14,7 +14,7 @@ final class TimeSlice {
     private OptionalLong startMs = OptionalLong.empty();
     private long nextStartMs;
 
-    /// Returns the next records of the source, or none if it is the others' turn. The last ones are handled by now.
+    /// Returns the source's next records, or none outside its slice. The previous records must be handled by now.
     <T> List<T> take(long nowMs, Supplier<List<T>> source) {
         var usedMs = nowMs - startMs.orElse(nowMs);
         List<T> records = nowMs >= nextStartMs && usedMs < LENGTH_MS ? source.get() : List.of();
@@ -27,7 +27,7 @@ final class TimeSlice {
         return records;
     }
 
-    /// The others have nothing to do, so the next slice may start at once.
+    /// Lets the next slice start immediately, because the other sources have no records.
     void resume() {
         nextStartMs = 0;
     }

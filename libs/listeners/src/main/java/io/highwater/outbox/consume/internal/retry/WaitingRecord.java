@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.backoff.BackOff;
 import org.springframework.util.backoff.BackOffExecution;
 
-/// A record that has failed, or has not had its turn yet.
+/// A queued record that has failed, or has not been attempted yet.
 ///
 /// Thread-safety: none.
 public final class WaitingRecord {
-    /// Estimates for the objects around the bytes, those of the queue included.
+    /// Estimated heap overhead of a record and of a header, in bytes, including the queue's own objects.
     private static final long RECORD_BYTES = 600;
     private static final long HEADER_BYTES = 100;
 
@@ -28,7 +28,7 @@ public final class WaitingRecord {
 
     /// Counts a failure.
     ///
-    /// @param policy asked at the first one
+    /// @param policy supplies the back-off; called only at the first failure
     /// @return milliseconds until the next attempt, or [BackOffExecution#STOP]
     public long fail(Supplier<BackOff> policy) {
         failures++;
@@ -46,7 +46,7 @@ public final class WaitingRecord {
         return record.offset();
     }
 
-    /// Until its key and value are read, a header also keeps the buffer of its whole fetch on the heap.
+    /// Estimates the heap size. Reading a header's key and value also releases its hold on the fetch buffer.
     private static long heapBytesOf(ConsumerRecord<?, ?> record) {
         long bytes = RECORD_BYTES + Math.max(0, record.serializedKeySize()) + Math.max(0, record.serializedValueSize());
         for (var header : record.headers()) {

@@ -1,4 +1,4 @@
-/// Keeps records in the order of their keys until a retry is due or a worker is free, while the consumer reads on.
+/// Queues records in key order until a retry is due or a worker is free, while the consumer continues to read.
 @NullMarked
 package io.highwater.outbox.consume.internal.retry;
 

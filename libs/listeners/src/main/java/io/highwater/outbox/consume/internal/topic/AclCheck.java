@@ -14,10 +14,10 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// Checks beforehand that a service may use its topics and groups: a refused consumer would say so in the middle of its
-/// work, again and again.
+/// Checks at startup that a service is authorized for its topics and groups. An unauthorized consumer would otherwise
+/// fail repeatedly while it runs.
 ///
-/// @param topics those that it reads. It writes only their dead letters: the relay writes what is in its outbox
+/// @param topics the topics that the service reads. It writes only their dead letters; the relay publishes its outbox
 public record AclCheck(List<String> topics, List<String> groups) {
 
     public static AclCheck of(List<? extends MessageListenerContainer> containers) {
@@ -32,7 +32,7 @@ public record AclCheck(List<String> topics, List<String> groups) {
                         .toList());
     }
 
-    /// The topics that are read, and their dead letter topics.
+    /// Returns the topics that are read, and their dead letter topics.
     public List<String> usedTopics() {
         return topics.stream()
                 .flatMap(topic -> Stream.of(topic, topic + DeadLetterRecoverer.SUFFIX))
@@ -40,8 +40,8 @@ public record AclCheck(List<String> topics, List<String> groups) {
                 .toList();
     }
 
-    /// The first ACL that is missing, such as `READ on topic orders_events`; empty when none is, or
-    /// when the cluster does not tell.
+    /// Returns the first missing ACL, such as `READ on topic orders_events`. Empty if none is missing, or if the
+    /// cluster does not report the authorized operations.
     Optional<String> missing(Admin admin) throws ExecutionException, InterruptedException {
         var described = admin.describeTopics(
                         usedTopics(), new DescribeTopicsOptions().includeAuthorizedOperations(true))
@@ -67,7 +67,7 @@ public record AclCheck(List<String> topics, List<String> groups) {
                 if (e.getCause() instanceof GroupAuthorizationException) {
                     return Optional.of("READ on group " + group);
                 }
-                // Anything else, such as a coordinator that is just being chosen, is the consumer's to wait for.
+                // The consumer itself waits out other errors, such as a coordinator election.
             }
         }
         return Optional.empty();

@@ -12,8 +12,8 @@ import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Creates a dead letter topic before its first record. At the start, only those of the topics that typed listeners
-/// name are created; a pattern, assigned partitions and untyped listeners get theirs here.
+/// Creates a dead letter topic before its first record. Startup creates only those for topics that typed listeners
+/// name, so this class covers topic patterns, assigned partitions and untyped listeners.
 ///
 /// Thread-safety: any thread.
 public final class DeadLetterTopics {
@@ -28,7 +28,7 @@ public final class DeadLetterTopics {
         this.defaults = defaults;
     }
 
-    /// Only logs a failure, because the user may be allowed to write the topic all the same.
+    /// Creates the topic if it is missing. Only logs a failure, as the user may still be allowed to write it.
     public void createIfMissing(String name) {
         if (known.contains(name)) {
             return;

@@ -10,15 +10,15 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.TopicConfig;
 
-/// The topics that the listeners look after.
+/// The topics that the listeners create, and recreate after a deletion.
 ///
-/// @param topics       each with the settings that it is created with
-/// @param keptForGood  dead letter topics that get an unlimited retention even if they exist
+/// @param topics the topics, with the settings to create them with
+/// @param keptForGood dead letter topics that get unlimited retention even if they already exist
 public record RequiredTopics(Collection<NewTopic> topics, List<String> keptForGood) {
-    /// As a retention: a dead letter waits for an operator, however long that takes.
+    /// The `retention.ms` for unlimited retention. A dead letter must stay until an operator handles it.
     static final String FOR_GOOD = "-1";
 
-    /// @param declared the application's beans; they have precedence over `defaults`
+    /// @param declared the application's `NewTopic` beans, which take precedence over `defaults`
     public static RequiredTopics of(
             AclCheck acls, Stream<NewTopic> declared, Function<String, NewTopic> defaults, boolean keepDeadLetters) {
         var byName = new LinkedHashMap<String, NewTopic>();

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Creates the topics of an application as soon as a broker can be reached, however long that takes, and checks that it
-/// may use them. Logs why it waits: no broker answers, a refused login, a missing ACL.
+/// Waits indefinitely for a broker, creates an application's topics, and checks its authorization for them. Logs the
+/// reason while it waits: no broker responds, the login is rejected, or an ACL is missing.
 ///
 /// Thread-safety: none.
 public final class TopicProvisioner {
@@ -40,7 +40,7 @@ public final class TopicProvisioner {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /// A process that starts on a busy machine misses its time limit now and then, through no fault of the cluster.
+    /// Number of timeouts that are not reported: a process that starts on a busy machine can cause them itself.
     private static final int TIMEOUTS_OF_A_START = 3;
 
     private final String cluster;
@@ -51,8 +51,8 @@ public final class TopicProvisioner {
     private final MeterRegistry meters;
     private int timeouts;
 
-    /// @param cluster its address, for the log
-    /// @param meters  counts in `highwater.topics.recreated` the topics that had vanished
+    /// @param cluster the cluster's address, for log messages
+    /// @param meters the registry for the counter `highwater.topics.recreated`
     public TopicProvisioner(
             String cluster,
             Map<String, Object> adminSettings,
@@ -68,7 +68,7 @@ public final class TopicProvisioner {
         this.meters = meters;
     }
 
-    /// Returns when every topic exists and may be used.
+    /// Blocks until every topic exists, and the application is authorized for it.
     public void await() throws InterruptedException {
         while (!needed.topics().isEmpty() && !isReady()) {
             Thread.sleep(PAUSE);
@@ -76,7 +76,7 @@ public final class TopicProvisioner {
         outages.up();
     }
 
-    /// Creates the topics again that were deleted since, with their settings, and says so: their records are gone.
+    /// Recreates deleted topics with their settings, and logs an error, because their records are lost.
     public void restoreDeleted() throws InterruptedException {
         if (needed.topics().isEmpty()) {
             return;
@@ -89,14 +89,14 @@ public final class TopicProvisioner {
                         .log("the topic {} was deleted; it exists again, without its records", topic);
             }
         } catch (ExecutionException | KafkaException e) {
-            // The consumers' connections tell of a broker that is down.
+            // A broker outage is reported through the consumers' connections.
             if (!(e.getCause() instanceof TimeoutException)) {
                 LOG.atWarn().log("could not check the topics: {}", Complaint.of(e, cluster, protocol()));
             }
         }
     }
 
-    /// A client for every attempt: there can be none while the broker's name does not resolve.
+    /// Makes one attempt with a new client, as none can be created while the broker's host name does not resolve.
     private boolean isReady() throws InterruptedException {
         try (var admin = Admin.create(adminSettings)) {
             createMissing(admin, needed.topics());
@@ -111,7 +111,7 @@ public final class TopicProvisioner {
             }
             return true;
         } catch (ExecutionException e) {
-            // A cluster's nodes hear of a new topic one after the other: nothing to report.
+            // The metadata of a new topic takes a moment to reach all brokers, which is not worth reporting.
             if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
                 report(e);
             }
@@ -122,9 +122,7 @@ public final class TopicProvisioner {
         }
     }
 
-    /// Where a cluster's owner has made the topics, no ACL to create them is needed.
-    ///
-    /// @return those that this call has created
+    /// Creates only the missing topics, so that existing ones need no ACL for creation. Returns the created names.
     static List<String> createMissing(Admin admin, Collection<NewTopic> topics)
             throws ExecutionException, InterruptedException {
         Set<String> there = admin.listTopics().names().get();
@@ -144,10 +142,10 @@ public final class TopicProvisioner {
         return created;
     }
 
-    /// A retention that somebody has set for this very topic stays.
+    /// Sets unlimited retention, unless the topic has a retention setting of its own.
     private static void keepForGood(Admin admin, String name) throws ExecutionException, InterruptedException {
         var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
-        var level = Level.INFO; // A user that may not look does not know whether anything is wrong.
+        var level = Level.INFO; // If the user cannot read the config, the retention may well be correct.
         try {
             var settings = Objects.requireNonNull(
                     admin.describeConfigs(List.of(topic)).all().get().get(topic));
@@ -186,7 +184,7 @@ public final class TopicProvisioner {
         return String.valueOf(adminSettings.getOrDefault(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "PLAINTEXT"));
     }
 
-    /// Settings of an admin client that gives up early enough to say what it waits for.
+    /// Returns admin client settings with short timeouts, so that the reason for a delay is reported promptly.
     public static Map<String, Object> impatient(Map<String, Object> settings) {
         var copy = new HashMap<>(settings);
         copy.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 5_000);

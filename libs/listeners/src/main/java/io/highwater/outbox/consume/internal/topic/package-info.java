@@ -1,4 +1,4 @@
-/// Creates the topics of the listeners, and checks that they may be used.
+/// Creates the topics of the listeners, and checks their ACLs.
 @NullMarked
 package io.highwater.outbox.consume.internal.topic;
 

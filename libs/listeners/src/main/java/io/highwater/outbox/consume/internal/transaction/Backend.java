@@ -10,15 +10,15 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The process of PostgreSQL that serves a connection. It notices a closed socket only between statements, and until
-/// then keeps the rows of the inbox locked against the next attempt.
+/// The PostgreSQL process that serves a connection. It detects a closed socket only between statements, and until then
+/// keeps the inbox rows locked, which blocks the next attempt.
 ///
-/// @param connection      the driver's own, not the pool's
-/// @param socketTimeoutMs 0 without one
+/// @param connection the driver's physical connection, not the pool's proxy
+/// @param socketTimeoutMs the socket timeout, or 0 if there is none
 public record Backend(Connection connection, int pid, int socketTimeoutMs) {
     private static final Logger LOG = LoggerFactory.getLogger(Backend.class);
 
-    /// Takes no round trip.
+    /// Identifies the backend of a pooled connection, without a round trip.
     public static Backend of(Connection pooled) {
         try {
             var driver = pooled.unwrap(PGConnection.class);
@@ -29,11 +29,11 @@ public record Backend(Connection connection, int pid, int socketTimeoutMs) {
         }
     }
 
-    /// Ends its transaction, from any thread.
+    /// Cancels the running statement and closes the connection, which ends the transaction. Any thread may call it.
     public void abort() {
         try {
             var protocol = connection.unwrap(BaseConnection.class).getQueryExecutor();
-            protocol.sendQueryCancel(); // A pooler passes it on only while the connection is open.
+            protocol.sendQueryCancel(); // A pooler forwards the cancel only while the connection is open.
             connection.abort(Runnable::run);
             protocol.sendQueryCancel(); // The next statement may have begun in between.
         } catch (SQLException e) { // closed already
@@ -41,8 +41,8 @@ public record Backend(Connection connection, int pid, int socketTimeoutMs) {
         }
     }
 
-    /// Cancels a statement that the driver has given up at its socket time-out. The age rules out another process with
-    /// the same id, and a commit that waits for a replica must go on waiting.
+    /// Cancels a statement that the driver has abandoned at its socket timeout. The transaction's age rules out
+    /// another process with the same pid. A commit that waits for a synchronous replica must not be cancelled.
     void cancelAbandonedStatement(JdbcClient jdbc) {
         try {
             if (socketTimeoutMs > 0 && connection.isClosed()) {
@@ -56,7 +56,7 @@ public record Backend(Connection connection, int pid, int socketTimeoutMs) {
                         .query()
                         .listOfRows();
             }
-        } catch (SQLException | DataAccessException e) { // an outage, which the caller finds out
+        } catch (SQLException | DataAccessException e) { // an outage, which the caller detects
             LOG.atDebug().setCause(e).log("could not cancel the statement of a handler");
         }
     }

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.TransactionTimedOutException;
 
-/// The time limit of each handler. Spring's own is checked only by statements, so a handler that hangs
-/// elsewhere would keep its rows of the inbox locked against the next owner of its partition.
+/// Enforces the timeout of each handler. Spring's transaction timeout is checked only by SQL statements, so a handler
+/// that hangs elsewhere would keep its inbox rows locked, and block the next owner of its partition.
 ///
 /// Thread-safety: any thread.
 public final class HandlerTimeout {
@@ -27,21 +27,21 @@ public final class HandlerTimeout {
     private final LongSupplier nowNs;
     private final Map<Thread, Run> runs = new ConcurrentHashMap<>();
 
-    /// @param limit null to only report slow handlers
+    /// @param limit the handler timeout; null to only report slow handlers
     public HandlerTimeout(@Nullable Duration limit, LongSupplier nowNs) {
         this.limit = Objects.requireNonNullElse(limit, WARN_AFTER);
         this.aborts = limit != null;
         this.nowNs = nowNs;
     }
 
-    /// Starts the time of the current thread, which also closes the result.
+    /// Starts the timeout for the current thread, which must also close the result.
     Run begin(String group, String subject) {
         var run = new Run(group, subject);
         runs.put(run.thread, run);
         return run;
     }
 
-    /// The one that the current thread has begun.
+    /// Returns the run that the current thread has begun.
     Run current() {
         return Objects.requireNonNull(runs.get(Thread.currentThread()));
     }
@@ -51,9 +51,9 @@ public final class HandlerTimeout {
         return runs.isEmpty();
     }
 
-    /// Applies the limit to work outside of a transaction.
+    /// Applies the timeout to work outside a transaction.
     ///
-    /// @param subject what runs, for health and errors
+    /// @param subject a description of the work, for health details and error messages
     /// @throws TransactionTimedOutException after an abort, whatever the work has returned or thrown
     public <T> T call(String group, String subject, Supplier<T> work) {
         var run = begin(group, subject);
@@ -64,9 +64,9 @@ public final class HandlerTimeout {
         }
     }
 
-    /// If a thread is past the limit, ends its transaction and interrupts it.
+    /// Aborts the transaction of a thread that has exceeded the timeout, and interrupts the thread.
     ///
-    /// @return whether it is
+    /// @return whether it was aborted. Without a configured timeout, only a warning is logged
     public boolean abortIfOverdue(Thread thread) {
         var run = runs.get(thread);
         if (run == null || !run.hasTaken(limit)) {
@@ -79,7 +79,7 @@ public final class HandlerTimeout {
         return false;
     }
 
-    /// Handlers that have used a tenth of their time.
+    /// Describes the handlers that have used a tenth of the timeout.
     public List<String> slow() {
         return runs.values().stream()
                 .filter(run -> run.hasTaken(limit.dividedBy(10)))
@@ -87,7 +87,7 @@ public final class HandlerTimeout {
                 .toList();
     }
 
-    /// Handlers that are past the limit and have not returned, by group.
+    /// Describes, by group, the handlers that have exceeded the timeout and have not returned.
     public Map<String, String> hanging() {
         return runs.values().stream()
                 .filter(run -> aborts && run.hasTaken(limit))
@@ -95,7 +95,7 @@ public final class HandlerTimeout {
                         run -> run.group, run -> "a handler hangs: " + run.describe(), (one, other) -> one));
     }
 
-    /// One transaction or call. Its lock keeps an abort from hitting what thread and connection do next.
+    /// One timed transaction or call. Its lock keeps an abort from hitting later work of the thread or connection.
     final class Run implements AutoCloseable {
         private final Thread thread = Thread.currentThread();
         private volatile long startNs = nowNs.getAsLong();
@@ -111,7 +111,7 @@ public final class HandlerTimeout {
             this.subject = subject;
         }
 
-        /// Starts the time anew, unless it has already run out.
+        /// Restarts the timeout, unless the run has already been aborted.
         synchronized void restart(String next) {
             if (timedOut == null) {
                 subject = next;
@@ -123,7 +123,7 @@ public final class HandlerTimeout {
             backend = next;
         }
 
-        /// After an abort, whatever else is thrown is only its consequence.
+        /// Throws the timeout after an abort. Any other exception is then only a consequence of the abort.
         synchronized void throwIfAborted() {
             if (timedOut != null) {
                 throw timedOut;
@@ -135,7 +135,7 @@ public final class HandlerTimeout {
             closed = true;
             runs.remove(thread);
             if (timedOut != null) {
-                Thread.interrupted(); // The consumer must not take it for a request to stop.
+                Thread.interrupted(); // The consumer must not mistake the interrupt for a request to stop.
             }
         }
 

@@ -17,8 +17,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// The transactions in which handlers run. Whatever a handler catches, throws or waits for, the caller learns whether
-/// its work is committed.
+/// Runs handlers in database transactions. Whatever a handler catches, throws or waits for, the caller reliably learns
+/// whether its work was committed.
 ///
 /// Thread-safety: any thread.
 public final class ListenerTransactions {
@@ -46,12 +46,12 @@ public final class ListenerTransactions {
         return timeout;
     }
 
-    /// @throws SetupException unless the manager's transactions are of the inbox's database
+    /// @throws SetupException if the transaction manager does not manage the inbox's data source
     public void checkManager() {
         transactions.executeWithoutResult(transaction -> requireOwnTransaction());
     }
 
-    /// Otherwise the inbox would keep a message whose handler is rolled back.
+    /// Requires a transaction on the inbox's data source, or an inbox row would survive its handler's rollback.
     private void requireOwnTransaction() {
         if (!guard.isOwnTransaction()) {
             throw new SetupException("The primary transaction manager is not that of the primary data source:"
@@ -59,9 +59,9 @@ public final class ListenerTransactions {
         }
     }
 
-    /// Throws unless the transaction is known to be committed, or `work` has asked for the rollback.
+    /// Runs `work` in a transaction. Throws unless the commit is certain, or `work` has requested the rollback.
     ///
-    /// @param subject what it works on, for health and errors
+    /// @param subject a description of the work, for health details and error messages
     public void execute(String group, String subject, Consumer<TransactionStatus> work) {
         var run = timeout.begin(group, subject);
         var completion = new Completion(run);
@@ -89,9 +89,9 @@ public final class ListenerTransactions {
         }
     }
 
-    /// Gives the next handler of the current transaction the whole time limit, and the same to its callbacks.
+    /// Restarts the timeout for the current transaction's next handler, and again for its callbacks.
     ///
-    /// @param subject what it works on, for health and errors
+    /// @param subject a description of the work, for health details and error messages
     public void beginHandler(String subject) {
         var run = timeout.current();
         run.restart(subject);
@@ -99,7 +99,7 @@ public final class ListenerTransactions {
         TransactionSynchronizationManager.registerSynchronization(new TimeoutRestart(run, subject));
     }
 
-    /// Spring calls synchronizations in the order of their registration, so this one precedes those of its handler.
+    /// Restarts the timeout before a handler's synchronizations, as Spring calls them in the order of registration.
     private record TimeoutRestart(HandlerTimeout.Run run, String subject) implements TransactionSynchronization {
         @Override
         public void beforeCommit(boolean readOnly) {

@@ -1,4 +1,4 @@
-/// The transaction in which handlers run, and its time limit.
+/// The transactions in which handlers run, and the handler timeout.
 @NullMarked
 package io.highwater.outbox.consume.internal.transaction;
 

@@ -14,7 +14,7 @@ class RecordIdsTest {
         long eventId;
     }
 
-    /// As Protobuf generates an `optional` field.
+    /// Has the accessors that Protobuf generates for an `optional` field.
     record WithPresence(long getEventId, boolean hasEventId) {}
 
     @Test

@@ -52,7 +52,7 @@ class ValueDeserializerTest {
         assertFailure(cause, UndecodableMessageException.class);
     }
 
-    /// Also behind Spring's wrapper, which returns null for a failure.
+    /// Checks the failure both directly and through `ErrorHandlingDeserializer`, which returns null for it.
     private static void assertFailure(Exception cause, Class<?> expected) {
         Deserializer<Object> failing = (_, _) -> {
             throw new SerializationException("failed", cause);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.kafka.core.KafkaTemplate;
 
 class DeadLetterRecovererTest {
-    /// The consumer's request would wait behind its fetch, for `fetch.max.wait.ms`.
+    /// A metadata request of the consumer would wait behind its fetch, for `fetch.max.wait.ms`.
     @ParameterizedTest
     @CsvSource({"0, 0", "5,"})
     void theProducerSaysWhetherADeadLetterCanKeepItsPartition(int original, Integer expected) {

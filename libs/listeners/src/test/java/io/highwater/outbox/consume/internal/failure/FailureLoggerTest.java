@@ -12,7 +12,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 @ExtendWith(OutputCaptureExtension.class)
 class FailureLoggerTest {
-    /// Most patterns print no key-value pairs, and most lines have no stack trace.
+    /// Most log patterns print no key-value pairs, and most log lines have no stack trace.
     @Test
     void eachAttemptHasItsReasonInItsMessage(CapturedOutput output) {
         var log = new FailureLogger(new OutageLog("the database"), new SimpleMeterRegistry());

@@ -34,14 +34,14 @@ import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
 import org.springframework.util.Assert;
 import org.springframework.util.backoff.FixedBackOff;
 
-/// The test is the container, on a clock of its own.
+/// The test acts as the listener container, with a simulated clock.
 class RetryingConsumerTest {
     private static final TopicPartition FIRST = new TopicPartition("notes", 0);
     private static final TopicPartition SECOND = new TopicPartition("notes", 1);
     private static final List<TopicPartition> BOTH = List.of(FIRST, SECOND);
     private static final int POLL_RECORDS = 10;
 
-    /// Room for 50 records.
+    /// Capacity for 50 records.
     private static final int BUFFER_BYTES = 30_000;
 
     private final Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> logs =
@@ -53,7 +53,7 @@ class RetryingConsumerTest {
     private final RetryQueues queues = new RetryQueues(BUFFER_BYTES, () -> nowMs.get() * 1_000_000);
     private boolean handlesSingleRecords;
 
-    /// After so many calls of the handler, a batch ends early.
+    /// The number of handler calls after which a batch ends early.
     private int maxCalls = Integer.MAX_VALUE;
 
     private long callMs;
@@ -298,7 +298,7 @@ class RetryingConsumerTest {
         return started;
     }
 
-    /// An eager rebalance whose commit has failed.
+    /// Simulates an eager rebalance whose commit has failed.
     private void assign(Consumer<?, ?> member, List<TopicPartition> partitions) {
         rebalances.onPartitionsRevoked(member.assignment());
         member.assign(partitions);
@@ -341,7 +341,7 @@ class RetryingConsumerTest {
             rebalances = listener;
         }
 
-        /// With the exception of the real client.
+        /// Throws for an unassigned partition, like the real client.
         @Override
         public synchronized long position(TopicPartition partition, Duration timeout) {
             Assert.state(assignment().contains(partition), "not assigned");

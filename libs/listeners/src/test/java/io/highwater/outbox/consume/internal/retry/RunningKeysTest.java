@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The test is both the consumer and the workers of a [RetryQueue], on a clock of its own.
+/// The test acts as both the consumer and the workers of a [RetryQueue], with a simulated clock.
 class RunningKeysTest {
     private static final TopicPartition PARTITION = new TopicPartition("notes", 0);
     private static final int POLL_RECORDS = 5;
@@ -99,7 +99,7 @@ class RunningKeysTest {
         }
     }
 
-    /// If none is finished, the first has failed.
+    /// Ends a key's run. A `finishedCount` of 0 means that the first record has failed.
     private void end(List<ConsumerRecord<?, ?>> records, int finishedCount) {
         for (var record : records.subList(0, finishedCount)) {
             assertThat(LongStream.range(0, record.offset()))

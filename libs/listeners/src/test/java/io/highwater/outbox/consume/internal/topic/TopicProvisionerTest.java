@@ -20,8 +20,7 @@ class TopicProvisionerTest {
             new OutageLog("the broker"),
             new SimpleMeterRegistry());
 
-    /// The client itself cannot be made then, which is no reason to stop waiting: only the interruption
-    /// ends it.
+    /// The admin client cannot be created for such a host name, but only an interrupt may end the wait.
     @Test
     void aNameThatDoesNotResolveIsWaitedForAsAnAbsentBrokerIs() {
         Thread.currentThread().interrupt();
