@@ -30,7 +30,7 @@
   </dependencies>
 
   <profiles>
-    <!-- A profile, because it takes minutes and needs an idle machine. Other builds only compile this module. -->
+    <!-- The benchmark is in a profile, because it takes minutes and needs an idle machine. Other builds only compile this module. -->
     <profile>
       <id>listener-benchmark</id>
       <properties>

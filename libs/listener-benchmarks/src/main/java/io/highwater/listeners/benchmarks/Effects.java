@@ -3,11 +3,11 @@ package io.highwater.listeners.benchmarks;
 import java.time.Duration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The rows that the handler writes.
+/// Queries the table `effect`, into which the handler inserts a row for each task.
 record Effects(JdbcClient jdbc) {
     private static final Duration PERIOD = Duration.ofMillis(500);
 
-    /// Longer than spring-kafka needs to repeat a whole poll.
+    /// Timeout without progress. It is longer than spring-kafka needs to repeat a whole poll.
     private static final Duration STANDSTILL = Duration.ofMinutes(1);
 
     void reset() {
@@ -17,7 +17,7 @@ record Effects(JdbcClient jdbc) {
             """).update();
     }
 
-    /// Returns false if no further task takes effect before there are so many.
+    /// Waits until `count` tasks have a row. Returns false if progress stops before that.
     boolean awaitTasks(long count) throws InterruptedException {
         var unchanged = Duration.ZERO;
         for (var done = tasks(); done < count; ) {
@@ -32,14 +32,14 @@ record Effects(JdbcClient jdbc) {
         return true;
     }
 
-    /// Rows per second, between these two rows.
+    /// Returns the rows per second between the two row numbers.
     double rate(long first, long last) {
         return jdbc.sql("""
             SELECT (count(*) - 1) / extract(epoch FROM max(at) - min(at)) FROM effect WHERE place BETWEEN ? AND ?\
             """).params(first, last).query(Double.class).single();
     }
 
-    /// Those that have at least one row.
+    /// Counts the tasks that have at least one row.
     long tasks() {
         return count("SELECT count(DISTINCT number) FROM effect");
     }
@@ -48,7 +48,7 @@ record Effects(JdbcClient jdbc) {
         return count("SELECT count(*) - count(DISTINCT number) FROM effect");
     }
 
-    /// Rows, also doubled ones, that follow the row of a later task of their key.
+    /// Counts the rows, including duplicates, that follow the row of a later task with the same key.
     long reordered() {
         return count("""
             SELECT count(*) FROM (SELECT number, max(number) OVER (PARTITION BY key ORDER BY place) AS latest FROM effect)

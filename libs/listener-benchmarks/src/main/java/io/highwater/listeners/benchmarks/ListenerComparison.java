@@ -27,8 +27,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Lets each contestant work off a backlog in one partition. The first third is the warm-up, the second gives the rate,
-/// and in the last the application is killed three times.
+/// Runs each contestant on a backlog in one partition. The first third is the warm-up, the second measures the rate,
+/// and during the last the application is killed three times.
 ///
 /// Arguments: the number of rounds, and optionally the names of contestants.
 public record ListenerComparison(String servers, Database database, Figures figures) {
@@ -40,7 +40,7 @@ public record ListenerComparison(String servers, Database database, Figures figu
         PARALLEL_CONSUMER(36_000),
         SPRING_KAFKA(1_800);
 
-        /// About a minute's work.
+        /// Size of the backlog, which takes about a minute to process.
         private final int tasks;
 
         Contestant(int tasks) {
@@ -102,7 +102,7 @@ public record ListenerComparison(String servers, Database database, Figures figu
         figures.add(round, name, "reordered rows", (double) effects.reordered());
     }
 
-    /// A row is only lost if the group has gone past its task. The group has the name of its topic.
+    /// Returns the offset of the group named after the topic. A missing row counts as lost only below this offset.
     private long committedOffset(String topic) throws ExecutionException, InterruptedException {
         try (var admin = Admin.create(Map.of("bootstrap.servers", servers))) {
             return admin.listConsumerGroupOffsets(topic).partitionsToOffsetAndMetadata().get().values().stream()

@@ -19,7 +19,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The three ways to read tasks. Their handler is the same.
+/// Consumes tasks with one handler, through a typed listener, plain spring-kafka or parallel-consumer.
 @SpringBootApplication
 public class TaskApplication {
     private static final Duration WAIT = Duration.ofMillis(50);
