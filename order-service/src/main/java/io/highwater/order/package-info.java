@@ -1,4 +1,4 @@
-/// The order service: takes orders over REST, publishes their events, and executes the commands of sagas.
+/// The order service: accepts orders over REST, publishes their events, and executes saga commands.
 @NullMarked
 package io.highwater.order;
 

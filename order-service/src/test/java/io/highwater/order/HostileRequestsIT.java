@@ -15,8 +15,8 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/// Requests that no well-behaved client sends, byte by byte over a socket. The servlet container refuses most of them
-/// itself, in the same form as the controllers.
+/// Tests malformed requests, written to a raw socket. The servlet container rejects most of them itself, in the same
+/// response format as the controllers.
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "highwater.bootstrap-servers=localhost:1")
 @Tag("full")
 class HostileRequestsIT {

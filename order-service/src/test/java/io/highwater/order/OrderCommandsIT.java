@@ -35,7 +35,7 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The saga's commands, over a broker. Events are what lies in the outbox.
+/// Tests the saga's commands through a broker. Events are read from the outbox.
 @SpringBootTest
 @Tag("full")
 class OrderCommandsIT {
@@ -118,7 +118,7 @@ class OrderCommandsIT {
 
     @Test
     void aChangeReadsEachTableOnceAndWritesWhatIsNew(@Autowired OrderCommandHandler commandHandler) {
-        // order, lines, history; order, history, outbox
+        // Reads order, lines and history; writes order, history and outbox.
         assertThat(Statements.of(() -> commandHandler.confirm(id))).hasSize(6);
         assertThat(Statements.of(() -> commandHandler.ship(id))).hasSize(6);
     }

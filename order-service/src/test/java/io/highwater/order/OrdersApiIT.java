@@ -33,7 +33,7 @@ import org.springframework.web.client.RestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The REST side, with a real database and no broker: orders are taken while it is down.
+/// Tests the REST API with a real database and no broker, because orders are accepted while the broker is down.
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "highwater.bootstrap-servers=localhost:1")
 class OrdersApiIT {
     static {
@@ -89,7 +89,7 @@ class OrdersApiIT {
         assertThat(payload.at("/lines/1/unitPriceCents").asLong()).isEqualTo(4999);
     }
 
-    /// As editors save a file that is sent with `curl --data-binary @order.json`.
+    /// Editors may add a byte order mark to a file that is sent with `curl --data-binary @order.json`.
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aBodyMayBeginWithAByteOrderMark(String charset) {
@@ -191,7 +191,7 @@ class OrdersApiIT {
     void theMigrationGivesStoredKeysToTheirCustomers(@Autowired TransactionTemplate transactions) {
         var owner = transactions.execute(transaction -> {
             transaction.setRollbackOnly();
-            // In this transaction it hides the real table.
+            // The temporary table shadows the real one in this transaction.
             jdbc.sql("""
                 CREATE TEMPORARY TABLE idempotency_key (key varchar(200) PRIMARY KEY, response text);
                 INSERT INTO idempotency_key VALUES ('k', '{"orderId": "1", "userId": "alice"}')\

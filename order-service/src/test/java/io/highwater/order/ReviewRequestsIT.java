@@ -16,7 +16,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.annotation.DirtiesContext;
 
-/// The request for a review, up to the outbox. The test plays the saga.
+/// Tests review requests up to the outbox. The test simulates the saga.
 @SpringBootTest(properties = {"highwater.bootstrap-servers=localhost:1", "highwater.reviews.enabled=true"})
 @DirtiesContext
 @Tag("full")

@@ -24,7 +24,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.web.client.RestClient;
 
-/// With a collector configured, the spans of a request go there as OTLP.
+/// Tests that a request's spans are exported over OTLP to a configured collector.
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "highwater.bootstrap-servers=localhost:1")
 @Tag("full")
 class TraceExportIT {
@@ -66,7 +66,7 @@ class TraceExportIT {
 
         await().atMost(Duration.ofMinutes(2))
                 .untilAsserted(() -> assertThat(RECEIVED).anySatisfy(spans -> {
-                    // Protobuf writes the id as its 16 bytes, and names as they are.
+                    // Protobuf encodes the trace id as 16 raw bytes, and names as plain strings.
                     assertThat(HexFormat.of().formatHex(spans)).contains(TRACE);
                     assertThat(new String(spans, StandardCharsets.ISO_8859_1)).contains("order-service", "/orders");
                 }));

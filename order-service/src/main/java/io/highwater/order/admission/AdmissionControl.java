@@ -13,17 +13,17 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Decides whether a new order is taken. Below the [OpenOrderLimit] each one is, and at the limit those that get a
-/// token of the [TokenBucket]. It then passes the [PlacementBulkhead].
+/// Decides whether a new order is admitted. Below the [OpenOrderLimit] every order is, and at the limit only an order
+/// that gets a token from the [TokenBucket]. An admitted order then passes the [PlacementBulkhead].
 ///
 /// Thread-safety: any thread.
 @Component
 @EnableConfigurationProperties(AdmissionSettings.class)
 public class AdmissionControl {
-    /// An older order that is still open waits for a repair or an operator. It must not use up the limit for ever.
+    /// Maximum age of counted orders. Older ones need a repair or an operator, and must not exhaust the limit.
     private static final Duration COUNTED_FOR = Duration.ofMinutes(15);
 
-    /// Far from the limit, a count every two seconds is enough.
+    /// Refreshes per count while far below the limit, where a count every two seconds is enough.
     private static final int IDLE_REFRESHES_PER_COUNT = 4;
 
     private final AdmissionSettings settings;
@@ -55,10 +55,10 @@ public class AdmissionControl {
                 .register(meters);
     }
 
-    /// Runs `placement`, or throws an exception that Spring MVC answers with `503`. To be called outside of a
+    /// Runs `placement`, or throws an exception that Spring MVC maps to `503`. Must be called outside a
     /// transaction.
     ///
-    /// @param isRepeated whether the request has a stored answer; asked only before a refusal
+    /// @param isRepeated whether the request has a stored response; evaluated only before a refusal
     public <T> T admit(BooleanSupplier isRepeated, Supplier<T> placement) {
         if (!settings.enabled()) {
             return placement.get();
@@ -79,7 +79,7 @@ public class AdmissionControl {
         throw refusal("the limit of " + settings.maxOpenOrders() + " open orders is reached");
     }
 
-    /// Keeps the last count while the database is down.
+    /// Recounts the open orders. Keeps the last count while the database is down.
     @Scheduled(fixedDelayString = "500ms")
     synchronized void refresh() {
         monitor.endIfQuiet();

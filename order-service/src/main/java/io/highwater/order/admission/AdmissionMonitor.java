@@ -11,13 +11,13 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/// Reports refused orders: by a counter, by a log line each when an overload begins and ends, and between the two by
-/// the status `REFUSING` of the health component `admission`. The service itself stays up and ready.
+/// Reports refused orders with a counter, and logs when an overload begins and ends. During an overload, the health
+/// component `admission` has the status `REFUSING`. The service itself stays up and ready.
 ///
 /// Thread-safety: any thread.
 @Component("admissionHealthIndicator")
 class AdmissionMonitor implements HealthIndicator {
-    /// During an overload, taken and refused orders alternate. It has ended after so long without a refusal.
+    /// Time without a refusal that ends an overload, during which admitted and refused orders alternate.
     static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionMonitor.class);

@@ -3,12 +3,12 @@ package io.highwater.order.admission;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Settings of admission control. Give all instances the same.
+/// Settings of admission control. Use the same values on all instances.
 ///
 /// @param enabled       Whether orders are refused under overload.
-/// @param maxOpenOrders Open orders of all instances from which new ones are taken only as others end.
-/// @param minRate       Orders a second that all instances together take above that limit. Keep it below what the
-///                      platform ships.
+/// @param maxOpenOrders Limit of open orders across all instances. At the limit, new orders are admitted as others end.
+/// @param minRate       Orders per second that all instances together admit above that limit. Keep it below the rate at
+///     which the platform ships orders.
 @ConfigurationProperties("highwater.order.admission")
 record AdmissionSettings(
         @DefaultValue("true") boolean enabled,

@@ -2,10 +2,10 @@ package io.highwater.order.admission;
 
 import java.util.function.LongSupplier;
 
-/// Estimates the open orders between two counts: those that were counted, and those that this instance has let in
-/// and the count may have missed. Orders of other instances show with the next count. Pure: no I/O and no clock.
+/// Estimates the number of open orders as the last count plus the orders that this instance has admitted and the count
+/// may have missed. Orders of other instances appear with the next count. Pure: no I/O and no clock.
 ///
-/// Thread-safety: any thread; one at a time recounts.
+/// Thread-safety: any thread, but only one at a time may recount.
 final class OpenOrderLimit {
     private final int max;
     private long counted;
@@ -17,7 +17,7 @@ final class OpenOrderLimit {
         this.max = max;
     }
 
-    /// Whether there is room for an order. If so, [#endPlacement] must follow.
+    /// Admits an order if the estimate is below the limit. If it returns true, [#endPlacement] must follow.
     synchronized boolean tryBeginPlacement() {
         if (estimate() >= max) {
             return false;
@@ -26,12 +26,12 @@ final class OpenOrderLimit {
         return true;
     }
 
-    /// The order is committed, or has failed.
+    /// Records that an admitted order was committed or has failed.
     synchronized void endPlacement() {
         ended++;
     }
 
-    /// @param count may be slow; orders are placed meanwhile
+    /// @param count queries the number of open orders; runs without the lock, so it may be slow
     void recount(LongSupplier count) {
         long endedBefore;
         synchronized (this) {
@@ -48,7 +48,7 @@ final class OpenOrderLimit {
         return counted;
     }
 
-    /// Whether even ten such instances would stay below the limit without a new count.
+    /// Returns whether the estimate is so low that ten such instances would stay below the limit.
     synchronized boolean isFarAway() {
         return estimate() < max / 10;
     }

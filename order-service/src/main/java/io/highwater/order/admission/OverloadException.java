@@ -4,7 +4,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.ErrorResponseException;
 
-/// The order is not taken now, and nothing was stored: `503` with `Retry-After`.
+/// Refuses an order under overload, with `503` and `Retry-After`. Nothing was stored.
 @SuppressWarnings("serial")
 final class OverloadException extends ErrorResponseException {
     private static final String RETRY_AFTER_SECONDS = "2";

@@ -10,22 +10,23 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/// Gives new orders half of the connections to the database. A burst waits here in its order, while reads and the
-/// orders that are ending use the other half.
+/// Limits new orders to half of the database connections. A burst queues here in arrival order, while reads and orders
+/// in progress use the other half.
 ///
-/// In an outage requests skip the queue: they fail side by side, and do not use up Tomcat's connections.
+/// During a database outage requests bypass the queue, so they fail in parallel and do not exhaust Tomcat's
+/// connections.
 ///
 /// Thread-safety: any thread.
 final class PlacementBulkhead {
     static final Duration OUTAGE_AFTER = Duration.ofSeconds(5);
 
-    /// Enough for all 200 connections of Tomcat, at five orders a second.
+    /// Queue timeout, long enough to serve all 200 Tomcat connections at five orders a second.
     private static final Duration MAX_WAIT = Duration.ofSeconds(40);
 
     private final Bulkhead bulkhead;
     private final InstantSource clock;
 
-    /// When the first order came that the database has not answered; the end of time after each answer.
+    /// Arrival time of the first order since the database last responded; `Instant.MAX` after each response.
     private final AtomicReference<Instant> unansweredSince = new AtomicReference<>(Instant.MAX);
 
     PlacementBulkhead(int connections, InstantSource clock) {
@@ -38,7 +39,7 @@ final class PlacementBulkhead {
                         .build());
     }
 
-    /// @throws BulkheadFullException if its turn has not come in time
+    /// @throws BulkheadFullException if no permit becomes available in time
     <T> T execute(Supplier<T> placement) {
         unansweredSince.compareAndSet(Instant.MAX, clock.instant());
         if (!isOutage()) {

@@ -4,13 +4,13 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Admits a minimum rate of orders. It is a row in the database, because a rate limiter in each instance would let more
-/// orders in with each instance. It saves up the tokens of ten seconds, because orders do not come evenly.
+/// A token bucket that admits a minimum rate of orders. It is a database row, so that the rate does not grow with the
+/// number of instances. It holds up to ten seconds' worth of tokens, because orders arrive unevenly.
 ///
 /// Thread-safety: any thread.
 @Component
 class TokenBucket {
-    /// A time in the future means that the server's clock was set back.
+    /// Takes a token. An `empty_at` in the future means that the server's clock was set back.
     private static final String TAKE = """
         UPDATE admission_bucket
         SET empty_at = least(
@@ -22,7 +22,7 @@ class TokenBucket {
     private final JdbcClient jdbc;
     private final int perSecond;
 
-    /// Spares the database a statement for each refusal.
+    /// Earliest time of the next query after a refusal, so that not every refusal costs a statement.
     private volatile long askAgainNs = System.nanoTime();
 
     TokenBucket(JdbcClient jdbc, AdmissionSettings settings) {
@@ -30,7 +30,7 @@ class TokenBucket {
         this.perSecond = settings.minRate();
     }
 
-    /// To be called outside of a transaction, which would keep the row locked.
+    /// Takes a token if there is one. Call it outside a transaction, which would keep the row locked.
     boolean tryTake() {
         long nowNs = System.nanoTime();
         if (perSecond == 0 || nowNs - askAgainNs < 0) {

@@ -1,4 +1,4 @@
-/// Admission control: refuses new orders while the platform has more than it can work on.
+/// Admission control, which refuses new orders while the platform is overloaded.
 @NullMarked
 package io.highwater.order.admission;
 

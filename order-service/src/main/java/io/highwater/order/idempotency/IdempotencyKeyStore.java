@@ -6,10 +6,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Remembers the answers to requests that carried a key, in the transaction that did the work.
+/// Stores the responses to requests with an idempotency key, in the transaction that executes the request.
 @Component
 public class IdempotencyKeyStore {
-    /// A row without a user is from an instance of an earlier release. Its fingerprint covers the user.
+    /// Finds a key. Instances of earlier releases write rows without a user, which the fingerprint covers.
     private static final String FIND = """
         SELECT fingerprint, response FROM idempotency_key
         WHERE key = :key AND (user_id = :userId OR (user_id = '' AND fingerprint = :fingerprint))
@@ -28,14 +28,14 @@ public class IdempotencyKeyStore {
         this.jdbc = jdbc;
     }
 
-    /// Runs `action` the first time a customer sends a key, and returns its stored answer from then on. The keys of
-    /// different customers have nothing to do with each other.
+    /// Runs `action` the first time a customer sends a key, and returns the stored response from then on. Keys are
+    /// scoped to the customer.
     ///
-    /// Two requests with the same key at the same time: the second waits for the first. When `action` throws,
-    /// nothing is remembered and the key can be used again.
+    /// A concurrent request with the same key waits for the first. If `action` throws, nothing is stored and the
+    /// key can be used again.
     ///
-    /// @param fingerprint digest of the request: the same key with another request is refused
-    /// @throws KeyReusedException for a key that belongs to another request
+    /// @param fingerprint a digest of the request
+    /// @throws KeyReusedException if the key was used with a different fingerprint
     @Transactional
     public String once(String userId, String key, String fingerprint, Supplier<String> action) {
         var request = new Request(userId, key, fingerprint);
@@ -53,7 +53,7 @@ public class IdempotencyKeyStore {
         return answer;
     }
 
-    /// Whether a request with this key is committed, so that [#once] would not run its action.
+    /// Returns whether a request with this key is committed, so that [#once] would not run its action.
     public boolean isUsed(String userId, String key, String fingerprint) {
         return find(new Request(userId, key, fingerprint)).isPresent();
     }

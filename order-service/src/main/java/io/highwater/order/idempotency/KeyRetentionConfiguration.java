@@ -11,8 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Configures when the hourly clean-up deletes idempotency keys. A client that repeats a request after that means a new
-/// one.
+/// Configures when the hourly clean-up deletes idempotency keys. A request repeated after that is treated as new.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(KeyRetentionConfiguration.Settings.class)
 class KeyRetentionConfiguration {
@@ -22,7 +21,7 @@ class KeyRetentionConfiguration {
             ORDER BY created_at LIMIT :limit FOR UPDATE SKIP LOCKED))\
         """;
 
-    /// @param keep how long a repeated request is recognised; 0 is for ever
+    /// @param keep how long a repeated request is recognised; 0 is forever
     @ConfigurationProperties("highwater.order.idempotency-key")
     record Settings(@DefaultValue("7d") Duration keep) {}
 

@@ -1,6 +1,6 @@
 package io.highwater.order.idempotency;
 
-/// An idempotency key came with another request than the first time.
+/// Thrown when an idempotency key is reused with a different request.
 public final class KeyReusedException extends RuntimeException {
     KeyReusedException() {
         super("the Idempotency-Key was used for another request");

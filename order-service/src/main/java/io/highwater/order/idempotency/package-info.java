@@ -1,4 +1,4 @@
-/// `Idempotency-Key`: a request sent twice acts once and is answered twice.
+/// Support for `Idempotency-Key`: a repeated request takes effect once and gets the same response.
 @NullMarked
 package io.highwater.order.idempotency;
 

@@ -5,10 +5,10 @@ import jakarta.persistence.Embeddable;
 import java.time.Instant;
 import java.util.UUID;
 
-/// The customer wanted to cancel while the order was pending. Whether that came in time shows in the order's status.
+/// A customer's request to cancel a pending order. The order's status shows whether the request arrived in time.
 ///
-/// @param reason  in the customer's words; may be empty
-/// @param eventId id of the event that asked the saga
+/// @param reason  the customer's free text; may be empty
+/// @param eventId the id of the `CancellationRequested` event
 @Embeddable
 public record Cancellation(
         @Column(name = "cancel_reason") String reason,

@@ -39,8 +39,8 @@ import org.hibernate.annotations.FetchMode;
 import org.hibernate.annotations.SQLOrder;
 import org.jspecify.annotations.Nullable;
 
-/// An order and its rules. Time and ids are arguments. Map: what the sagas tell it, what its customer asks for,
-/// what it publishes.
+/// The order aggregate and its state transitions. Callers supply times and ids. The sections below are saga commands,
+/// customer requests, repairs, accessors and events.
 @Entity
 @Table(name = "orders")
 public class Order extends Aggregate<UUID> {
@@ -57,7 +57,7 @@ public class Order extends Aggregate<UUID> {
     @Embedded
     private @Nullable Cancellation cancellation;
 
-    // An order is read whole. These parts are read with one query each, however many orders there are.
+    // An order is always loaded completely. Each collection needs one query, however many orders are loaded.
 
     @ElementCollection(fetch = FetchType.EAGER)
     @Fetch(FetchMode.SELECT)
@@ -65,7 +65,7 @@ public class Order extends Aggregate<UUID> {
     @OrderColumn(name = "line_no")
     private List<Line> lines;
 
-    /// The changes so far, oldest first; never empty. A set, because only what is new in it is written.
+    /// Status changes, oldest first; never empty. With a set, Hibernate writes only the new elements.
     @ElementCollection(fetch = FetchType.EAGER)
     @Fetch(FetchMode.SELECT)
     @CollectionTable(name = "order_history", joinColumns = @JoinColumn(name = "order_id"))
@@ -87,12 +87,12 @@ public class Order extends Aggregate<UUID> {
         this.history = new LinkedHashSet<>(List.of(first));
     }
 
-    /// A new order, `PENDING` until its saga ends.
+    /// Creates an order, which is `PENDING` until its saga confirms or rejects it.
     public static Order place(UUID id, String userId, List<Line> lines, Instant now, UUID eventId) {
         return new Order(id, userId, lines, new StatusChange(OrderStatus.PENDING, now, eventId));
     }
 
-    // ---- what the sagas tell it
+    // ---- saga commands
 
     public Transition confirm(Instant now, UUID eventId) {
         return switch (state()) {
@@ -152,9 +152,9 @@ public class Order extends Aggregate<UUID> {
         return new Transition.Refused("order %s is %s and cannot become %s".formatted(id, state.status(), status));
     }
 
-    // ---- what its customer asks for
+    // ---- customer requests
 
-    /// Only a request: the saga may be past the point where it can compensate.
+    /// Records a request to cancel. The saga may already be past the point where it can compensate.
     public RequestResult cancel(String reason, Instant now, UUID eventId) {
         return switch (state()) {
             case Pending _
@@ -175,7 +175,7 @@ public class Order extends Aggregate<UUID> {
         };
     }
 
-    /// Sends a shipped order back.
+    /// Starts the return of a shipped order.
     public RequestResult requestReturn(String why, Instant now, UUID eventId) {
         return switch (state()) {
             case Shipped(var trackingNumber) -> {
@@ -194,11 +194,11 @@ public class Order extends Aggregate<UUID> {
         return new RequestResult.Refused(state.status(), why, alternative);
     }
 
-    // ---- what a restore has done to it
+    // ---- repairs after a database restore
 
-    /// Takes a request that was lost. The order may have ended since.
+    /// Restores a lost cancellation request, even if the order has ended since.
     ///
-    /// @return false if it has one
+    /// @return false if the order already has a cancellation request
     boolean restore(Cancellation request) {
         var isLost = cancellation == null;
         if (isLost) {
@@ -207,7 +207,8 @@ public class Order extends Aggregate<UUID> {
         return isLost;
     }
 
-    /// For an order that the log has confirmed. A restored saga that is past its deadline rejects it all the same.
+    /// Undoes a rejection, for an order that was confirmed before a restore. A restored saga that is past its
+    /// deadline rejects such an order.
     void withdrawRejection() {
         if (state() instanceof Rejected) {
             history.remove(changeTo(OrderStatus.REJECTED));
@@ -215,7 +216,7 @@ public class Order extends Aggregate<UUID> {
         }
     }
 
-    // ---- what it is like
+    // ---- accessors
 
     @Override
     public UUID getId() {
@@ -242,7 +243,7 @@ public class Order extends Aggregate<UUID> {
         return state.toState();
     }
 
-    /// The changes so far, oldest first; never empty.
+    /// Returns the status changes, oldest first; never empty.
     public List<StatusChange> history() {
         return List.copyOf(history);
     }
@@ -255,12 +256,12 @@ public class Order extends Aggregate<UUID> {
         return history().getLast();
     }
 
-    /// The customer's request to cancel, if there was one.
+    /// Returns the customer's request to cancel, if there was one.
     public Optional<Cancellation> cancelled() {
         return Optional.ofNullable(cancellation);
     }
 
-    // ---- what it publishes
+    // ---- events
 
     private StatusChange changeTo(OrderStatus status) {
         return history.stream()
@@ -269,7 +270,7 @@ public class Order extends Aggregate<UUID> {
                 .orElseThrow();
     }
 
-    /// The event for one of this order's changes.
+    /// Returns the event for one of this order's status changes.
     public OrderEvent eventOf(StatusChange change) {
         return switch (change.status()) {
             case PENDING -> new OrderPlaced(id, userId, contractLines(), totalCents(), change.at());
@@ -288,7 +289,7 @@ public class Order extends Aggregate<UUID> {
         };
     }
 
-    /// The event that asks the saga to compensate.
+    /// Returns the event that requests the saga to compensate.
     public OrderEvent eventOf(Cancellation request) {
         return new CancellationRequested(id, userId, request.reason(), request.requestedAt());
     }

@@ -1,6 +1,6 @@
 package io.highwater.order.ordering;
 
-/// The saga told an order to do what it cannot: a defect on one side, kept as a dead letter for people to look at.
+/// Thrown when an order cannot execute a saga's command. This indicates a bug, so the command becomes a dead letter.
 public final class OrderChangeRefusedException extends RuntimeException {
     OrderChangeRefusedException(String message) {
         super(message);

@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Changes an order as a saga commands. For a repeated command it publishes the same event again.
+/// Applies saga commands to orders. For a repeated command it publishes the same event again.
 @Component
 public class OrderCommandHandler {
     private static final Logger LOG = LoggerFactory.getLogger(OrderCommandHandler.class);
@@ -40,7 +40,7 @@ public class OrderCommandHandler {
         this.clock = clock;
     }
 
-    /// For a transaction that goes on to change several orders: reads and locks them together.
+    /// Loads and locks the orders of a batch together, before the transaction changes them.
     @Transactional(propagation = Propagation.MANDATORY)
     public void lock(Set<UUID> ids) {
         orders.findByIdInOrderById(ids);
@@ -95,8 +95,8 @@ public class OrderCommandHandler {
         events.publish(change.eventId(), order.eventOf(change));
     }
 
-    /// An order that a restore has set back publishes its change under the same id, so no customer hears of it twice.
-    /// It begins as the order's does, with the time, which keeps the indexes of the inboxes compact.
+    /// Derives a deterministic event id, so that a change repeated after a restore notifies no customer twice. The
+    /// id reuses the order id's timestamp prefix, which keeps the inbox indexes compact.
     private static UUID eventId(UUID orderId, OrderStatus status) {
         return eventId(orderId, status.name());
     }
@@ -106,7 +106,7 @@ public class OrderCommandHandler {
         return new UUID(orderId.getMostSignificantBits(), digest.getLeastSignificantBits());
     }
 
-    /// The random end of the id; its start is the time, the same for orders placed together.
+    /// Uses the id's random suffix, because orders placed together share its timestamp prefix.
     private static String trackingNumberOf(UUID id) {
         return "HW" + id.toString().substring(24).toUpperCase(Locale.ROOT);
     }

@@ -16,9 +16,9 @@ class OrderEventPublisher {
         this.outbox = outbox;
     }
 
-    /// The order's id is the correlation id of everything that follows from it.
+    /// Appends an event to the outbox, with the order id as the correlation id of all resulting messages.
     ///
-    /// @param id the same when an event is published again
+    /// @param id the message id, which stays the same when an event is published again
     void publish(UUID id, OrderEvent event) {
         var order = event.orderId().toString();
         outbox.append(OutboxMessage.of(Topics.ORDERS_EVENTS, event.userId(), event)

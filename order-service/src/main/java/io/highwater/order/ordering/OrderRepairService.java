@@ -18,11 +18,11 @@ import java.util.UUID;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Applies the events that an order has lost in a restore. They are in the log, so nothing is published, and no
-/// customer is notified again.
+/// Reapplies the order events that were lost in a database restore. They are already in the topic, so nothing is
+/// published and no customer is notified again.
 @Component
 public class OrderRepairService {
-    /// A heal or a redrive can change their order in the log.
+    /// The sequence in which events are applied. A relay backfill or a redrive can reorder them in the topic.
     private static final List<Class<? extends OrderEvent>> SEQUENCE = List.of(
             CancellationRequested.class,
             OrderRejected.class,
@@ -40,7 +40,7 @@ public class OrderRepairService {
         this.reviews = reviews;
     }
 
-    /// Returns whether it has changed something.
+    /// Applies a repair, and returns whether it changed anything.
     @Transactional
     public boolean handle(OrderRepair repair) {
         var stored = orders.findForUpdate(repair.orderId());

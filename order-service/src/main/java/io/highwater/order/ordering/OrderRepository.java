@@ -18,34 +18,35 @@ public interface OrderRepository extends Repository<Order, UUID> {
 
     Optional<Order> findById(UUID id);
 
-    /// Those of the orders that exist, in any order.
+    /// Returns the existing orders with these ids, unsorted.
     List<Order> findAllById(Iterable<UUID> ids);
 
-    /// Reads an order for changing: no other transaction changes it until this one ends.
+    /// Finds an order, and locks it until the transaction ends.
     @WithoutFlush
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @Query("SELECT o FROM Order o WHERE o.id = :id")
     Optional<Order> findForUpdate(UUID id);
 
-    /// Those that exist, locked in the order of their ids.
+    /// Finds and locks these orders, sorted by id.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     List<Order> findByIdInOrderById(Collection<UUID> ids);
 
-    /// Newest first, only older ones than `before`.
+    /// Returns the orders older than `before`, newest first.
     List<Order> findByIdLessThanOrderByIdDesc(UUID before, Limit limit);
 
-    /// As [#findByIdLessThanOrderByIdDesc], of one customer.
+    /// Returns a customer's orders older than `before`, newest first.
     List<Order> findByUserIdAndIdLessThanOrderByIdDesc(String userId, UUID before, Limit limit);
 
-    /// As [#findByIdLessThanOrderByIdDesc], in one status.
+    /// Returns the orders in a status that are older than `before`, newest first.
     @Query("SELECT o FROM Order o WHERE o.state.status = :status AND o.id < :before ORDER BY o.id DESC")
     List<Order> findInStatus(OrderStatus status, UUID before, Limit limit);
 
-    /// As [#findByIdLessThanOrderByIdDesc], those whose id ends with these six characters: one order in 16 million.
+    /// Returns the orders older than `before`, newest first, whose id ends with these six characters. One order in
+    /// 16 million matches.
     @NativeQuery("SELECT * FROM orders WHERE right(CAST(id AS text), 6) = :shortId AND id < :before ORDER BY id DESC")
     List<Order> findByShortId(String shortId, UUID before);
 
-    /// As [#findInStatus], of one customer.
+    /// Returns a customer's orders in a status that are older than `before`, newest first.
     @Query("""
         SELECT o FROM Order o WHERE o.userId = :userId AND o.state.status = :status AND o.id < :before
         ORDER BY o.id DESC\

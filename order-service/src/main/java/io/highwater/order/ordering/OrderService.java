@@ -59,10 +59,10 @@ public class OrderService {
         return new PlacementResult.Placed(order);
     }
 
-    /// Asks the order's saga to compensate.
+    /// Requests that the order's saga compensates.
     ///
-    /// @param reason in the customer's words; may be empty
-    /// @return empty when there is no such order
+    /// @param reason the customer's free text; may be empty
+    /// @return empty if there is no such order
     @Transactional
     public Optional<RequestResult> cancel(UUID id, String reason) {
         return orders.findForUpdate(id).map(order -> {
@@ -76,10 +76,10 @@ public class OrderService {
         });
     }
 
-    /// Starts the saga of a return.
+    /// Starts the return saga.
     ///
-    /// @param why in the customer's words; may be empty
-    /// @return empty when there is no such order
+    /// @param why the customer's free text; may be empty
+    /// @return empty if there is no such order
     @Transactional
     public Optional<RequestResult> requestReturn(UUID id, String why) {
         return orders.findForUpdate(id).map(order -> {
@@ -98,6 +98,6 @@ public class OrderService {
         return items.stream().map(item -> item.quantity() + " " + item.sku()).collect(Collectors.joining(", "));
     }
 
-    /// Pieces of one item, not yet priced.
+    /// A requested quantity of one item, not yet priced.
     public record Item(String sku, int quantity) {}
 }

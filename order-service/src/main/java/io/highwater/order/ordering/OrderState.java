@@ -1,17 +1,17 @@
 package io.highwater.order.ordering;
 
-/// What is known of an order in each status.
+/// The state of an order: its status, and the data that belongs to that status.
 ///
 /// ```
-/// PENDING ──confirm──▶ CONFIRMED ──ship──▶ SHIPPED ──ask for return──▶ RETURNING ──complete──▶ RETURNED
+/// PENDING ──confirm──▶ CONFIRMED ──ship──▶ SHIPPED ──request return──▶ RETURNING ──complete──▶ RETURNED
 ///    └─────reject────▶ REJECTED                                            └─────reject──────▶ RETURN_REJECTED
 /// ```
 ///
-/// `PENDING` and `RETURNING` are semantic locks: a saga runs, and what the customer wants meanwhile is a request to it.
+/// `PENDING` and `RETURNING` are semantic locks: while a saga runs, the customer can only request a change from it.
 public sealed interface OrderState {
     OrderStatus status();
 
-    /// Its saga runs.
+    /// The order saga is running.
     record Pending() implements OrderState {
         @Override
         public OrderStatus status() {
@@ -19,7 +19,7 @@ public sealed interface OrderState {
         }
     }
 
-    /// Paid, and its stock is set aside.
+    /// The order is paid, and its stock is reserved.
     record Confirmed() implements OrderState {
         @Override
         public OrderStatus status() {
@@ -27,9 +27,9 @@ public sealed interface OrderState {
         }
     }
 
-    /// Refused or cancelled; final. `reason` is an upper-case code, `detail` is for people.
+    /// Final state of a refused or cancelled order. `reason` is an upper-case code, `detail` is human-readable.
     record Rejected(String reason, String detail) implements OrderState {
-        /// The reason when it was the customer's request.
+        /// The reason code of an order that the customer cancelled.
         static final String CANCELLED = "CANCELLED";
 
         @Override
@@ -38,12 +38,12 @@ public sealed interface OrderState {
         }
     }
 
-    /// Left the warehouse.
+    /// Any state of an order that has left the warehouse.
     sealed interface Sent extends OrderState {
         String trackingNumber();
     }
 
-    /// With the customer, or on its way.
+    /// The order is in transit or delivered.
     record Shipped(String trackingNumber) implements Sent {
         @Override
         public OrderStatus status() {
@@ -51,7 +51,7 @@ public sealed interface OrderState {
         }
     }
 
-    /// The customer sends it back, and the return's saga runs. `why` is in the customer's words and may be empty.
+    /// The return saga is running. `why` is the customer's free text, and may be empty.
     record Returning(String trackingNumber, String why) implements Sent {
         @Override
         public OrderStatus status() {
@@ -59,7 +59,7 @@ public sealed interface OrderState {
         }
     }
 
-    /// Back on the shelf, and paid back; final.
+    /// Final state of an order that was refunded and restocked.
     record Returned(String trackingNumber, String why) implements Sent {
         @Override
         public OrderStatus status() {
@@ -67,7 +67,7 @@ public sealed interface OrderState {
         }
     }
 
-    /// Stays with the customer; final. `reason` is an upper-case code, `detail` is for people.
+    /// Final state after a rejected return. `reason` is an upper-case code, `detail` is human-readable.
     record ReturnRejected(String trackingNumber, String reason, String detail) implements Sent {
         @Override
         public OrderStatus status() {

@@ -12,7 +12,7 @@ import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import org.jspecify.annotations.Nullable;
 
-/// An order's state as columns; those that belong to other statuses are `null`.
+/// Maps an order's state to columns. Columns that do not apply to the status are `null`.
 @Embeddable
 record OrderStateColumns(
         @Enumerated(EnumType.STRING) OrderStatus status,

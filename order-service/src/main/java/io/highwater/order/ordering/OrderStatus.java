@@ -1,6 +1,6 @@
 package io.highwater.order.ordering;
 
-/// How far an order has come.
+/// The status of an order.
 public enum OrderStatus {
     PENDING,
     CONFIRMED,
@@ -10,7 +10,7 @@ public enum OrderStatus {
     RETURNED,
     RETURN_REJECTED;
 
-    /// True while a saga works on the order, so that it changes by itself.
+    /// Returns whether a saga is still running for the order, so that its status will change.
     public boolean isInProgress() {
         return this == PENDING || this == CONFIRMED || this == RETURNING;
     }

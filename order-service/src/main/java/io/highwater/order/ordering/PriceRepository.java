@@ -5,6 +5,6 @@ import java.util.Map;
 
 /// Finds the unit prices of items.
 public interface PriceRepository {
-    /// Prices in cents of those of the items that are known.
+    /// Returns the unit prices in cents by SKU. Unknown SKUs are omitted.
     Map<String, Long> unitPricesCents(Collection<String> skus);
 }

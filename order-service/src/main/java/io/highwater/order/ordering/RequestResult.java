@@ -2,16 +2,16 @@ package io.highwater.order.ordering;
 
 /// The result of a customer's request to cancel or return an order.
 public sealed interface RequestResult {
-    /// Noted; the saga is to be asked.
+    /// The request was recorded, and its event must be published to the saga.
     record Accepted(Order order) implements RequestResult {}
 
-    /// Noted before; nothing is left to do.
+    /// The request was recorded earlier, so nothing changes.
     record Duplicate(Order order) implements RequestResult {}
 
-    /// Not possible in this status.
+    /// The order's status does not allow the request.
     record Refused(OrderStatus status, String why, Alternative alternative) implements RequestResult {}
 
-    /// What the customer can do instead.
+    /// The action that the customer can take instead of a refused request.
     enum Alternative {
         NONE,
         CANCEL,

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.stereotype.Component;
 
-/// Asks for a review some time after shipping, unless the customer returns the order first. It works in the transaction
-/// that changes the order.
+/// Schedules a review request for some time after shipping, and cancels it if the customer returns the order first.
+/// Runs in the transaction that changes the order.
 @Component
 @EnableConfigurationProperties(ReviewSettings.class)
 class ReviewRequestScheduler {
@@ -29,7 +29,7 @@ class ReviewRequestScheduler {
         this.settings = settings;
     }
 
-    /// @param id the request's, which is the same if the order is shipped again after a restore
+    /// @param id the message id, which stays the same if the order is shipped again after a restore
     void schedule(UUID id, OrderShipped shipped) {
         if (settings.enabled()) {
             var order = shipped.orderId();
@@ -43,7 +43,7 @@ class ReviewRequestScheduler {
         }
     }
 
-    /// A request that has gone out already does no harm.
+    /// Cancels the scheduled review request. A request that was already sent is harmless.
     void cancel(UUID order) {
         if (settings.enabled() && outbox.cancel(nameOf(order)) == CancelResult.CANCELLED) {
             AfterCommit.run(() -> LOG.info("the request for a review is cancelled"));

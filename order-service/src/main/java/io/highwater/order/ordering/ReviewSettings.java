@@ -4,10 +4,10 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Settings of the requests for reviews.
+/// Settings of review requests.
 ///
-/// @param enabled Whether customers are asked to review their orders. Give the notification service the same.
-/// @param delay   How long after shipping a customer is asked, at most a year.
+/// @param enabled Whether review requests are sent. Use the same value in the notification service.
+/// @param delay   Time from shipping to the review request, at most a year.
 @ConfigurationProperties("highwater.reviews")
 record ReviewSettings(
         @DefaultValue("false") boolean enabled,

@@ -7,9 +7,9 @@ import jakarta.persistence.Enumerated;
 import java.time.Instant;
 import java.util.UUID;
 
-/// An order reached a status.
+/// An entry in an order's status history.
 ///
-/// @param eventId id of the event that published it
+/// @param eventId the id of the event that published the change
 @Embeddable
 public record StatusChange(
         @Column(nullable = false) @Enumerated(EnumType.STRING)

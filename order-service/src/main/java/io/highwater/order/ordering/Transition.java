@@ -2,12 +2,12 @@ package io.highwater.order.ordering;
 
 /// The result of a command to change an order's status.
 public sealed interface Transition {
-    /// It changed; that is to be published.
+    /// The status changed, and the change must be published.
     record Changed(StatusChange change) implements Transition {}
 
-    /// It had changed like this before; that change is to be published again.
+    /// The order went through this change earlier, and that change must be published again.
     record Repeated(StatusChange change) implements Transition {}
 
-    /// It cannot change like this any more, or not yet.
+    /// The order's current status does not allow the change.
     record Refused(String why) implements Transition {}
 }

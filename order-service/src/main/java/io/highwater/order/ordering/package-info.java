@@ -1,6 +1,5 @@
-/// Orders: the rules ([io.highwater.order.ordering.Order]), the services
-/// ([io.highwater.order.ordering.OrderService], [io.highwater.order.ordering.OrderCommandHandler]) and the repositories
-/// they need. Adapters are the packages beneath.
+/// Orders: the rules ([io.highwater.order.ordering.Order]), the services ([io.highwater.order.ordering.OrderService],
+/// [io.highwater.order.ordering.OrderCommandHandler]) and their repositories. The adapters are in the subpackages.
 @NullMarked
 package io.highwater.order.ordering;
 

@@ -26,7 +26,7 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.web.client.RestClient;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Without a broker no order ends by itself. Each test begins at the limit.
+/// Tests admission control. Each test starts at the limit, and no order finishes because there is no broker.
 @SpringBootTest(
         webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.QueryTimeoutException;
 
-/// Two connections. One order waits for the database, and a second one for its turn.
+/// Tests a bulkhead for two connections, with one order waiting for the database and a second one queued.
 class PlacementBulkheadTest {
     private volatile Instant now = Instant.EPOCH;
     private final PlacementBulkhead bulkhead = new PlacementBulkhead(2, () -> now);

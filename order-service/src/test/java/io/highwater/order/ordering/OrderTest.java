@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// Every command in every state.
+/// Tests every command in every order state.
 class OrderTest {
     private static final Instant T0 = Instant.ofEpochSecond(1_000);
     private static final Instant T1 = Instant.ofEpochSecond(2_000);
@@ -107,7 +107,7 @@ class OrderTest {
         assertThat(order.completeReturn(T1, E0))
                 .isEqualTo(new Repeated(new StatusChange(OrderStatus.RETURNED, T2, E1)));
         assertThat(order.rejectReturn("LATE", "", T2, E0)).isInstanceOf(Refused.class);
-        // The saga may still ask for the answer that it missed.
+        // The saga may repeat the command if it missed the reply.
         assertThat(order.eventOf(((Repeated) order.ship("HW2", T2, E0)).change()))
                 .isEqualTo(new OrderShipped(id, "alice", "HW1", T2));
     }

@@ -17,7 +17,7 @@ import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// Receives the commands of sagas. A repeated command is answered again.
+/// Receives saga commands. A repeated command publishes the same event again.
 @Component
 @EveryDelivery
 @KafkaListener(groupId = "order-service", topics = Topics.ORDER_COMMANDS)

@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Reads two ranges of the index `orders_in_status`, because ids begin with the time.
+/// Counts open orders with two range scans of the index `orders_in_status`. Order ids begin with a timestamp.
 @Component
 class JdbcOpenOrderCounter implements OpenOrderCounter {
     private final JdbcClient jdbc;

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Configures whether and when the hourly clean-up deletes orders that have ended.
+/// Configures the retention of finished orders for the hourly clean-up.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(OrderRetentionConfiguration.Settings.class)
 public class OrderRetentionConfiguration {
@@ -24,7 +24,7 @@ public class OrderRetentionConfiguration {
         DELETE FROM orders WHERE id = ANY (ARRAY(SELECT id FROM old))\
         """;
 
-    /// @param keep how long an order stays stored; 0 is for ever
+    /// @param keep how long an order is stored; 0 is forever
     @ConfigurationProperties("highwater.order")
     public record Settings(@DefaultValue("0") Duration keep) {
         public Settings {

@@ -7,10 +7,10 @@ import java.time.Instant;
 
 /// The outcome of a customer's request to cancel.
 ///
-/// @param reason in the customer's words; may be empty
-/// @param detail what it means, and what can be done
+/// @param reason the customer's free text; may be empty
+/// @param detail an explanation of the outcome, and of the customer's options
 record CancellationResource(Outcome outcome, String reason, Instant requestedAt, String detail) {
-    /// The order's status tells: the saga either compensated or went on.
+    /// The outcome, derived from the order's status: the saga has either compensated or continued.
     enum Outcome {
         REQUESTED,
         CANCELLED,

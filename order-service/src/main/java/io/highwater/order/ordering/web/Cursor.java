@@ -7,9 +7,9 @@ import java.util.Base64;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
 
-/// Where a page ended, as an opaque text.
+/// Encodes the last order id of a page as an opaque pagination cursor.
 final class Cursor {
-    /// Greater than every id.
+    /// Upper bound for the first page, greater than every order id.
     private static final UUID GREATEST = new UUID(-1, -1);
 
     private Cursor() {}
@@ -21,7 +21,7 @@ final class Cursor {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
     }
 
-    /// @param cursor empty for the first page
+    /// @param cursor an empty string for the first page
     static UUID parse(String cursor) {
         if (cursor.isEmpty()) {
             return GREATEST;

@@ -26,8 +26,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Cancelling and returning an order. Both are requests to a saga, answered with `202 Accepted`; the order tells what
-/// came of them. Asked again, they answer again.
+/// REST endpoints to cancel and return an order. Both are idempotent requests to a saga, and respond with `202
+/// Accepted`. The order resource shows the outcome.
 @RestController
 @RequestMapping("/orders/{id}")
 class CustomerController {
@@ -41,7 +41,7 @@ class CustomerController {
         this.orderService = orderService;
     }
 
-    /// Body of both requests; it may be left out. Generated clients know it by the name of its schema.
+    /// Optional body of both requests. Generated clients depend on its schema name.
     @Schema(name = "Wish")
     record ReasonRequest(
             @Text(max = MAX_REASON_CHARS) @Nullable String reason) {
@@ -63,7 +63,7 @@ class CustomerController {
         }
     }
 
-    /// Sends a shipped order back: its goods to the shelf, the money to the customer.
+    /// Starts the return of a shipped order, which refunds the payment and restocks the items.
     @PostMapping("/return")
     @ResponseStatus(HttpStatus.ACCEPTED)
     ResponseEntity<OrderResource> giveBack(

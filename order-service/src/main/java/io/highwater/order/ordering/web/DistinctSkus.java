@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 
-/// No two lines of an order name the same article. Each repetition is a violation of its own.
+/// Constraint that no two lines of an order have the same SKU. Each duplicate is a separate violation.
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @Constraint(validatedBy = DistinctSkus.Validator.class)

@@ -10,7 +10,7 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/// Answers a reused idempotency key with a problem; the starter handles all other errors.
+/// Maps a reused idempotency key to a problem response. The starter handles all other errors.
 @RestControllerAdvice
 @Order(0)
 class IdempotencyExceptionHandler {

@@ -2,7 +2,7 @@ package io.highwater.order.ordering.web;
 
 import java.util.UUID;
 
-/// What a customer can do next, as problems and resources name it: method and path.
+/// Formats a customer's possible next requests as HTTP method and path, for problem responses and resources.
 final class Links {
     private Links() {}
 

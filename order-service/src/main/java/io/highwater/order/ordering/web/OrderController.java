@@ -41,7 +41,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Place orders, and look at them.
+/// REST endpoints to place and query orders.
 @RestController
 @RequestMapping("/orders")
 class OrderController {
@@ -115,19 +115,19 @@ class OrderController {
         }
     }
 
-    /// Carries an ETag: a request with `If-None-Match` gets `304` until something has changed.
+    /// Returns an order with an ETag. A request with `If-None-Match` gets `304` until the order changes.
     @GetMapping("/{id}")
     ResponseEntity<OrderResource> find(@PathVariable UUID id) {
         var order = own(orders, id);
         return ResponseEntity.ok().eTag(version(order)).body(OrderResource.of(order));
     }
 
-    /// All that changes about an order is its history and the request to cancel it.
+    /// Returns the ETag. Only the history and the cancellation request of an order can change.
     private static String version(Order order) {
         return order.history().size() + (order.cancelled().isPresent() ? "c" : "");
     }
 
-    /// The order of another customer looks like one that does not exist.
+    /// Returns the caller's order. Another customer's order gets the same `404` as an unknown one.
     static Order own(OrderRepository orders, UUID id) {
         return orders.findById(id)
                 .filter(order -> Caller.current().actsFor(order.userId()))
@@ -138,9 +138,9 @@ class OrderController {
         return new RefusedRequestException(HttpStatus.NOT_FOUND, new Violation("orderId", "names no order", id));
     }
 
-    /// Newest first. An operator who names no user gets the orders of all customers.
+    /// Lists orders, newest first. An operator who omits `userId` gets the orders of all customers.
     ///
-    /// @param shortId the end of an order's id, as the log shows it
+    /// @param shortId the last six characters of an order id, as shown in the log
     @GetMapping
     OrderPage list(
             @RequestParam(defaultValue = "") String userId,
@@ -149,7 +149,7 @@ class OrderController {
             @RequestParam(defaultValue = "20") @Between(min = 1, max = MAX_LIMIT) int limit,
             @RequestParam(defaultValue = "") String cursor) {
 
-        // One more than asked for tells whether there is another page.
+        // One extra row shows whether there is another page.
         var oneMore = Limit.of(limit + 1);
         var before = Cursor.parse(cursor);
         var user = Caller.current()

@@ -4,6 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Some orders, newest first. `nextCursor` leads to older ones; absent on the last page.
+/// A page of orders, newest first. `nextCursor` selects the next page, and is absent on the last one.
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record OrderPage(List<OrderResource> orders, @Nullable String nextCursor) {}

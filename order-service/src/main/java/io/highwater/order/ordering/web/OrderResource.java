@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// An order as its customer sees it. `reason` and `detail` say why it, or its return, was rejected, `trackingNumber`
-/// where it is, `cancellation` what became of the request to cancel it.
+/// The JSON representation of an order. `reason` and `detail` explain why the order or its return was rejected,
+/// `trackingNumber` is set once it is shipped, and `cancellation` is the outcome of a request to cancel.
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record OrderResource(
         UUID orderId,
@@ -27,7 +27,7 @@ record OrderResource(
         @Nullable CancellationResource cancellation,
         List<Step> history) {
 
-    /// When it reached a status.
+    /// A status, and the time at which the order reached it.
     record Step(OrderStatus status, Instant at) {}
 
     static OrderResource of(Order order) {
@@ -50,7 +50,7 @@ record OrderResource(
                         .toList());
     }
 
-    /// Why the shop said no.
+    /// The reason why an order or its return was rejected.
     private record Refusal(String reason, String detail) {
         static @Nullable Refusal of(OrderState state) {
             return switch (state) {

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// One event of an order's stream: it reached a status. What belongs to the status comes with it.
+/// A server-sent event for one status change of an order, with the data that belongs to that status.
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record OrderStatusEvent(
         UUID orderId,

@@ -17,15 +17,15 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/// Keeps the open streams of server-sent events, and sends them the changes of their orders. Any instance may change an
-/// order, so the database is asked: once for all streams, several times a second while there are some.
+/// Holds the open streams of server-sent events, and sends them the changes of their orders. Any instance may change an
+/// order, so it polls the database several times a second while streams are open, once for all streams.
 @Component
 class OrderStreamRegistry {
-    /// Half of the connections that the server takes.
+    /// Half of the server's connection limit.
     private static final int MAX_STREAMS = 100;
-    /// Then the client connects again and goes on where it was.
+    /// Maximum lifetime of a stream, after which the client reconnects and resumes.
     private static final Duration LONGEST = Duration.ofMinutes(5);
-    /// Without a word, a client that left is not noticed.
+    /// Keep-alive interval. A disconnected client is detected only by a write.
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(10);
 
     private final OrderRepository orders;
@@ -39,9 +39,9 @@ class OrderStreamRegistry {
         return streams.size() >= MAX_STREAMS;
     }
 
-    /// Sends the changes of an order from now on, and those before it that the client does not have.
+    /// Opens a stream that sends the changes that the client has missed, and then all new ones.
     ///
-    /// @param known how many changes the client has
+    /// @param known the number of changes that the client has already received
     SseEmitter open(Order order, int known) {
         var emitter = new SseEmitter(LONGEST.toMillis());
         var stream = new Stream(order, emitter, known);
@@ -63,7 +63,7 @@ class OrderStreamRegistry {
             var found = orders.findAllById(watched).stream().collect(toMap(Order::id, Function.identity()));
             streams.forEach(stream -> update(stream, found.getOrDefault(stream.order.id(), stream.order)));
         } catch (RuntimeException e) {
-            // Without the database nothing is sent; the next poll catches up.
+            // During a database outage nothing is sent. A later poll catches up.
             if (Failure.of(e) != Failure.INFRASTRUCTURE) {
                 throw e;
             }
@@ -76,18 +76,18 @@ class OrderStreamRegistry {
                 streams.remove(stream);
             }
         } catch (IOException | IllegalStateException e) {
-            // The client has left.
+            // The client has disconnected.
             streams.remove(stream);
         }
     }
 
-    /// Streams would hold up the shutdown; their clients connect to another instance.
+    /// Ends all streams, which would delay the shutdown. Their clients reconnect to another instance.
     @EventListener(ContextClosedEvent.class)
     void close() {
         streams.forEach(stream -> stream.emitter.complete());
     }
 
-    /// One client's stream. An event's id is its place in the order's history, counted from 1.
+    /// One client's stream. An event's id is its position in the order's history, counted from 1.
     private static final class Stream {
         private final Order order;
         private final SseEmitter emitter;
@@ -100,7 +100,7 @@ class OrderStreamRegistry {
             this.told = told;
         }
 
-        /// Tells what is new; false when it was the end.
+        /// Sends the new status changes. Returns false if the stream has ended.
         synchronized boolean send(Order current) throws IOException {
             while (told < current.history().size()) {
                 var change = current.history().get(told);

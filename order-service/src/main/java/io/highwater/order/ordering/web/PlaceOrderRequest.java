@@ -10,7 +10,7 @@ import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.Objects;
 
-/// Body of `POST /orders`. Until it is validated, anything may be missing.
+/// Body of `POST /orders`. Any field may be missing until the request is validated.
 record PlaceOrderRequest(
         @NotNull @UserId String userId,
 
@@ -27,7 +27,7 @@ record PlaceOrderRequest(
 
             @NotNull(message = "must be between 1 and " + MAX_QUANTITY) @Between(min = 1, max = MAX_QUANTITY)
             Integer quantity) {
-        @SuppressWarnings("NullAway") // as Jackson reads {}
+        @SuppressWarnings("NullAway") // the value that Jackson deserializes from {}
         private static final LineRequest EMPTY = new LineRequest(null, null);
 
         OrderService.Item item() {
@@ -35,10 +35,10 @@ record PlaceOrderRequest(
         }
     }
 
-    /// What is ordered. Its JSON is the fingerprint that is stored with an idempotency key.
+    /// The content of a valid request. The digest of its JSON is stored as an idempotency key's fingerprint.
     record Purchase(String userId, List<OrderService.Item> items) {}
 
-    /// A missing user or line is told what it must look like.
+    /// Replaces a null user or line with an empty one, so that validation reports the expected format.
     PlaceOrderRequest {
         userId = Objects.requireNonNullElse(userId, "");
         if (lines != null) {
@@ -48,13 +48,13 @@ record PlaceOrderRequest(
         }
     }
 
-    /// The lines that are validated. Too many are refused as a whole, because a megabyte holds 300,000 faulty ones.
+    /// Returns the lines to validate, or none if there are too many: a megabyte holds 300,000 invalid lines.
     @DistinctSkus
     List<@Valid LineRequest> getLines() {
         return lines == null || lines.size() > MAX_LINES ? List.of() : lines;
     }
 
-    /// Of a valid request.
+    /// Converts the request, which must be valid.
     Purchase purchase() {
         return new Purchase(userId, getLines().stream().map(LineRequest::item).toList());
     }

@@ -14,9 +14,8 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/// Streams the progress of an order as server-sent events, one for each status that it reaches. Ends by itself when
-/// nothing is under way any more; a browser's `EventSource` then asks once more and hears `204 No Content`, which tells
-/// it to stop.
+/// Streams an order's status changes as server-sent events. The stream ends when the order is no longer in progress. A
+/// browser's `EventSource` then reconnects once and receives `204 No Content`, which stops it.
 @RestController
 class StreamController {
     private final OrderRepository orders;
@@ -27,7 +26,7 @@ class StreamController {
         this.streams = streams;
     }
 
-    /// @param lastEventId id of the last event that the client has; without it the stream begins with the first
+    /// @param lastEventId the id of the last event that the client received; empty to start with the first
     @GetMapping(path = "/orders/{id}/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
     ResponseEntity<SseEmitter> follow(
             @PathVariable UUID id, @RequestHeader(name = "Last-Event-ID", defaultValue = "") String lastEventId) {

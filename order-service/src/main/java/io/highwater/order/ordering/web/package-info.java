@@ -1,4 +1,4 @@
-/// Orders over HTTP. What is wrong with a request is answered as a problem (RFC 9457) that names field and reason.
+/// REST API for orders. Invalid requests get a problem response (RFC 9457) that names the field and the reason.
 @NullMarked
 package io.highwater.order.ordering.web;
 
