@@ -18,7 +18,7 @@ import java.util.UUID;
 import org.hibernate.annotations.Fetch;
 import org.hibernate.annotations.FetchMode;
 
-/// The stock that is reserved for an order, or the fact that none is.
+/// The stock reservation of an order. A rejected or blocked reservation is stored too, without quantities.
 @Entity
 public class Reservation extends Aggregate<UUID> {
     /// ```
@@ -73,7 +73,7 @@ public class Reservation extends Aggregate<UUID> {
         transitionTo(other.state, other.changedAt);
     }
 
-    /// Its pieces of an item if it is in that state, else 0.
+    /// Returns the quantity of an item if the reservation is in the given state, otherwise 0.
     int piecesIn(State wanted, String sku) {
         return state == wanted ? quantities.getOrDefault(sku, 0) : 0;
     }
@@ -95,7 +95,7 @@ public class Reservation extends Aggregate<UUID> {
         return state;
     }
 
-    /// Pieces by item; empty for a reservation that was rejected or blocked.
+    /// Returns the quantities by SKU; empty for a reservation that was rejected or blocked.
     public Map<String, Integer> quantities() {
         return Map.copyOf(quantities);
     }

@@ -18,7 +18,7 @@ public interface ReservationRepository extends Repository<Reservation, UUID> {
 
     Optional<Reservation> findByOrderId(UUID orderId);
 
-    /// Reads for changing: no other transaction changes it until this one ends.
+    /// Finds an order's reservation, and locks it until the transaction ends.
     default Optional<Reservation> findForUpdate(UUID orderId) {
         return findWrittenForUpdate(orderId).or(() -> findLockedByOrderId(orderId));
     }
@@ -28,11 +28,11 @@ public interface ReservationRepository extends Repository<Reservation, UUID> {
     @Query("SELECT r FROM Reservation r WHERE r.orderId = :orderId")
     Optional<Reservation> findWrittenForUpdate(UUID orderId);
 
-    /// Those that exist, locked in the order of their orders' ids.
+    /// Finds and locks the reservations of these orders, sorted by order id.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     List<Reservation> findByOrderIdInOrderByOrderId(Collection<UUID> orderIds);
 
-    /// Also finds one that this transaction has added.
+    /// Finds and locks a reservation after a flush, so it includes one that this transaction has added.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<Reservation> findLockedByOrderId(UUID orderId);
 }

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The requested quantity of each item. Sorted by item, so that all transactions lock items in the same order.
+/// The requested quantities by SKU. They are sorted by SKU, so that all transactions lock items in the same order.
 public record ReservationRequest(Map<String, Integer> quantities) {
     public ReservationRequest {
         if (quantities.isEmpty()) {

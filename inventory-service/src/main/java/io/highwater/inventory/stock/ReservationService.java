@@ -65,11 +65,11 @@ public class ReservationService {
         this.clock = clock;
     }
 
-    /// For a transaction that goes on to handle several orders: locks all that they need, in the order that every
-    /// transaction keeps. Locked order by order, two such transactions could wait for each other.
+    /// Locks the reservations and items of a batch of orders, in the sequence that all transactions use. Two
+    /// batches that locked one order at a time could deadlock.
     ///
-    /// @param reserved orders whose reservations will change
-    /// @param wanted   items that will be reserved
+    /// @param reserved the orders whose reservations will change
+    /// @param wanted   the SKUs that will be reserved
     @Transactional(propagation = Propagation.MANDATORY)
     public void lock(Set<UUID> reserved, Set<String> wanted) {
         var skus = new HashSet<>(wanted);
@@ -79,7 +79,7 @@ public class ReservationService {
         stocks.findForUpdate(skus);
     }
 
-    /// Reserves all of the request, or nothing; nothing either when it was released before it arrived.
+    /// Reserves all requested items or none. Reserves nothing if the release has arrived first.
     @Transactional
     public void reserve(UUID sagaId, UUID orderId, ReservationRequest request) {
         steps.executeOnce(sagaId, RESERVE, InventoryReply.class, () -> reserveOnce(sagaId, orderId, request));
@@ -116,7 +116,7 @@ public class ReservationService {
         return new StockRejected(sagaId, orderId, shortage.sku(), shortage.requested(), shortage.available());
     }
 
-    /// Compensation: afterwards nothing is set aside for the order, and nothing will be.
+    /// Compensates a reservation: releases the order's stock, or blocks a reservation that arrives later.
     @Transactional
     public void release(UUID sagaId, UUID orderId) {
         steps.executeOnce(sagaId, RELEASE, InventoryReply.class, () -> releaseOnce(sagaId, orderId));
@@ -144,13 +144,13 @@ public class ReservationService {
         }
     }
 
-    /// The order left: what was set aside for it is not here any more.
+    /// Removes the reserved pieces of a shipped order from the stock.
     ///
-    /// @throws EarlyMessageException when the reservation is not here
+    /// @throws EarlyMessageException if the reservation has not arrived yet
     @Transactional
     public void ship(UUID orderId) {
         var reservation = findUnlessDeleted(orderId);
-        // The clean-up deletes none that holds stock.
+        // The clean-up never deletes a reservation in the state RESERVED.
         var state = reservation.map(Reservation::state).orElse(State.SHIPPED);
         switch (state) {
             case RESERVED -> shipItems(reservation.orElseThrow());
@@ -164,9 +164,9 @@ public class ReservationService {
         logAfterCommit("shipped", reservation.quantities());
     }
 
-    /// The customer sent the order back: it can be sold again.
+    /// Adds the pieces of a returned order back to the stock.
     ///
-    /// @throws EarlyMessageException when the reservation is not here
+    /// @throws EarlyMessageException if the reservation has not arrived yet
     @Transactional
     public void restock(UUID sagaId, UUID orderId) {
         steps.executeOnce(sagaId, RETURN, InventoryReply.class, () -> restockOnce(sagaId, orderId));
@@ -179,7 +179,7 @@ public class ReservationService {
                                 .formatted(orderId, expiry.keep().toDays())));
         switch (reservation.state()) {
             case SHIPPED -> restockItems(reservation);
-            // Commands and events travel on different topics: the event that it was shipped is still under way.
+            // Commands and events use different topics, so the return has overtaken OrderShipped.
             case RESERVED -> {
                 shipItems(reservation);
                 restockItems(reservation);
@@ -192,7 +192,7 @@ public class ReservationService {
         return new StockReturned(sagaId, orderId);
     }
 
-    /// Empty only if the order is old enough for the clean-up.
+    /// Locks the reservation. Returns empty only if the order is old enough for the clean-up to delete it.
     private Optional<Reservation> findUnlessDeleted(UUID orderId) {
         var reservation = reservationForUpdate(orderId);
         if (reservation.isEmpty() && !UuidV7.timeOf(orderId).isBefore(expiry.keptSince())) {
@@ -212,7 +212,7 @@ public class ReservationService {
                 .or(() -> reservations.findForUpdate(orderId));
     }
 
-    /// In the order of their names.
+    /// Returns the locked items, sorted by SKU.
     private List<Stock> stockForUpdate(Set<String> skus) {
         var items = locked.findAll(Stock.class, stock -> skus.contains(stock.sku()));
         return items.size() == skus.size()

@@ -12,8 +12,8 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/// The stock of one item, in pieces. Changed only when read by [StockRepository#findForUpdate]; the database refuses
-/// what does not add up.
+/// The stock of one item, in pieces. Change it only after locking it with [StockRepository#findForUpdate]. Database
+/// constraints reject inconsistent quantities.
 @Entity
 @Table(name = "item")
 public class Stock extends Aggregate<String> {
@@ -28,7 +28,7 @@ public class Stock extends Aggregate<String> {
     /// For JPA.
     protected Stock() {}
 
-    /// An item that lies in the warehouse, and of which nothing is promised.
+    /// Creates an item with no reserved pieces.
     public Stock(String sku, int onHand) {
         this.sku = sku;
         this.onHand = onHand;
@@ -43,17 +43,17 @@ public class Stock extends Aggregate<String> {
         return sku;
     }
 
-    /// What lies in the warehouse.
+    /// Returns the number of pieces in the warehouse, including reserved ones.
     public int onHand() {
         return onHand;
     }
 
-    /// How much of it is set aside for orders.
+    /// Returns the number of pieces on hand that are reserved for orders.
     public int reserved() {
         return reserved;
     }
 
-    /// What has left the warehouse and not come back.
+    /// Returns the number of pieces that were shipped and not returned.
     public long shipped() {
         return shipped;
     }
@@ -77,7 +77,7 @@ public class Stock extends Aggregate<String> {
         shipped += quantity;
     }
 
-    /// Puts pieces that had left back on the shelf.
+    /// Adds returned pieces back to the stock.
     void restock(int quantity) {
         onHand += quantity;
         shipped -= quantity;
@@ -88,14 +88,14 @@ public class Stock extends Aggregate<String> {
         countedAt = SetTimes.next(countedAt, now);
     }
 
-    /// When a request last counted it in this database.
+    /// Returns the time of the last count request that this database has stored.
     Instant countedAt() {
         return countedAt;
     }
 
-    /// Adds to each number, for a repair.
+    /// Adjusts the three quantities by the given differences, for a repair.
     ///
-    /// @throws RepairRefusedException when fewer pieces would be on hand than are reserved
+    /// @throws RepairRefusedException if fewer pieces would be on hand than are reserved
     void correct(long onHandBy, long reservedBy, long shippedBy) {
         var lacking = reservedBy - onHandBy - available();
         if (lacking > 0) {
@@ -107,17 +107,17 @@ public class Stock extends Aggregate<String> {
         shipped += shippedBy;
     }
 
-    /// The event with its current numbers.
+    /// Returns a `StockChanged` event with the current quantities.
     OutboxMessage changed() {
         return OutboxMessage.of(Topics.INVENTORY_EVENTS, sku, new StockChanged(sku, onHand, reserved));
     }
 
-    /// The same after pieces have left or come back. It names the last count, which has not seen that.
+    /// Returns the event for a shipment or return. A header has the time of the count that preceded it.
     OutboxMessage moved() {
         return changed().withHeader(LedgerHeaders.PREVIOUS_SET_AT, countedAt.toString());
     }
 
-    /// The same, with what it takes to repeat the last count after a restore.
+    /// Returns the event for a count, with the headers needed to reapply the count after a restore.
     OutboxMessage counted(Instant previous) {
         return changed()
                 .withHeader(LedgerHeaders.PREVIOUS_SET_AT, previous.toString())

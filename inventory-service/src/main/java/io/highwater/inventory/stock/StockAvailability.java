@@ -6,8 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// The available stock of the items that an order names. Decides whether there is enough: of all, or nothing is set
-/// aside.
+/// Checks whether the available stock covers all items of an order. A reservation is never partial.
 public final class StockAvailability {
     private final Map<String, Stock> items;
 
@@ -15,7 +14,7 @@ public final class StockAvailability {
         this.items = items.stream().collect(Collectors.toUnmodifiableMap(Stock::sku, Function.identity()));
     }
 
-    /// The first item there is too little of; empty when the request can be met.
+    /// Returns the first item with insufficient stock, or empty if the request can be met.
     public Optional<Shortage> shortageFor(ReservationRequest request) {
         return request.quantities().entrySet().stream()
                 .map(wanted -> new Shortage(wanted.getKey(), wanted.getValue(), available(wanted.getKey())))
@@ -23,12 +22,12 @@ public final class StockAvailability {
                 .findFirst();
     }
 
-    /// None, for an unknown item.
+    /// Returns 0 for an unknown item.
     private int available(String sku) {
         var stock = items.get(sku);
         return stock == null ? 0 : stock.available();
     }
 
-    /// Too little of an item.
+    /// An item with fewer pieces available than requested.
     public record Shortage(String sku, int requested, int available) {}
 }

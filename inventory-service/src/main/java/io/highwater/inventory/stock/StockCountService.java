@@ -21,13 +21,13 @@ public class StockCountService {
         this.clock = clock;
     }
 
-    /// Whatever the item was like before.
+    /// Stores a count unconditionally.
     @Transactional
     public Result count(String sku, int onHand) {
         return count(sku, onHand, _ -> true);
     }
 
-    /// @param expected what the item must still be like; an item that is not known yet is like nothing
+    /// @param expected precondition on the current stock, which is empty for an unknown item
     @Transactional
     public Result count(String sku, int onHand, Predicate<Optional<Stock>> expected) {
         var before = stocks.findForUpdate(List.of(sku)).stream().findFirst();
@@ -39,7 +39,7 @@ public class StockCountService {
             return new Result.BelowReserved(reserved);
         }
         if (before.isEmpty() && stocks.create(sku, onHand) == 0) {
-            return count(sku, onHand, expected); // another request has just created it
+            return count(sku, onHand, expected); // a concurrent request has just created the item
         }
         var stock = before.orElseGet(() -> stocks.findForUpdate(List.of(sku)).getFirst());
         var previous = stock.countedAt();
@@ -48,14 +48,14 @@ public class StockCountService {
         return new Result.Stored(stock);
     }
 
-    /// What came of it.
+    /// The result of a count.
     public sealed interface Result {
         record Stored(Stock stock) implements Result {}
 
-        /// Fewer pieces than are promised to orders: nothing was stored.
+        /// The count is below the reserved quantity, and was not stored.
         record BelowReserved(int reserved) implements Result {}
 
-        /// The stock has changed since it was counted: nothing was stored.
+        /// The precondition failed because the stock has changed. The count was not stored.
         record Changed() implements Result {}
     }
 }

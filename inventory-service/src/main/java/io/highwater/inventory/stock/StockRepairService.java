@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Applies the reservations and counts that a restore has lost. No reply is sent. Each returns whether it has changed
-/// something.
+/// Reapplies the reservations and counts that were lost in a database restore, without sending replies. Each `repair`
+/// method returns whether it changed anything.
 @Component
 public class StockRepairService {
     private final StockRepository stocks;
@@ -51,7 +51,7 @@ public class StockRepairService {
         }
         var reservation = new Reservation(
                 to.sagaId(), to.orderId(), State.valueOf(to.state().name()), to.quantities(), to.changedAt());
-        // A restore loses a step together with its booking. If all steps are here, a missing row was only deleted.
+        // A restore loses a step together with its stock change. If no step is lost, only the row was deleted.
         if (restoreSteps(repair.replies()) || repair.replies().isEmpty() || stored.isPresent()) {
             var nothing = new Reservation(to.sagaId(), to.orderId(), State.RELEASED, Map.of(), to.changedAt());
             book(stored.orElse(nothing), reservation, expectedSetAt, to.changedAt());
@@ -60,7 +60,7 @@ public class StockRepairService {
         return true;
     }
 
-    /// Leaves the item's time of count as it is, because the lost shipments are still to be taken off.
+    /// Reapplies a count. Keeps the item's `countedAt`, because lost shipments must still be subtracted.
     @Transactional
     public boolean repair(CountRepair repair, Map<String, Instant> expectedSetAt) {
         var isNew = stocks.create(repair.sku(), 0) > 0;
@@ -87,7 +87,7 @@ public class StockRepairService {
         for (var stock : items) {
             var reserved = to.piecesIn(State.RESERVED, stock.sku()) - from.piecesIn(State.RESERVED, stock.sku());
             var shipped = to.piecesIn(State.SHIPPED, stock.sku()) - from.piecesIn(State.SHIPPED, stock.sku());
-            // A count since then has seen the shelf after these pieces had moved.
+            // A later count already reflects this shipment or return in the pieces on hand.
             var isCounted = shipped != 0 && SetTimes.isSetLater(stock.countedAt(), expectedSetAt.get(stock.sku()), at);
             stock.correct(isCounted ? 0 : -shipped, reserved, shipped);
             outbox.append((isCounted ? stock.counted(stock.countedAt()) : stock.changed())
@@ -95,7 +95,7 @@ public class StockRepairService {
         }
     }
 
-    /// Returns whether one of them was lost.
+    /// Restores the saga steps of these replies, and returns whether any was missing.
     private boolean restoreSteps(List<LoggedMessage> replies) {
         var lost = false;
         for (var message : replies) {

@@ -15,20 +15,20 @@ import org.springframework.data.repository.Repository;
 public interface StockRepository extends Repository<Stock, String> {
     Optional<Stock> findById(String sku);
 
-    /// Items in the order of their names, behind `after`; from the first one on when it is empty.
+    /// Returns the items whose SKU sorts after `after`, ordered by SKU. An empty string selects the first page.
     List<Stock> findBySkuGreaterThanOrderBySku(String after, Limit limit);
 
-    /// Reads items for changing: no other transaction changes them until this one ends. Unknown ones are left out.
-    /// They are locked in the order of their names. Against deadlocks, a transaction's first call names all that it
-    /// will change, as `ReservationService.lock` does for a batch.
+    /// Finds items and locks them in SKU order until the transaction ends. Unknown SKUs are ignored. To avoid
+    /// deadlocks, a transaction's first call must name all items that it will change, as `ReservationService.lock`
+    /// does for a batch.
     @WithoutFlush
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @Query("SELECT s FROM Stock s WHERE s.sku IN :skus ORDER BY s.sku")
     List<Stock> findForUpdate(Collection<String> skus);
 
-    /// Creates an item.
+    /// Creates an item unless it exists.
     ///
-    /// @return 0 when there is one, made by another transaction perhaps
+    /// @return 0 if the item exists, possibly created by a concurrent transaction
     @Modifying
     @Query(nativeQuery = true, value = """
         INSERT INTO item (sku, on_hand) VALUES (:sku, :onHand) ON CONFLICT DO NOTHING\

@@ -41,7 +41,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The saga's steps on a real database. Replies are what lies in the outbox.
+/// Tests the saga steps on a real database. Replies are read from the outbox.
 @SpringBootTest(properties = {"highwater.bootstrap-servers=localhost:1", "highwater.inventory.keep=30d"})
 class ReservationServiceIT {
     static {
@@ -94,7 +94,7 @@ class ReservationServiceIT {
         });
     }
 
-    /// More often than the pool has connections.
+    /// Fails more commits than the pool has connections.
     @Test
     void aCommitThatIsRefusedGivesTheConnectionOfJpaBack(@Autowired JdbcClient sql) {
         for (var i = 0; i < 10; i++) {
@@ -135,7 +135,7 @@ class ReservationServiceIT {
         reservationService.reserve(saga, order, demand(1));
         reservationService.reserve(other, other, demand(1));
 
-        // reservation, its lines, stock, outbox; the step, if a saga asks
+        // Tables: reservation, its lines, stock, outbox; for a saga command, also the step.
         assertThat(Statements.of(() -> reservationService.ship(order))).hasSize(6);
         assertThat(Statements.of(() -> reservationService.restock(saga, order))).hasSize(9);
         assertThat(Statements.of(() -> reservationService.release(other, other)))
@@ -357,7 +357,7 @@ class ReservationServiceIT {
         assertStock(988, 12, 12);
     }
 
-    /// A batch of two messages, as the listener handles it.
+    /// Returns a task that handles a batch of two messages as the listener does.
     private Runnable shipAndReserve(PreparesBatches listener, String shipped, String wanted) {
         var old = UUID.randomUUID();
         var next = UUID.randomUUID();

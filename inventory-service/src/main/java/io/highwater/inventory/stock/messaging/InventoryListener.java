@@ -19,7 +19,7 @@ import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// Receives the commands of sagas and the events of shipped orders. A repeated command is answered again.
+/// Receives saga commands and the events of shipped orders. A repeated command gets the stored reply again.
 @Component
 @KafkaListener(
         groupId = "inventory-service",

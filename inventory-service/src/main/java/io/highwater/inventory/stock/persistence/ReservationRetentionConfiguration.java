@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Configures whether and when the hourly clean-up deletes reservations that have ended. The stock stays as it is.
+/// Configures the retention of finished reservations for the hourly clean-up. Deleting them does not change the stock.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ReservationRetentionConfiguration.Settings.class)
 public class ReservationRetentionConfiguration {
@@ -25,7 +25,7 @@ public class ReservationRetentionConfiguration {
         DELETE FROM reservation WHERE saga_id = ANY (ARRAY(SELECT saga_id FROM old))\
         """;
 
-    /// @param keep how long a reservation that has ended stays stored; 0 is for ever
+    /// @param keep how long a finished reservation is stored; 0 is forever
     @ConfigurationProperties("highwater.inventory")
     public record Settings(@DefaultValue("0") Duration keep) {
         public Settings {

@@ -1,4 +1,4 @@
-/// SQL that changes many reservations at once.
+/// Bulk SQL for reservations and stock: retention and reconciliation.
 @NullMarked
 package io.highwater.inventory.stock.persistence;
 

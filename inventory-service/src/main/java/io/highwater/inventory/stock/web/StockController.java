@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The stock in the warehouse, and the reservations of orders.
+/// REST endpoints for the stock of items and the reservations of orders.
 @RestController
 class StockController {
     private static final int MAX_ON_HAND = 1_000_000_000;
@@ -48,7 +48,7 @@ class StockController {
         this.stockCounts = stockCounts;
     }
 
-    /// All items up to the limit; a `Link` header leads to the next page.
+    /// Returns a page of items, with a `Link` header for the next page.
     @GetMapping("/stock")
     ResponseEntity<List<StockResource>> page(
             @RequestParam(name = "after", defaultValue = "") @Pattern(regexp = SKU_OR_NONE, message = NO_SKU)
@@ -96,7 +96,7 @@ class StockController {
         return ResponseEntity.ok().eTag(version(Optional.of(stock))).body(StockResource.of(stock));
     }
 
-    /// Changes with each number that its readers see.
+    /// Returns the ETag, which changes whenever a quantity in the response does.
     private static String version(Optional<Stock> stock) {
         return stock.map(it -> "%s-%s-%s".formatted(it.onHand(), it.reserved(), it.shipped()))
                 .orElse(EntityTags.ABSENT);
@@ -111,19 +111,17 @@ class StockController {
                         HttpStatus.NOT_FOUND, new Violation("orderId", "has no reservation", orderId)));
     }
 
-    /// Body of a count, as it came.
+    /// Request body of `PUT /stock/{sku}`.
     record CountRequest(
             @NotNull(message = "must be between 0 and " + MAX_ON_HAND) @Between(min = 0, max = MAX_ON_HAND)
             Integer onHand) {}
 
-    /// Stock as its readers see it.
     record StockResource(String sku, int onHand, int reserved, int available, long shipped) {
         static StockResource of(Stock stock) {
             return new StockResource(stock.sku(), stock.onHand(), stock.reserved(), stock.available(), stock.shipped());
         }
     }
 
-    /// A reservation as its readers see it.
     record ReservationResource(UUID orderId, UUID sagaId, Reservation.State state, Map<String, Integer> quantities) {
         static ReservationResource of(Reservation reservation) {
             return new ReservationResource(
