@@ -9,8 +9,8 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/// A customer's credit, in whole cents. Changed only when read by [CreditRepository#findForUpdate]; the database
-/// refuses what does not add up.
+/// A customer's credit, in cents. Change it only after locking it with [CreditRepository#findForUpdate]. Database
+/// constraints reject inconsistent amounts.
 @Entity
 @Table(name = "customer")
 public class Credit extends Aggregate<String> {
@@ -25,7 +25,7 @@ public class Credit extends Aggregate<String> {
     /// For JPA.
     protected Credit() {}
 
-    /// A customer who has spent nothing.
+    /// Creates a credit with nothing authorized or captured.
     public Credit(String userId, long limitCents) {
         this.userId = userId;
         this.limitCents = limitCents;
@@ -40,22 +40,22 @@ public class Credit extends Aggregate<String> {
         return userId;
     }
 
-    /// How much may be held and taken together.
+    /// Returns the limit for the sum of the authorized and captured amounts.
     public long limitCents() {
         return limitCents;
     }
 
-    /// Held for orders.
+    /// Returns the amount that is authorized and not yet captured.
     public long authorizedCents() {
         return authorizedCents;
     }
 
-    /// Taken.
+    /// Returns the amount that is captured and not refunded.
     public long capturedCents() {
         return capturedCents;
     }
 
-    /// Free to spend; below zero when the limit was lowered since.
+    /// Returns the unused credit, which is negative if the limit was lowered below the amount in use.
     public long availableCents() {
         return limitCents - authorizedCents - capturedCents;
     }
@@ -64,7 +64,7 @@ public class Credit extends Aggregate<String> {
         return amountCents <= availableCents();
     }
 
-    /// When a request last set the limit in this database.
+    /// Returns the time of the last request to set the limit that this database has stored.
     Instant limitSetAt() {
         return limitSetAt;
     }
@@ -74,7 +74,7 @@ public class Credit extends Aggregate<String> {
         limitSetAt = now;
     }
 
-    /// Adds what a payment in this state holds or has taken, whatever the limit is. A negative amount removes it.
+    /// Adds an amount to the total for this payment state, ignoring the limit. A negative amount subtracts.
     void book(Payment.State state, long amountCents) {
         switch (state) {
             case AUTHORIZED -> authorizedCents += amountCents;
@@ -83,7 +83,7 @@ public class Credit extends Aggregate<String> {
         }
     }
 
-    /// The event with its current numbers.
+    /// Returns a `CreditChanged` event with the current amounts.
     OutboxMessage changed() {
         return OutboxMessage.of(
                 Topics.PAYMENT_EVENTS, userId, new CreditChanged(userId, limitCents, authorizedCents, capturedCents));
@@ -93,18 +93,16 @@ public class Credit extends Aggregate<String> {
         authorizedCents += amountCents;
     }
 
-    /// Releases an amount that was held.
+    /// Releases an authorized amount.
     void release(long amountCents) {
         authorizedCents -= amountCents;
     }
 
-    /// Takes an amount that was held.
     void capture(long amountCents) {
         authorizedCents -= amountCents;
         capturedCents += amountCents;
     }
 
-    /// Pays back an amount that was taken.
     void refund(long amountCents) {
         capturedCents -= amountCents;
     }

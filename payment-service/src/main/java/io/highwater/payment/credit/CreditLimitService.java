@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Sets a customer's credit limit. What is held or taken already stays so.
+/// Sets a customer's credit limit. Authorized and captured amounts are not affected.
 @Component
 public class CreditLimitService {
     private final CreditRepository credits;
@@ -24,7 +24,7 @@ public class CreditLimitService {
         this.clock = clock;
     }
 
-    /// @param expected what the credit must still be like; empty is returned when it is not, and nothing is changed
+    /// @param expected precondition on the current credit; if it fails, nothing changes and the result is empty
     @Transactional
     public Optional<Credit> setLimit(String userId, long limitCents, Predicate<Credit> expected) {
         var credit = credits.findForUpdate(userId, settings.defaultCredit());
@@ -39,7 +39,7 @@ public class CreditLimitService {
         return Optional.of(credit);
     }
 
-    /// Whatever the credit was like before.
+    /// Sets the limit unconditionally.
     @Transactional
     public Credit setLimit(String userId, long limitCents) {
         return setLimit(userId, limitCents, _ -> true).orElseThrow();

@@ -14,8 +14,8 @@ import org.springframework.data.repository.Repository;
 public interface CreditRepository extends Repository<Credit, String> {
     Optional<Credit> findById(String userId);
 
-    /// Reads a customer's credit for changing: no other transaction changes it until this one ends. An
-    /// unknown customer gets `defaultLimitCents`.
+    /// Finds a customer's credit, and locks it until the transaction ends. An unknown customer is created with
+    /// `defaultLimitCents`.
     default Credit findForUpdate(String userId, long defaultLimitCents) {
         return findForUpdate(userId).orElseGet(() -> {
             createIfAbsent(userId, defaultLimitCents);
@@ -28,7 +28,7 @@ public interface CreditRepository extends Repository<Credit, String> {
     @Query("SELECT c FROM Credit c WHERE c.userId = :userId")
     Optional<Credit> findForUpdate(String userId);
 
-    /// Those that exist, locked in the order of their customers' ids.
+    /// Finds and locks the credit of these customers, sorted by user id.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     List<Credit> findByUserIdInOrderByUserId(Collection<String> userIds);
 

@@ -40,7 +40,7 @@ public class Payment extends Aggregate<UUID> {
     /// For JPA.
     protected Payment() {}
 
-    /// @param userId empty for a payment that was cancelled before it arrived
+    /// @param userId empty for a payment that was voided before its authorization arrived
     Payment(UUID sagaId, UUID orderId, String userId, long amountCents, State state, Instant now) {
         if (amountCents < 0) {
             throw new IllegalArgumentException("amount must not be negative but is " + amountCents);

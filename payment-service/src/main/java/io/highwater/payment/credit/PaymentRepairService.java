@@ -23,8 +23,8 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Applies the payments and limits that a restore has lost. No limit is checked, and no reply is sent. Each returns
-/// whether it has changed something.
+/// Reapplies the payments and limits that were lost in a database restore, without checking limits or sending replies.
+/// Each `repair` method returns whether it changed anything.
 @Component
 public class PaymentRepairService {
     private final CreditRepository credits;
@@ -65,8 +65,8 @@ public class PaymentRepairService {
                 to.amountCents(),
                 Payment.State.valueOf(to.state().name()),
                 to.changedAt());
-        // A restore loses a step together with its booking. If all steps are here, only the row was deleted or edited.
-        // The void of a rejected order may have no step.
+        // A restore loses a step together with its credit change. If no step is lost, only the row was deleted or
+        // edited. The void of a rejected order may have no step.
         if (restoreSteps(repair.replies()) || repair.replies().isEmpty() || payment.state() == Payment.State.VOIDED) {
             var changed = new LinkedHashSet<Credit>();
             stored.flatMap(old -> book(old, -1)).ifPresent(changed::add);
@@ -91,7 +91,7 @@ public class PaymentRepairService {
         return true;
     }
 
-    /// Empty for a payment that has no customer.
+    /// Adds or subtracts a payment's amount, and returns the credit; empty if the payment has no customer.
     private Optional<Credit> book(Payment payment, int sign) {
         if (payment.userId().isEmpty()) {
             return Optional.empty();
@@ -101,7 +101,7 @@ public class PaymentRepairService {
         return Optional.of(credit);
     }
 
-    /// Returns whether one of them was lost.
+    /// Restores the saga steps of these replies, and returns whether any was missing.
     private boolean restoreSteps(List<LoggedMessage> replies) {
         var lost = false;
         for (var message : replies) {

@@ -18,7 +18,7 @@ public interface PaymentRepository extends Repository<Payment, UUID> {
 
     Optional<Payment> findByOrderId(UUID orderId);
 
-    /// Reads for changing: no other transaction changes it until this one ends.
+    /// Finds an order's payment, and locks it until the transaction ends.
     default Optional<Payment> findForUpdate(UUID orderId) {
         return findWrittenForUpdate(orderId).or(() -> findLockedByOrderId(orderId));
     }
@@ -28,11 +28,11 @@ public interface PaymentRepository extends Repository<Payment, UUID> {
     @Query("SELECT p FROM Payment p WHERE p.orderId = :orderId")
     Optional<Payment> findWrittenForUpdate(UUID orderId);
 
-    /// Those that exist, locked in the order of their orders' ids.
+    /// Finds and locks the payments of these orders, sorted by order id.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     List<Payment> findByOrderIdInOrderByOrderId(Collection<UUID> orderIds);
 
-    /// Also finds one that this transaction has added.
+    /// Finds and locks a payment after a flush, so it includes one that this transaction has added.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     Optional<Payment> findLockedByOrderId(UUID orderId);
 }

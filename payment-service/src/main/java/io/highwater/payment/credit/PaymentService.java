@@ -38,7 +38,7 @@ public class PaymentService {
     static final String VOID = "void";
     static final String REFUND = "refund";
 
-    /// The reasons for which a capture is declined, and an authorization never.
+    /// The decline reasons that occur only for a capture, never for an authorization.
     static final Set<String> CAPTURE_REFUSALS = Set.of("NOT_AUTHORIZED", "PAYMENT_DELETED");
 
     private static final Logger LOG = LoggerFactory.getLogger(PaymentService.class);
@@ -71,11 +71,11 @@ public class PaymentService {
         this.clock = clock;
     }
 
-    /// For a transaction that goes on to handle several orders: locks all that they need, in the order that every
-    /// transaction keeps. Locked order by order, two such transactions could wait for each other.
+    /// Locks the payments and credits of a batch of orders, in the sequence that all transactions use. Two batches
+    /// that locked one order at a time could deadlock.
     ///
-    /// @param orderIds orders whose payments will change
-    /// @param payers   customers whose new orders will be authorized. A new customer has no credit to lock
+    /// @param orderIds the orders whose payments will change
+    /// @param payers   the customers whose orders will be authorized. A new customer has no credit row to lock
     @Transactional(propagation = Propagation.MANDATORY)
     public void lock(Set<UUID> orderIds, Set<String> payers) {
         var userIds = new HashSet<>(payers);
@@ -83,7 +83,7 @@ public class PaymentService {
         credits.findByUserIdInOrderByUserId(userIds);
     }
 
-    /// Holds the amount if the credit covers it; not if it was voided before it arrived.
+    /// Authorizes the amount if the credit covers it, unless the void has arrived first.
     @Transactional
     public void authorize(UUID sagaId, UUID orderId, String userId, long amountCents) {
         steps.executeOnce(
@@ -108,7 +108,7 @@ public class PaymentService {
 
     private PaymentReply decline(UUID sagaId, UUID orderId, Credit credit, long amountCents) {
         add(sagaId, orderId, credit.userId(), amountCents, State.DECLINED);
-        // A later order of the same batch may change the credit before the line is written.
+        // A later order in the same batch may change the credit before the log line is written.
         var availableCents = credit.availableCents();
         AfterCommit.run(() -> LOG.atInfo()
                 .addKeyValue("amountCents", amountCents)
@@ -121,9 +121,9 @@ public class PaymentService {
                 "%s cents are needed, %s are available".formatted(amountCents, availableCents));
     }
 
-    /// Takes what is held. Without a hold there is nothing to take.
+    /// Captures the authorized amount. Declines if the payment was declined, voided or deleted.
     ///
-    /// @throws EarlyMessageException when the authorization is not here
+    /// @throws EarlyMessageException if the authorization has not arrived yet
     @Transactional
     public void capture(UUID sagaId, UUID orderId) {
         steps.executeOnce(sagaId, CAPTURE, PaymentReply.class, () -> captureOnce(sagaId, orderId));
@@ -148,7 +148,7 @@ public class PaymentService {
         return new PaymentCaptured(sagaId, orderId, payment.amountCents());
     }
 
-    /// Compensation: afterwards nothing is held for the order, and nothing will be.
+    /// Compensates an authorization: releases its amount, or blocks an authorization that arrives later.
     @Transactional
     public void voidPayment(UUID sagaId, UUID orderId) {
         steps.executeOnce(sagaId, VOID, PaymentReply.class, () -> voidOnce(sagaId, orderId));
@@ -176,9 +176,9 @@ public class PaymentService {
         }
     }
 
-    /// The customer sent the order back: what was taken for it is paid back.
+    /// Refunds the captured amount of a returned order.
     ///
-    /// @throws EarlyMessageException when the capture is not here. It belongs to another saga, so its key differs
+    /// @throws EarlyMessageException if the capture, which has another saga's key, has not arrived yet
     @Transactional
     public void refund(UUID sagaId, UUID orderId) {
         steps.executeOnce(sagaId, REFUND, PaymentReply.class, () -> refundOnce(sagaId, orderId));
@@ -204,9 +204,9 @@ public class PaymentService {
         return new PaymentRefunded(sagaId, orderId, payment.amountCents());
     }
 
-    /// For an order without a payment.
+    /// Returns the decline detail for an order whose payment is missing.
     ///
-    /// @throws EarlyMessageException when the order is too young for the clean-up
+    /// @throws EarlyMessageException if the order is too recent for the clean-up to have deleted its payment
     private String whyDeleted(UUID orderId) {
         if (!UuidV7.timeOf(orderId).isBefore(expiry.keptSince())) {
             throw new EarlyMessageException("order %s has no payment yet".formatted(orderId));

@@ -40,7 +40,7 @@ import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The saga's steps on a real database. Replies are what lies in the outbox.
+/// Tests the saga steps on a real database. Replies are read from the outbox.
 @SpringBootTest(properties = {"highwater.bootstrap-servers=localhost:1", "highwater.payment.keep=30d"})
 class PaymentServiceIT {
     static {
@@ -103,7 +103,7 @@ class PaymentServiceIT {
             paymentService.capture(id, id);
         }
 
-        // This thread gets the same connection each time. PostgreSQL plans five times before it decides.
+        // This thread always gets the same connection. PostgreSQL considers a generic plan after five executions.
         var statements = jdbc.sql("SELECT statement FROM pg_prepared_statements WHERE generic_plans > 0")
                 .query(String.class)
                 .list();
@@ -172,7 +172,7 @@ class PaymentServiceIT {
         paymentService.authorize(saga, order, user, 1);
         paymentService.authorize(other, other, user, 1);
 
-        // step, payment, credit, outbox
+        // Tables: step, payment, credit, outbox.
         assertThat(Statements.of(() -> paymentService.capture(saga, order))).hasSize(8);
         assertThat(Statements.of(() -> paymentService.refund(saga, order))).hasSize(8);
         assertThat(Statements.of(() -> paymentService.voidPayment(other, other)))
@@ -200,7 +200,7 @@ class PaymentServiceIT {
         assertCredit(1000, 12, 12);
     }
 
-    /// A batch of two messages, as the listener handles it.
+    /// Returns a task that handles a batch of two messages as the listener does.
     private Runnable captureAndAuthorize(PreparesBatches listener, String first, String second) {
         var old = UUID.randomUUID();
         var next = UUID.randomUUID();

@@ -15,7 +15,7 @@ import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// Receives the commands of sagas. A repeated command is answered again.
+/// Receives saga commands. A repeated command gets the stored reply again.
 @Component
 @EveryDelivery
 @KafkaListener(groupId = "payment-service", topics = Topics.PAYMENT_COMMANDS)

@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Configures whether and when the hourly clean-up deletes payments that have ended. What their customers owe stays.
+/// Configures the retention of finished payments for the hourly clean-up. Deleting them does not change the credit.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(PaymentRetentionConfiguration.Settings.class)
 public class PaymentRetentionConfiguration {
@@ -22,7 +22,7 @@ public class PaymentRetentionConfiguration {
             ORDER BY saga_id LIMIT :limit FOR UPDATE SKIP LOCKED))\
         """;
 
-    /// @param keep how long a payment that has ended stays stored; 0 is for ever
+    /// @param keep how long a finished payment is stored; 0 is forever
     @ConfigurationProperties("highwater.payment")
     public record Settings(@DefaultValue("0") Duration keep) {
         public Settings {

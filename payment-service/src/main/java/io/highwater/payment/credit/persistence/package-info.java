@@ -1,4 +1,4 @@
-/// SQL that changes many payments at once.
+/// Bulk SQL for payments and credits: retention and reconciliation.
 @NullMarked
 package io.highwater.payment.credit.persistence;
 

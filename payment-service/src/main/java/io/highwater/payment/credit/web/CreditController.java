@@ -24,10 +24,10 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 
-/// What customers may spend, and what became of an order's payment.
+/// REST endpoints for the credit of customers and the payments of orders.
 @RestController
 class CreditController {
-    /// A thousand billion: sums of it stay far within 64 bits.
+    /// A trillion currency units, so that sums of amounts stay far within 64 bits.
     private static final long MAX_LIMIT_CENTS = 100_000_000_000_000L;
 
     private final CreditRepository credits;
@@ -46,7 +46,7 @@ class CreditController {
         this.settings = settings;
     }
 
-    /// Also answers for customers without an order.
+    /// Returns a customer's credit, with the default limit for an unknown customer.
     @GetMapping("/customers/{userId}/credit")
     ResponseEntity<CreditResource> credit(@PathVariable @UserId String userId) {
         return answer(credits.findById(Caller.current().own(userId))
@@ -69,7 +69,7 @@ class CreditController {
         return ResponseEntity.ok().eTag(version(credit)).body(CreditResource.of(credit));
     }
 
-    /// Changes with each number that its readers see.
+    /// Returns the ETag, which changes whenever an amount in the response does.
     private static String version(Credit credit) {
         return "%s-%s-%s".formatted(credit.limitCents(), credit.authorizedCents(), credit.capturedCents());
     }
@@ -83,12 +83,11 @@ class CreditController {
                         HttpStatus.NOT_FOUND, new Violation("orderId", "has no payment", orderId)));
     }
 
-    /// Body of a limit, as it came.
+    /// Request body of `PUT /customers/{userId}/credit`.
     record LimitRequest(
             @NotNull(message = "must be between 0 and " + MAX_LIMIT_CENTS) @Between(min = 0, max = MAX_LIMIT_CENTS)
             Long limitCents) {}
 
-    /// A payment as its readers see it.
     record PaymentResource(UUID sagaId, UUID orderId, String userId, long amountCents, Payment.State state) {
         static PaymentResource of(Payment payment) {
             return new PaymentResource(
@@ -96,7 +95,6 @@ class CreditController {
         }
     }
 
-    /// Credit as its readers see it.
     record CreditResource(
             String userId, long limitCents, long authorizedCents, long capturedCents, long availableCents) {
         static CreditResource of(Credit credit) {

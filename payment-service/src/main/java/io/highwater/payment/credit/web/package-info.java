@@ -1,4 +1,4 @@
-/// Credit over HTTP, for users and demos. Invalid requests are answered with a problem (RFC 9457).
+/// REST API for credit, for users and demos. Invalid requests get a problem response (RFC 9457).
 @NullMarked
 package io.highwater.payment.credit.web;
 

@@ -14,7 +14,7 @@ import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Requests that cannot be meant: each is answered with a problem that names the field.
+/// Tests that each invalid request gets a problem response that names the field.
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "highwater.bootstrap-servers=localhost:1")
 @Tag("full")
 class CreditProblemsIT {
