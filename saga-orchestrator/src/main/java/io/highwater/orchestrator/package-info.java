@@ -1,4 +1,4 @@
-/// The saga orchestrator: carries each order over several services to one of two clean ends.
+/// The saga orchestrator: coordinates the services until each order is either shipped, or compensated and rejected.
 @NullMarked
 package io.highwater.orchestrator;
 

@@ -16,7 +16,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Deadlines go by the offsets of the group in a real broker, not by what one instance has polled.
+/// Tests that deadlines depend on the group's offsets in a real broker, not on the records that one instance polled.
 @Tag("full")
 class DeadlinesIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -26,7 +26,7 @@ import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// What operators see and do over HTTP.
+/// Tests the operators' HTTP endpoints.
 @Tag("full")
 class OperationsIT {
     private static final TestClock CLOCK = new TestClock();
@@ -80,7 +80,7 @@ class OperationsIT {
 
     @Test
     void aListGoesOnWhereTheCursorPoints() throws Exception {
-        // Younger than what other tests left in this database, whose clocks ran ahead.
+        // Makes these sagas newer than those of other tests in this database, whose clocks ran ahead.
         CLOCK.advance(Duration.ofDays(1));
         var older = service.place(order);
         CLOCK.advance(Duration.ofMillis(10));
@@ -94,7 +94,7 @@ class OperationsIT {
         assertThat(second.get("items").get(0).get("sagaId").asString()).isEqualTo(older.toString());
     }
 
-    /// Plans are made for any parameters here, as PostgreSQL does for a query that comes often.
+    /// Uses generic plans, as PostgreSQL does for a frequent query.
     @ParameterizedTest
     @MethodSource("rareSagas")
     void aSearchForRareSagasDoesNotReadAllOthers(Filter filter) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Orders' sagas on a real database, with the test as relay and participants.
+/// Tests the order saga on a real database. The test simulates the relay and the participants.
 class OrderSagaIT {
     private static final TestClock CLOCK = new TestClock();
     private static SagaService service;
@@ -71,7 +71,7 @@ class OrderSagaIT {
         assertThat(service.state(saga)).isEqualTo("COMPLETED");
     }
 
-    /// As it happens: the relay reads a commit from the log before others see it.
+    /// The relay can read a commit from the WAL before the commit is visible to other transactions.
     @Test
     void anAnswerThatIsFasterThanTheCommitOfItsSagaIsTaken() {
         var delivery = service.bean(TransactionTemplate.class).execute(_ -> {
@@ -83,7 +83,7 @@ class OrderSagaIT {
             return answer;
         });
 
-        delivery.run(); // The inbox drops this repetition.
+        delivery.run(); // The inbox drops this duplicate.
         service.scan();
 
         assertThat(service.sentTypes(order)).containsExactly("ReserveStock.v1", "AuthorizePayment.v1");
@@ -301,7 +301,7 @@ class OrderSagaIT {
                 .single();
     }
 
-    /// This service reads nothing, for there is no broker: the answers may all be in the topics.
+    /// Without a broker the service consumes nothing, so the replies could be waiting in the topics.
     @Test
     void deadlinesDoNotCountBeforeAnswersCouldBeHeard() throws Exception {
         var saga = service.place(order);

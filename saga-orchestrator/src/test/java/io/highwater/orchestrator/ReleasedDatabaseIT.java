@@ -27,7 +27,7 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/// A database of the released orchestrator, with sagas in every state, is opened by this one.
+/// Tests that this version opens a database of the released orchestrator, with sagas in every state.
 @Tag("full")
 class ReleasedDatabaseIT {
     private static final String DATABASE = "released_sagas";
@@ -72,7 +72,7 @@ class ReleasedDatabaseIT {
         }
     }
 
-    /// Youngest first.
+    /// Returns the states of the sagas, newest first.
     private static List<String> states(SagaService service) throws Exception {
         return service.get("/sagas").findValuesAsString("state");
     }

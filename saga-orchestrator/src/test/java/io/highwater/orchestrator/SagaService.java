@@ -30,8 +30,8 @@ import org.springframework.web.context.WebApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The whole service on a real database with a clock of the test's own, and as its counterpart the relay and the
-/// participants: commands are read from the outbox, answers are handed to the subscription. No broker.
+/// Runs the whole service on a real database with a test clock, by default without a broker. It simulates the relay and
+/// the participants: commands are read from the outbox, and replies are passed directly to the listener.
 final class SagaService implements AutoCloseable {
     private static final String TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
@@ -39,7 +39,7 @@ final class SagaService implements AutoCloseable {
     private final ConfigurableApplicationContext context;
     private final Delivery delivery;
 
-    /// A command as the relay would find it.
+    /// A command's row in the outbox.
     record Sent(
             UUID id, String topic, String key, String type, String payload, String traceparent, String correlation) {}
 
@@ -48,7 +48,7 @@ final class SagaService implements AutoCloseable {
         this.delivery = new Delivery(context);
     }
 
-    /// Without a broker: messages are handed over by the test.
+    /// Starts the service without a broker. The test delivers the messages.
     static SagaService start(TestClock clock) {
         return start(clock, "localhost:1");
     }
@@ -89,7 +89,7 @@ final class SagaService implements AutoCloseable {
         return (WebApplicationContext) context;
     }
 
-    /// Wakes what is due at the clock's time.
+    /// Processes the sagas that are due at the clock's time.
     void scan() {
         bean(DueSagas.class).scan();
     }
@@ -118,7 +118,7 @@ final class SagaService implements AutoCloseable {
                 .single();
     }
 
-    /// Answers the last command of that order.
+    /// Replies to the order's last command.
     String reply(UUID order, Object message) {
         var id = UUID.randomUUID().toString();
         receive("saga_replies", message, id, sent(order).getLast().id().toString());
@@ -152,7 +152,7 @@ final class SagaService implements AutoCloseable {
         return delivered;
     }
 
-    /// What went out for an order, in order.
+    /// Returns the order's commands in the outbox, oldest first.
     List<Sent> sent(UUID order) {
         return bean(JdbcClient.class)
                 .sql("""

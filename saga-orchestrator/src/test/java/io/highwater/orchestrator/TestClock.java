@@ -7,7 +7,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// A clock that only moves when told to. Starts at the real time, where the outbox has its partitions.
+/// A manually advanced clock. It starts at the real time, for which the outbox table has partitions.
 final class TestClock extends Clock {
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
 

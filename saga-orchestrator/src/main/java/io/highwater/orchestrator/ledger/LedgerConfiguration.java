@@ -50,7 +50,7 @@ class LedgerConfiguration {
     }
 
     private List<SagaEntry> read(String type, Selection selection) {
-        // Enough for a saga that has ended, as nearly all have.
+        // These columns suffice for a finished saga, which nearly all are. The others are loaded below.
         var query = """
             SELECT business_key AS key, business_key AS order_id, saga_id, status AS state, step,
                 status = 'REJECTED' AS failed, '[]'::json AS awaited_commands

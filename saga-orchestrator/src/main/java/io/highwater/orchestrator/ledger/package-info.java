@@ -1,4 +1,4 @@
-/// Shows the sagas to a reconciliation.
+/// Exposes the sagas to `./highwater reconcile`.
 @NullMarked
 package io.highwater.orchestrator.ledger;
 

@@ -6,8 +6,8 @@ import io.highwater.saga.engine.Exchange;
 import io.highwater.saga.engine.Exchange.Ask;
 import java.util.function.Function;
 
-/// The order service as a participant. It starts both sagas, and replies with its ordinary events, which name the
-/// order.
+/// Helpers for the order service as a saga participant. That service starts both sagas, and replies with its ordinary
+/// events, which are correlated by order id.
 final class OrderParticipant {
     private OrderParticipant() {}
 

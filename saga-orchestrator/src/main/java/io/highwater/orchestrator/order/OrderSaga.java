@@ -38,7 +38,7 @@ import io.highwater.saga.engine.Failure;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.Timing;
 
-/// The order saga's steps, and how its commands are built. To change the steps, add a version: running sagas need this
+/// Defines the order saga's steps and commands. To change the steps, add a version, because running sagas need this
 /// one.
 public final class OrderSaga {
     public static final String TYPE = "order";

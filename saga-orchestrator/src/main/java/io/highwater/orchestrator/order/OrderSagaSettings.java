@@ -10,10 +10,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// The deadline and the retry policies of the sagas, under `highwater.saga.order`.
 ///
-/// @param deadline    of the whole saga before the payment is captured; then the order is rejected as `TIMED_OUT`
-/// @param undecided   for a reservation and an authorisation; by default four tries in 130 seconds
-/// @param mustSucceed for everything that has no other way out; by default over an hour until an operator is called
-/// @param steps       by step name, where one action differs
+/// @param deadline    time in which an order must reach the capture of its payment, or be rejected as `TIMED_OUT`
+/// @param undecided   retry policy for the reservation and the authorisation; by default four attempts in 130 seconds
+/// @param mustSucceed retry policy for all other commands; by default over an hour until the saga needs an operator
+/// @param steps       retry policies that override these for single actions, by step name
 @ConfigurationProperties("highwater.saga.order")
 record OrderSagaSettings(
         @DefaultValue("5m") Duration deadline,
@@ -21,15 +21,15 @@ record OrderSagaSettings(
         @DefaultValue MustSucceed mustSucceed,
         @DefaultValue Map<String, MustSucceed> steps) {
 
-    /// @param first    wait for the first answer, doubled for each further one
-    /// @param longest  upper limit of the doubling
-    /// @param attempts how often the command is sent
+    /// @param first    the first reply timeout, which doubles with each attempt
+    /// @param longest  the maximum reply timeout
+    /// @param attempts the maximum number of times that the command is sent
     record Undecided(
             @DefaultValue("10s") Duration first,
             @DefaultValue("60s") Duration longest,
             @DefaultValue("4") int attempts) {}
 
-    /// As [Undecided], with more attempts.
+    /// A retry policy like [Undecided], with more attempts by default.
     record MustSucceed(
             @DefaultValue("10s") Duration first,
             @DefaultValue("5m") Duration longest,

@@ -26,8 +26,8 @@ import io.highwater.saga.engine.Failure;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.Timing;
 
-/// Defines the saga that refunds and restocks a returned order. Its first step decides: once the money is paid back
-/// there is only forward.
+/// Defines the saga that refunds and restocks a returned order. The refund is its first step and its pivot, so later
+/// steps are retried and never compensated.
 public final class ReturnSaga {
     public static final String TYPE = "return";
 

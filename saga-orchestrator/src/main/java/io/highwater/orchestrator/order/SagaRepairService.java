@@ -28,9 +28,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/// Repairs the saga of an order, or of its return, after a restore. Each returns whether it has changed something.
+/// Repairs order and return sagas after a database restore. Each repair returns whether it changed anything.
 public record SagaRepairService(Sagas sagas, SagaViews views, SagaRecovery recovery) {
-    /// What the messages of a repair say about a saga of one type.
+    /// The facts about a saga that are derived from the messages of a repair.
     private record Facts(String type, Optional<?> startData, Failure failure, boolean hasEnded) {
         Object data() {
             return startData.orElseThrow(() -> new RepairRefusedException("the messages lack the start of the saga"));
@@ -52,7 +52,7 @@ public record SagaRepairService(Sagas sagas, SagaViews views, SagaRecovery recov
 
     public boolean ofOrder(SagaRepair repair, String operator, String reason) {
         var cancellation = first(repair, CancellationRequested.class).map(OrderSaga::why);
-        // A compensation does not say why it is sent.
+        // A compensation command carries no failure reason, so the reason is inferred.
         var presumed = has(repair, ReleaseStock.class) || has(repair, VoidPayment.class)
                 ? cancellation
                         .map(why -> new Failure(Failure.CANCELLED, why))
@@ -91,7 +91,7 @@ public record SagaRepairService(Sagas sagas, SagaViews views, SagaRecovery recov
         return switch (repair.action()) {
             case START -> start(repair, facts);
             case REBUILD -> rebuild(repair, facts, operator, reason);
-            // A saga that has moved on refuses it.
+            // A saga that has advanced to another step refuses the retry.
             case RETRY ->
                 repair.from()
                         .flatMap(saga -> sagas.operate(
@@ -114,7 +114,7 @@ public record SagaRepairService(Sagas sagas, SagaViews views, SagaRecovery recov
                 repair.messages().stream().map(SagaRepairService::envelopeOf).toList();
         var logged = new LoggedSaga(
                 repair.sagaId().orElseThrow(), facts.type(), repair.key(), facts.data(), messages, facts.failure());
-        // A saga that has moved since the check may know more than these messages, but not if they have its end.
+        // A saga that changed since the check may be ahead of these messages, unless they include its end.
         Predicate<Optional<StoredSaga>> expected = stored -> stored.map(SagaRepairService::entryOf)
                         .equals(repair.from())
                 || (facts.hasEnded()
@@ -126,7 +126,7 @@ public record SagaRepairService(Sagas sagas, SagaViews views, SagaRecovery recov
         return decision.isPresent();
     }
 
-    /// With what a rebuild reads of it.
+    /// Converts a logged message to an envelope with only the fields that a rebuild reads.
     private static Envelope envelopeOf(LoggedMessage message) {
         var payload = message.payload().getBytes(StandardCharsets.UTF_8);
         return new Envelope(

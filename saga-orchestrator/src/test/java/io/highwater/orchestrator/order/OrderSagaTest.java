@@ -35,7 +35,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// The order saga's definition: which command follows which reply, whatever fails.
+/// Tests the order saga's definition: the command that follows each reply and each failure.
 class OrderSagaTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final UUID ORDER = UUID.fromString("00000000-0000-7000-8000-00000000000a");

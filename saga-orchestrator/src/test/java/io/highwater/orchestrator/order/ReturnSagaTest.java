@@ -22,7 +22,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// The return saga's definition: a saga of another shape, whose first step is its pivot.
+/// Tests the return saga's definition, whose first step is its pivot.
 class ReturnSagaTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final UUID ORDER = UUID.fromString("00000000-0000-7000-8000-00000000000a");

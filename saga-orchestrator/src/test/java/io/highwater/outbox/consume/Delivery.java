@@ -7,7 +7,7 @@ import org.apache.kafka.clients.consumer.MockConsumer;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.kafka.listener.BatchMessageListener;
 
-/// Door to a service's listener for tests without a broker: what its container would hand over goes in here.
+/// Passes records to a service's listener in place of its container, for tests without a broker.
 public final class Delivery {
     private final BatchMessageListener<byte[], byte[]> listener;
 
