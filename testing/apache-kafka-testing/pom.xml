@@ -14,7 +14,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- One version for all. The services' clients have Spring Boot's version. -->
+      <!-- Aligns all Kafka jars on one version. The services' clients use Spring Boot's version. -->
       <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
@@ -123,7 +123,7 @@
       <groupId>io.highwater</groupId>
       <artifactId>reserved-ports</artifactId>
     </dependency>
-    <!-- For checking whether a node answers. The user of this library chooses the version. -->
+    <!-- The client that checks whether a node is ready. The user of this library chooses the version. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

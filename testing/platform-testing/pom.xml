@@ -16,7 +16,7 @@
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>broker-server</artifactId>
-      <!-- This broker has no tiers, and a service may have its own version of the SDK. -->
+      <!-- The test broker uses no tiered storage, and a service may have its own version of the AWS SDK. -->
       <exclusions>
         <exclusion>
           <groupId>software.amazon.awssdk</groupId>
@@ -52,7 +52,7 @@
       <groupId>net.ttddyy</groupId>
       <artifactId>datasource-proxy</artifactId>
     </dependency>
-    <!-- There in every service. -->
+    <!-- Provided: every service already has these dependencies. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>

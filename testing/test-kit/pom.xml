@@ -17,7 +17,7 @@
   </properties>
 
   <dependencies>
-    <!-- Optional: used if the project has them. Without their own dependencies, so that those below keep their scope. -->
+    <!-- Optional: used if the project has them. The exclusions preserve the scopes of the dependencies below. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
@@ -201,7 +201,7 @@
             <configuration>
               <includeScope>provided</includeScope>
               <outputDirectory>${project.build.outputDirectory}/META-INF/highwater-test-kit</outputDirectory>
-              <!-- A new version replaces the old one. -->
+              <!-- File names have no version, so that a new jar overwrites the old one. -->
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
               <overWriteSnapshots>true</overWriteSnapshots>
@@ -222,7 +222,7 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <!-- Not as includes, which -Dit.test would replace. -->
+              <!-- Uses test instead of includes, which -Dit.test would replace. -->
               <test>EmbeddedBrokerIT</test>
               <reportsDirectory>${project.build.directory}/failsafe-reports/oldest-client</reportsDirectory>
               <summaryFile>${project.build.directory}/failsafe-reports/oldest-client/summary.xml</summaryFile>
@@ -253,7 +253,7 @@
   </build>
 
   <profiles>
-    <!-- VS Code and Eclipse make no jars, so they take those that Maven has packed. -->
+    <!-- VS Code and Eclipse build no jars, so they use the jars that Maven has packed. -->
     <profile>
       <id>m2e</id>
       <activation>

@@ -1,4 +1,4 @@
-# The broker's image from a jar that is already built: as the repository's Dockerfile makes it, without the learning run.
+# Builds the broker's image from an existing jar, like the repository's Dockerfile but without the AOT training run.
 FROM eclipse-temurin:25-jre
 RUN install --directory --owner=10001 --group=10001 /data /var/lib/kafka/data
 WORKDIR /application

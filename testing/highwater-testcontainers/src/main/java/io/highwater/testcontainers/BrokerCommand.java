@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The shell line that becomes the broker. It is written once the container runs: only then is it known
-/// which port of this machine leads to it, which its clients have to be told.
+/// The shell command that starts the broker. It is written once the container is running, because the broker must
+/// advertise the mapped host port, which is unknown before then.
 ///
-/// @param entryPoint    of the image
-/// @param ownAddress    of the listener for this machine, as its clients reach it
-/// @param networkAddress of the listener for other containers
-/// @param config        keys over the image's
+/// @param entryPoint     the image's entry point
+/// @param ownAddress     the advertised address for clients on the host
+/// @param networkAddress the advertised address for clients in other containers
+/// @param config         broker settings that override the image's
 record BrokerCommand(List<String> entryPoint, String ownAddress, String networkAddress, Map<String, String> config) {
-    /// Where the broker listens for clients in other containers.
+    /// The listener port for clients in other containers.
     static final int NETWORK_PORT = 9092;
-    /// Where it listens for clients on this machine, which connect to a published port.
+    /// The listener port for clients on the host, which connect through a published port.
     static final int OWN_PORT = 19092;
-    /// Metrics and health.
+    /// The HTTP port for metrics and health.
     static final int STATUS_PORT = 9404;
 
     private static final String NETWORK = "CONTAINERS";
@@ -28,7 +28,7 @@ record BrokerCommand(List<String> entryPoint, String ownAddress, String networkA
         config = Map.copyOf(config);
     }
 
-    /// Ends with the arguments of the shell that reads it.
+    /// Returns the command line, which ends with the arguments of the shell that sources it.
     String line() {
         var words = new ArrayList<>(entryPoint);
         listening().forEach((key, value) -> override(words, key, value));
@@ -36,7 +36,7 @@ record BrokerCommand(List<String> entryPoint, String ownAddress, String networkA
         return words.stream().map(BrokerCommand::quoted).collect(Collectors.joining(" ", "exec ", " \"$@\"\n"));
     }
 
-    /// Keys that this class sets, and a user must not.
+    /// Returns whether a configuration key is reserved for this class, so that users must not set it.
     static boolean owns(String key) {
         return new BrokerCommand(List.of(), "", "", Map.of()).listening().containsKey(key)
                 || key.equals("highwater.http.port");

@@ -9,7 +9,7 @@ import org.rnorth.ducttape.ratelimits.RateLimiterBuilder;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 
-/// Waits until the broker says it is healthy, and no longer than until it has ended.
+/// Waits until the broker's health endpoint reports success. Fails early if the container exits.
 final class BrokerHealth extends AbstractWaitStrategy {
     private static final RateLimiter TEN_A_SECOND = RateLimiterBuilder.newBuilder()
             .withRate(10, TimeUnit.SECONDS)
@@ -42,7 +42,7 @@ final class BrokerHealth extends AbstractWaitStrategy {
                 return answer(uri) == HttpURLConnection.HTTP_OK;
             });
         } catch (Exception e) {
-            // The port is not open yet. The container's state tells whether it ever will be.
+            // The port is not open yet. The caller checks whether the container is still running.
             return false;
         }
     }

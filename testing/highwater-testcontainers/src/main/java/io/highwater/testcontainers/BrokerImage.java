@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
 
-/// The image, made sure of before a container is made from it: Testcontainers would look for a missing one
-/// for two minutes and then not say how to come by it.
+/// The broker's image, which is checked before a container is created. Testcontainers would retry a missing image for
+/// two minutes, and then not explain how to get it.
 ///
-/// @param name as the engine knows it
+/// @param name the image's name on the Docker engine
 record BrokerImage(String name) {
     private static final int PULL_LIMIT_S = 120;
 
@@ -21,9 +21,9 @@ record BrokerImage(String name) {
         return new BrokerImage(ImageNameSubstitutor.instance().apply(name).asCanonicalNameString());
     }
 
-    /// Words of the image's own entry point.
+    /// Returns the image's entry point, pulling the image if necessary.
     ///
-    /// @throws IllegalStateException if the image is not there and cannot be pulled, or is no broker's
+    /// @throws IllegalStateException if the image is missing and cannot be pulled, or has no entry point
     List<String> entryPoint(DockerClient engine) {
         var found = inspect(engine).or(() -> {
             var problem = pull(engine);
@@ -66,7 +66,7 @@ record BrokerImage(String name) {
             """.formatted(name, problem, name));
     }
 
-    /// Remembers what went wrong; Docker's own listener would log it with a stack trace as well.
+    /// Records the error of a pull. Docker's own callback would also log it with a stack trace.
     private static final class Pull extends ResultCallback.Adapter<PullResponseItem> {
         private volatile String problem = "no registry has it";
 

@@ -20,11 +20,11 @@ import org.testcontainers.utility.DockerImageName;
 /// }
 /// ```
 ///
-/// Clients on this machine use [#getBootstrapServers()], clients in containers of the same network
-/// [#getNetworkBootstrapServers()]; each is told addresses that lead from where it is to the broker. What
-/// the broker stored is gone with the container.
+/// Clients on the host use [#getBootstrapServers()], and clients in containers of the same network use
+/// [#getNetworkBootstrapServers()]. Each listener advertises an address that its clients can reach. The broker's data
+/// is deleted with the container.
 public class HighwaterContainer extends GenericContainer<HighwaterContainer> {
-    /// The name that the repository's compose file gives the image.
+    /// The default image name, as built by the repository's compose file.
     public static final DockerImageName IMAGE = DockerImageName.parse("highwater/broker");
 
     private static final String COMMAND_FILE = "/tmp/highwater-command";
@@ -36,19 +36,18 @@ public class HighwaterContainer extends GenericContainer<HighwaterContainer> {
     private final Map<String, String> config = new LinkedHashMap<>(Map.of("log.dirs", "/data"));
     private List<String> entryPoint = List.of();
 
-    /// From the image that the system property `highwater.broker.image` or the environment's
-    /// `HIGHWATER_BROKER_IMAGE` names; from [#IMAGE] if neither does.
+    /// Uses the image named by the system property `highwater.broker.image` or the environment variable
+    /// `HIGHWATER_BROKER_IMAGE`, or [#IMAGE] if neither is set.
     public HighwaterContainer() {
         this(imageOfThisRun());
     }
 
-    /// @param image with or without a tag, such as `highwater/broker:1.0`
+    /// @param image the image name with an optional tag, such as `highwater/broker:1.0`
     public HighwaterContainer(String image) {
         this(DockerImageName.parse(image));
     }
 
-    /// @throws IllegalStateException if the image is called otherwise and is not declared a substitute of
-    ///     [#IMAGE]
+    /// @throws IllegalStateException if the image is neither [#IMAGE] nor declared a compatible substitute
     @SuppressWarnings("this-escape")
     public HighwaterContainer(DockerImageName image) {
         super(image);
@@ -67,10 +66,10 @@ public class HighwaterContainer extends GenericContainer<HighwaterContainer> {
                 .orElse(IMAGE);
     }
 
-    /// Sets a key of the broker's configuration, such as `num.partitions`; before the start. A key that the
-    /// broker does not know fails the start with its sentence.
+    /// Sets a broker configuration key, such as `num.partitions`. Call it before the start. An unknown key fails
+    /// the start with the broker's error message.
     ///
-    /// @throws IllegalArgumentException for the keys of the listeners, which this class sets
+    /// @throws IllegalArgumentException for the listener keys, which this class sets
     public HighwaterContainer withConfig(String key, String value) {
         if (BrokerCommand.owns(key)) {
             throw new IllegalArgumentException(key + " is set by HighwaterContainer itself: it knows the ports");
@@ -79,15 +78,14 @@ public class HighwaterContainer extends GenericContainer<HighwaterContainer> {
         return self();
     }
 
-    /// For clients on this machine: `host:port`.
+    /// Returns the `host:port` for clients on the host.
     public String getBootstrapServers() {
         return getHost() + ":" + getMappedPort(BrokerCommand.OWN_PORT);
     }
 
-    /// For clients in containers of the same network: `alias:9092`, with the first alias that was given.
+    /// Returns `alias:9092` with the first configured alias, for clients in containers of the same network.
     ///
-    /// @throws IllegalStateException if the container is in no network of its own, where others would find
-    ///     it by name
+    /// @throws IllegalStateException if the container has no network in which others could resolve its name
     public String getNetworkBootstrapServers() {
         if (getNetwork() == null) {
             throw new IllegalStateException("other containers find this broker in a network only: add"
@@ -96,13 +94,13 @@ public class HighwaterContainer extends GenericContainer<HighwaterContainer> {
         return networkAddress();
     }
 
-    /// The broker's metrics in Prometheus' format, for clients on this machine.
+    /// Returns the URL of the broker's Prometheus metrics, for clients on the host.
     public String getMetricsUrl() {
         return "http://%s:%s/metrics".formatted(getHost(), getMappedPort(BrokerCommand.STATUS_PORT));
     }
 
-    /// @throws IllegalStateException    without a Docker engine, or without the image
-    /// @throws ContainerLaunchException with the reason, and the broker's own words where it had some
+    /// @throws IllegalStateException    if there is no Docker engine, or the image is unavailable
+    /// @throws ContainerLaunchException if the start fails; the message includes any output of the broker
     @Override
     public void start() {
         if (getContainerId() != null) {
@@ -137,7 +135,7 @@ public class HighwaterContainer extends GenericContainer<HighwaterContainer> {
 
     private String networkAddress() {
         var aliases = getNetworkAliases();
-        // The first one is Testcontainers' own and random.
+        // The first alias is a random one that Testcontainers adds.
         return aliases.get(aliases.size() > 1 ? 1 : 0) + ":" + BrokerCommand.NETWORK_PORT;
     }
 

@@ -1,4 +1,4 @@
-/// The Highwater broker in a container, for the tests of its users.
+/// Testcontainers support for the Highwater broker.
 @NullMarked
 package io.highwater.testcontainers;
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.utility.DockerImageName;
 
-/// What the class knows without an engine.
+/// Tests the behaviour that needs no Docker engine.
 class HighwaterContainerTest {
     @Test
     void anotherProgramsImageIsRefusedByName() {

@@ -10,13 +10,12 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Leaves a test class out where no Docker engine can run the broker's image. The report says so, and the
-/// output says why.
+/// Skips a test class if no Docker engine can run the broker's image, and prints the reason.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(NeedsEngine.Condition.class)
 public @interface NeedsEngine {
-    /// Asks the engine for the image that the broker's is made from.
+    /// Checks that the engine has or can pull the broker's base image.
     final class Condition implements ExecutionCondition {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {

@@ -4,8 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
-/// The image that these tests use: made in a second from the jar of this build, so that a test never meets
-/// an older broker; or the one that `HIGHWATER_BROKER_IMAGE` names.
+/// The image for these tests. It is built in a second from this build's jar, so that no test uses a stale broker,
+/// unless `HIGHWATER_BROKER_IMAGE` names another image.
 public final class PackagedBroker {
     static final String BASE_IMAGE = "eclipse-temurin:25-jre";
 

@@ -9,13 +9,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// One record to the broker and back, in this JVM or, as a program, in a container's.
+/// Produces and consumes one record, in this JVM or as a program in a container.
 public final class RoundTrip {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private RoundTrip() {}
 
-    /// Prints what came back.
     public static void main(String[] arguments) throws Exception {
         System.out.println("came back: " + of(arguments[0], arguments[1]));
     }

@@ -12,13 +12,12 @@ public final class Postgres {
 
     private Postgres() {}
 
-    /// @param settings as in `postgresql.conf`, such as `wal_level`
+    /// @param settings `postgresql.conf` settings, such as `wal_level`
     public static TestServer start(Map<String, String> settings) {
         return new Source("PostgreSQL", "postgres", "postgres:18")
                 .start(image -> PostgresContainer.start(image, settings), () -> EmbeddedPostgresServer.start(settings));
     }
 
-    /// URL of a database of `server`.
     public static String jdbcUrl(TestServer server, String database) {
         return "jdbc:postgresql://%s:%s/%s".formatted(server.host(), server.port(), database);
     }

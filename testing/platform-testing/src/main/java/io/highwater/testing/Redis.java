@@ -6,10 +6,10 @@ import io.highwater.testing.server.Source;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
-/// Redis for tests, from a container or from embedded binaries; [Source] chooses. It writes nothing to a disk, so
-/// a server that was stopped starts empty.
+/// Redis for tests, from a container or from embedded binaries; [Source] chooses. Persistence is disabled, so a
+/// restarted server is empty.
 public final class Redis {
-    /// The reason to skip a test if [#startIfPossible] gives no server.
+    /// The reason for skipping a test when [#startIfPossible] returns empty.
     public static final String UNAVAILABLE = "needs Docker or OpenSSL 3 for Redis";
 
     private Redis() {}
@@ -18,8 +18,8 @@ public final class Redis {
         return new Source("Redis", "redis", "redis:8").start(RedisContainer::start, EmbeddedRedisServer::start);
     }
 
-    /// Empty if Redis does not run on this machine, as without Docker and OpenSSL 3; the output says why. Where `CI` is
-    /// set, it fails as [#start] does.
+    /// Starts Redis, or prints the reason and returns empty if it cannot run, as without Docker and OpenSSL 3. If
+    /// the environment variable `CI` is set, it throws as [#start] does.
     public static Optional<TestServer> startIfPossible() {
         try {
             return Optional.of(start());

@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/// A folder that a server of the tests fills, and that goes with it.
+/// Creates and deletes the temporary folders of test servers.
 public final class ScratchFolder {
     private ScratchFolder() {}
 
-    /// @param name what the folder's name begins with, to identify one that a killed test has left
+    /// @param name the prefix of the folder's name, which identifies a folder that a killed test left behind
     public static Path create(String name) {
         try {
             return Files.createTempDirectory(name);
@@ -19,7 +19,7 @@ public final class ScratchFolder {
         }
     }
 
-    /// Deletes it with everything in it; harmless when it is gone.
+    /// Deletes a folder recursively. Does nothing if it does not exist.
     public static void delete(Path folder) {
         if (!Files.exists(folder)) {
             return;

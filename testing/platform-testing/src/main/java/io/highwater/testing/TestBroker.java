@@ -4,8 +4,8 @@ import io.highwater.broker.server.Broker;
 import io.highwater.broker.server.config.BrokerConfig;
 import java.util.Map;
 
-/// One broker per JVM on a free port; or, when `HIGHWATER_BOOTSTRAP_SERVERS` names a cluster, that one. Started
-/// by the first use; ends with the JVM.
+/// One broker per JVM on a free port, or the cluster that `HIGHWATER_BOOTSTRAP_SERVERS` names. The broker starts on
+/// first use and stops with the JVM.
 public final class TestBroker {
     private static final String BOOTSTRAP_SERVERS = start();
 
@@ -15,7 +15,7 @@ public final class TestBroker {
         return BOOTSTRAP_SERVERS;
     }
 
-    /// Points the services started by this JVM's tests at this broker. For a static initializer of the test class.
+    /// Configures this JVM's services to use this broker. Call it in the test class's static initializer.
     public static void useForServices() {
         System.setProperty("highwater.bootstrap-servers", bootstrapServers());
     }

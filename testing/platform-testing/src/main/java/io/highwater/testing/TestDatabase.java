@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// One PostgreSQL per JVM on a free port, with the platform's databases and roles, logical decoding on. Started
-/// by the first use; ends with the JVM.
+/// One PostgreSQL server per JVM on a free port, with the platform's databases and roles and with logical decoding. The
+/// server starts on first use and stops with the JVM.
 public final class TestDatabase {
     private static final int CONNECTIONS_OF_A_SERVICE = 8;
     private static final TestServer SERVER = start();
@@ -27,21 +27,20 @@ public final class TestDatabase {
         return SERVER.port();
     }
 
-    /// URL of one of the platform's databases; its owner has the same name and password.
+    /// Returns the JDBC URL of a platform database. Its owner's name and password equal the database name.
     public static String jdbcUrl(String database) {
         return Postgres.jdbcUrl(SERVER, database);
     }
 
-    /// Points the services started by this JVM's tests at this server. For a static initializer of the test class.
+    /// Configures this JVM's services to use this server. Call it in the test class's static initializer.
     public static void useForServices() {
         System.setProperty("highwater.postgres.host", host());
         System.setProperty("highwater.postgres.port", String.valueOf(port()));
     }
 
-    /// Adds a database for a service of your own, with an owner of the same name and password. A second
-    /// call does nothing.
+    /// Creates a database for your own service, unless it exists. Its name is also its owner's name and password.
     ///
-    /// @throws IllegalStateException if PostgreSQL refuses the name
+    /// @throws IllegalStateException if PostgreSQL rejects the name
     public static synchronized void create(String database) {
         try (var connection = DriverManager.getConnection(jdbcUrl("postgres"), Postgres.SUPERUSER, Postgres.SUPERUSER);
                 var statement = connection.createStatement()) {
@@ -58,14 +57,14 @@ public final class TestDatabase {
         }
     }
 
-    /// Threads for transactions that race each other: as many as a service has connections. More would queue for the
-    /// pool, and on a busy machine for longer than it lets them.
+    /// Returns an executor for concurrent transactions, with one thread for each connection of a service. More
+    /// threads would queue for the connection pool, and time out on a busy machine.
     public static ExecutorService rivals() {
         return Executors.newFixedThreadPool(CONNECTIONS_OF_A_SERVICE);
     }
 
     private static TestServer start() {
-        // These tables are not needed after a crash: no fsync.
+        // Test data need not survive a crash, so fsync is off.
         var server = Postgres.start(Map.of("wal_level", "logical", "max_connections", "200", "fsync", "off"));
         try {
             createDatabases(server);
@@ -77,7 +76,7 @@ public final class TestDatabase {
         }
     }
 
-    /// Statement by statement, since a database cannot be created inside the transaction that several would share.
+    /// Runs each statement separately, because `CREATE DATABASE` cannot run in a shared transaction.
     private static void createDatabases(TestServer server) throws IOException, SQLException {
         var url = Postgres.jdbcUrl(server, "postgres");
         try (var connection = DriverManager.getConnection(url, Postgres.SUPERUSER, Postgres.SUPERUSER);

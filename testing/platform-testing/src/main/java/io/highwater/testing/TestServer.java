@@ -1,17 +1,17 @@
 package io.highwater.testing;
 
-/// A server of its own kind for one JVM's tests. It keeps its address and what it stored when it is stopped and
-/// started again; it is gone with the JVM at the latest.
+/// A server, such as PostgreSQL or Redis, for one JVM's tests. It keeps its address and its persisted data across a
+/// restart, and is removed at the latest when the JVM exits.
 public interface TestServer extends AutoCloseable {
-    /// Where this JVM reaches it.
+    /// Returns the host at which this JVM reaches the server.
     String host();
 
     int port();
 
-    /// Ends the server as its operator would; its port is closed then.
+    /// Stops the server gracefully, which closes its port.
     void stop();
 
-    /// Starts it at the same port, and returns when it answers.
+    /// Restarts the server on the same port, and returns when it responds.
     void startAgain();
 
     @Override

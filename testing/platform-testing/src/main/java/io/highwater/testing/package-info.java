@@ -1,4 +1,4 @@
-/// What the tests of every service need around them: a real PostgreSQL, a real broker.
+/// Real servers for the tests of services: PostgreSQL, Redis and a broker.
 @NullMarked
 package io.highwater.testing;
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// What a test may rely on wherever its servers come from; the output says which it was.
+/// Tests the contract that container and embedded servers share. The output shows which kind was used.
 @Tag("full")
 class ServersIT {
     @Test

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The records of an embedded broker.
+/// A [RecordSource] that reads from an embedded broker.
 record BrokerRecords(EmbeddedBroker broker) implements RecordSource {
     @Override
     public List<String> topics() {

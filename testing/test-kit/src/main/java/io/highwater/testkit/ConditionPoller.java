@@ -5,14 +5,14 @@ import java.util.function.BooleanSupplier;
 
 /// Waits for a condition.
 final class ConditionPoller {
-    /// Long enough for a consumer group to form on a busy build server. Only a failing test waits so long.
+    /// Default timeout, enough for a consumer group to form on a busy build server. Only failing tests reach it.
     static final Duration DEFAULT = Duration.ofSeconds(30);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private ConditionPoller() {}
 
-    /// Returns false if the condition did not hold in time.
+    /// Polls a condition. Returns false if it did not become true within the timeout.
     static boolean until(Duration timeout, BooleanSupplier condition) {
         long beganNs = System.nanoTime();
         while (!condition.getAsBoolean()) {

@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.util.Objects;
 import javax.sql.DataSource;
 
-/// What the relay needs to open a replication connection, which no pool can lend.
+/// The URL and credentials for the relay's replication connection, which a connection pool cannot provide.
 record DatabaseLogin(String jdbcUrl, String user, String password) {
     static DatabaseLogin of(DataSource dataSource) {
         try (var connection = dataSource.getConnection()) {
@@ -15,13 +15,14 @@ record DatabaseLogin(String jdbcUrl, String user, String password) {
         }
     }
 
-    /// JDBC has no way to ask for it. Empty if none is found: the URL may have it, or the server need none.
+    /// Reads the password by reflection, because JDBC has no getter. Returns an empty string if none is found: the
+    /// URL may contain it, or the server may need none.
     private static String password(Object dataSource) {
         try {
             return Objects.toString(get(dataSource, "getPassword"), "");
         } catch (ReflectiveOperationException _) {
             try {
-                // Spring's delegating data sources.
+                // Unwraps Spring's delegating data sources.
                 return password(get(dataSource, "getTargetDataSource"));
             } catch (ReflectiveOperationException _) {
                 return "";

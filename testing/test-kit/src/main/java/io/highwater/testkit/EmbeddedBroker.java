@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// }
 /// ```
 ///
-/// Thread-safe. Several brokers can run side by side.
+/// Thread-safe. Several brokers can run in parallel.
 public final class EmbeddedBroker implements AutoCloseable {
     private final RunningBroker broker;
     private final Faults faults;
@@ -44,14 +44,14 @@ public final class EmbeddedBroker implements AutoCloseable {
         return start(Map.of());
     }
 
-    /// As [#start()], with broker settings such as `num.partitions`.
+    /// Starts a broker like [#start()], with broker settings such as `num.partitions`.
     ///
     /// @throws IllegalStateException if a setting is invalid
     public static EmbeddedBroker start(Map<String, String> settings) {
         return new EmbeddedBroker(Isolation.launcher().start(Map.copyOf(settings)));
     }
 
-    /// As [#start()], with the settings and topics of an annotation. It starts no relay.
+    /// Starts a broker like [#start()], with the settings and topics of an annotation. Starts no relay.
     public static EmbeddedBroker start(HighwaterTest test) {
         var settings = new HashMap<String, String>();
         for (var setting : test.settings()) {
@@ -71,26 +71,26 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
-    /// The value for a client's `bootstrap.servers`.
+    /// Returns the value for a client's `bootstrap.servers`.
     public String bootstrapServers() {
         return broker.bootstrapServers();
     }
 
-    /// Creates a topic, unless it exists. Producers also create topics by using them; the relay does not.
+    /// Creates a topic, unless it exists. Producers also create topics automatically, but the relay does not.
     ///
-    /// @throws IllegalStateException if the name or the number is invalid
+    /// @throws IllegalStateException if the name or the number of partitions is invalid
     public void createTopic(String topic, int partitions) {
         running().createTopic(topic, partitions);
     }
 
-    /// The committed records of a topic since the last [#reset], whoever has sent them.
+    /// Selects a topic's committed records from any producer since the last [#reset].
     public Published published(String topic) {
         return new Published(new BrokerRecords(this), topic);
     }
 
-    /// Sends a message as the relay would, for a listener under test. Returns when it is stored. No fault hits it.
+    /// Sends a message to a listener under test as the relay would, and waits until it is stored. Ignores faults.
     ///
-    /// @param payload of a class with `@MessageType`
+    /// @param payload an instance of a class with `@MessageType`
     public void send(String topic, String key, Object payload) {
         var headers = Map.of(
                 "ce_specversion",
@@ -110,7 +110,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         running().send(topic, key, payloadFormat().write(payload), headers);
     }
 
-    /// Sends a record with exactly this value and these headers, in UTF-8. Returns when it is stored. No fault hits it.
+    /// Sends a record with exactly this value and headers, in UTF-8, and waits until it is stored. Ignores faults.
     public void send(String topic, String key, String value, Map<String, String> headers) {
         running().send(topic, key, value.getBytes(UTF_8), headers);
     }
@@ -121,25 +121,24 @@ public final class EmbeddedBroker implements AutoCloseable {
         payloadFormat = format;
     }
 
-    /// Makes requests of the application and of the relay fail.
+    /// Returns the fault injection for requests of the application and the relay.
     public Faults faults() {
         return faults;
     }
 
-    /// As [#startRelay(String, String, String)], with the URL and the login of a data source.
+    /// Starts a relay like [#startRelay(String, String, String)], with a data source's URL and credentials.
     ///
-    /// @param dataSource one that tells its password by `getPassword()`, as HikariCP's and PostgreSQL's own do
+    /// @param dataSource a data source with a `getPassword()` method, such as HikariCP's or PostgreSQL's
     public EmbeddedRelay startRelay(DataSource dataSource) {
         var login = DatabaseLogin.of(dataSource);
         return startRelay(login.jdbcUrl(), login.user(), login.password());
     }
 
-    /// Starts the outbox relay from a PostgreSQL database to this broker. Returns when the rows that are already in the
-    /// outbox table have been sent. The relay ends with the broker at the latest.
+    /// Starts the outbox relay from a PostgreSQL database to this broker. Returns when the rows that are already in
+    /// the outbox table have been sent. Closing the broker also stops the relay.
     ///
     /// @param user a superuser, or a role with `REPLICATION` that may read the outbox table
-    /// @throws IllegalStateException if the database lacks something, such as `wal_level=logical`; the message says
-    /// what
+    /// @throws IllegalStateException if the database lacks a prerequisite, such as `wal_level=logical`
     public EmbeddedRelay startRelay(String jdbcUrl, String user, String password) {
         var login = new DatabaseLogin(jdbcUrl, user, password);
         var relay = new EmbeddedRelay(running().startRelay(jdbcUrl, user, password), login, relays::remove);
@@ -148,12 +147,12 @@ public final class EmbeddedBroker implements AutoCloseable {
         return relay;
     }
 
-    /// Lets time pass for the messages that were scheduled since the last [#reset], in the databases of the relays.
-    /// Returns when the application has moved those that are due into its outbox. No clock changes: the
-    /// messages' due times are brought forward.
+    /// Simulates the passing of time for the messages scheduled since the last [#reset], in the relays' databases.
+    /// Their due times are brought forward, and no clock changes. Returns when the application has moved the due
+    /// messages into its outbox.
     ///
-    /// @param time not negative
-    /// @throws IllegalStateException without a relay whose user may update a table of scheduled messages
+    /// @param time the time to advance by; not negative
+    /// @throws IllegalStateException if no relay's user may update a table of scheduled messages
     /// @throws AssertionError        if a due message is not moved within 30 s
     public void advanceTime(Duration time) {
         if (time.isNegative()) {
@@ -167,8 +166,8 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
-    /// Prepares the next test: heals all faults, waits for the relays, and hides the present records from [#published].
-    /// Topics, records and consumer groups stay, so that the application's clients are not disturbed.
+    /// Prepares the next test: ends all faults, waits for the relays, and hides existing records from [#published].
+    /// Topics, records and consumer groups remain, so that the application's clients are not disturbed.
     public void reset() {
         faults.heal();
         awaitRelays(ConditionPoller.DEFAULT);
@@ -176,7 +175,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         running().forgetRecords();
     }
 
-    /// Stops the relays and the broker, and deletes their files. Does nothing the second time.
+    /// Stops the relays and the broker, and deletes their files. Idempotent.
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
@@ -186,7 +185,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
-    /// Does not wait while a fault may keep a relay from sending.
+    /// Waits until the relays have sent all rows, unless a fault is active that could block them.
     void awaitRelays(Duration timeout) {
         if (faults.active().isEmpty()) {
             relays.forEach(relay -> relay.awaitRelayed(timeout));

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /// The outbox relay in this JVM; see [EmbeddedBroker#startRelay(String, String, String)]. Thread-safe.
 public final class EmbeddedRelay implements AutoCloseable {
-    /// PostgreSQL creates a slot only when all open transactions have ended, and the first start loads Debezium.
+    /// Start timeout. Slot creation waits for all open transactions, and the first start loads Debezium.
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private final RunningRelay relay;
@@ -48,7 +48,7 @@ public final class EmbeddedRelay implements AutoCloseable {
         scheduled = scheduled.fromNowOn();
     }
 
-    /// Stops the relay and drops its replication slot. Does nothing the second time.
+    /// Stops the relay and drops its replication slot. Idempotent.
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
@@ -57,7 +57,7 @@ public final class EmbeddedRelay implements AutoCloseable {
         }
     }
 
-    /// Its state, what it waits for, and how many rows it has sent.
+    /// Returns the relay's state, the reason why it is waiting, and the number of rows sent.
     @Override
     public String toString() {
         return relay.status();

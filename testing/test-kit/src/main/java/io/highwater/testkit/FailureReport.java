@@ -3,7 +3,7 @@ package io.highwater.testkit;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a failed assertion shows: the records of its topic, then whatever else may explain the failure.
+/// Builds the details of a failed assertion: the topic's records, other topics' records, relay states and faults.
 final class FailureReport {
     private static final int MAX_RECORDS_OF_THE_TOPIC = 20;
     private static final int MAX_RECORDS_OF_ANOTHER = 3;

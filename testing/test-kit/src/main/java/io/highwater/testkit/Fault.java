@@ -3,7 +3,7 @@ package io.highwater.testkit;
 import io.highwater.testkit.bridge.FaultRule;
 import java.util.TreeSet;
 
-/// A fault that [Faults] has started. Thread-safe.
+/// A fault that was injected through [Faults]. Thread-safe.
 public final class Fault {
     private final FaultRule rule;
 
@@ -11,12 +11,12 @@ public final class Fault {
         this.rule = rule;
     }
 
-    /// How many requests it has hit.
+    /// Returns the number of requests that the fault has affected.
     public int hits() {
         return rule.hits();
     }
 
-    /// Waits until it has hit `count` requests or more.
+    /// Waits until the fault has affected at least `count` requests.
     ///
     /// @throws AssertionError after 30 s
     public void awaitHits(int count) {
@@ -26,7 +26,7 @@ public final class Fault {
         }
     }
 
-    /// Ends it, and sends the responses that it holds back.
+    /// Ends the fault, and sends any responses that it is delaying.
     public void heal() {
         rule.heal();
     }

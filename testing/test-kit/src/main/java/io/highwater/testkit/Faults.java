@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Makes requests to the broker fail. Choose the requests, then what happens to them:
+/// Injects faults into requests to the broker. Select the requests first, and then the effect:
 ///
 /// ```java
 /// var fault = broker.faults().onProduce("loans").times(2).failWith("NOT_ENOUGH_REPLICAS");
 /// ```
 ///
-/// A fault lasts until it is used up or healed. If several match a request, the oldest one hits it; one without a topic
-/// goes first. The kit's own reading and sending is never hit. Thread-safe.
+/// A fault lasts until its count is reached or it is healed. If several match a request, those without a topic take
+/// precedence, and then the oldest. The test kit's own requests are never affected. Thread-safe.
 public final class Faults {
     private static final int UNTIL_HEALED = Integer.MAX_VALUE;
 
@@ -27,29 +27,29 @@ public final class Faults {
         this.broker = broker;
     }
 
-    /// Produce requests with records for this topic. An error spares the other topics of the request.
+    /// Selects Produce requests with records for this topic. An error does not affect their other topics.
     public Requests onProduce(String topic) {
         return new Requests(new Target(Set.of("Produce"), topic, UNTIL_HEALED));
     }
 
-    /// Fetch requests that would deliver records of this topic. An error spares the other topics of the request.
+    /// Selects Fetch requests that would return this topic's records. An error does not affect other topics.
     public Requests onFetch(String topic) {
         return new Requests(new Target(Set.of("Fetch"), topic, UNTIL_HEALED));
     }
 
-    /// Both [#onProduce] and [#onFetch].
+    /// Selects the requests of both [#onProduce] and [#onFetch].
     public Requests onTopic(String topic) {
         return new Requests(new Target(Set.of("Produce", "Fetch"), topic, UNTIL_HEALED));
     }
 
-    /// All requests of an API.
+    /// Selects all requests of an API.
     ///
-    /// @param api as in Kafka's protocol guide: `Produce`, `OffsetCommit`, `EndTxn`
+    /// @param api the name in Kafka's protocol guide, such as `Produce`, `OffsetCommit` or `EndTxn`
     public Requests onApi(String api) {
         return new Requests(new Target(Set.of(api), null, UNTIL_HEALED));
     }
 
-    /// All requests. With [Requests#dropConnection], the broker is down for its clients.
+    /// Selects all requests. With [Requests#dropConnection], this simulates a broker outage.
     public Requests onEveryRequest() {
         return new Requests(new Target(Set.of(), null, UNTIL_HEALED));
     }
@@ -64,7 +64,7 @@ public final class Faults {
         return injected.stream().filter(Fault::isActive).toList();
     }
 
-    /// The requests that a fault will hit. The methods that return a [Fault] start it; they throw
+    /// A selection of requests for a fault. The methods that return a [Fault] inject it, and throw
     /// [IllegalArgumentException] for an unknown API or error.
     public final class Requests {
         private final Target target;
@@ -73,7 +73,7 @@ public final class Faults {
             this.target = target;
         }
 
-        /// Only the next `count` of them; at least 1.
+        /// Limits the fault to the next `count` matching requests; at least 1.
         public Requests times(int count) {
             if (count < 1) {
                 throw new IllegalArgumentException("A fault must hit at least 1 request, not " + count);
@@ -81,15 +81,15 @@ public final class Faults {
             return new Requests(new Target(target.apis(), target.topic(), count));
         }
 
-        /// They are not executed, and are answered with an error.
+        /// Responds to the requests with an error, without executing them.
         ///
-        /// @param error as in Kafka's protocol guide: `NOT_ENOUGH_REPLICAS`, `TOPIC_AUTHORIZATION_FAILED`
+        /// @param error the name in Kafka's protocol guide, such as `NOT_ENOUGH_REPLICAS`
         public Fault failWith(String error) {
             return inject(new Effect.Fail(error));
         }
 
-        /// They are executed, and their responses are held back for `delay`, or until the fault is healed. Later
-        /// responses of the same connection wait behind them.
+        /// Executes the requests, but delays their responses by `delay` or until the fault is healed. Later
+        /// responses on the same connection queue behind them.
         public Fault delayResponse(Duration delay) {
             if (!delay.isPositive()) {
                 throw new IllegalArgumentException("A delay must be positive, not " + delay);
@@ -97,13 +97,13 @@ public final class Faults {
             return inject(new Effect.DelayResponse(delay));
         }
 
-        /// They are not executed, and their connection is closed.
+        /// Closes the connection without executing the request.
         public Fault dropConnection() {
             return inject(new Effect.DropConnection());
         }
 
-        /// They are executed, and their connection is closed in place of the response. The client cannot tell this from
-        /// [#dropConnection].
+        /// Executes the request, and then closes the connection instead of responding. The client cannot
+        /// distinguish this from [#dropConnection].
         public Fault loseResponse() {
             return inject(new Effect.LoseResponse());
         }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
-/// Carries out [HighwaterTest].
+/// The JUnit extension that implements [HighwaterTest].
 final class HighwaterExtension implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE =
             ExtensionContext.Namespace.create(HighwaterExtension.class);
@@ -19,8 +19,8 @@ final class HighwaterExtension implements BeforeAllCallback, BeforeEachCallback,
 
     @Override
     public void beforeAll(ExtensionContext context) throws ClassNotFoundException {
-        // A broker as a constructor's parameter starts Spring's context before Java would initialize the class. Its
-        // static initializer may have to start the database first.
+        // Resolving a broker parameter of the constructor starts Spring's context before the test class is initialized.
+        // Its static initializer must run first, because it may start the database.
         var test = context.getRequiredTestClass();
         Class.forName(test.getName(), true, test.getClassLoader());
 
@@ -41,7 +41,7 @@ final class HighwaterExtension implements BeforeAllCallback, BeforeEachCallback,
         broker(context).faults().heal();
     }
 
-    /// A parameter with `@Autowired` is Spring's to resolve.
+    /// Leaves parameters with `@Autowired` to Spring's extension.
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return parameter.getParameter().getType() == EmbeddedBroker.class
@@ -67,7 +67,7 @@ final class HighwaterExtension implements BeforeAllCallback, BeforeEachCallback,
         return broker;
     }
 
-    /// The context of the class with the annotation, which may enclose that of the test.
+    /// Returns the context of the annotated class, which may be an enclosing class of the test.
     private static ExtensionContext declaring(ExtensionContext context) {
         var isDeclaring = context.getTestMethod().isEmpty()
                 && AnnotationSupport.isAnnotated(context.getRequiredTestClass(), HighwaterTest.class);
@@ -79,7 +79,7 @@ final class HighwaterExtension implements BeforeAllCallback, BeforeEachCallback,
                 .orElseThrow();
     }
 
-    /// By name, because the project may have no Spring.
+    /// Detects `SpringExtension` by name, because Spring may be missing from the class path.
     private static boolean isSpringTest(ExtensionContext context) {
         for (var extendWith : AnnotationSupport.findRepeatableAnnotations(context.getTestClass(), ExtendWith.class)) {
             for (var extension : extendWith.value()) {

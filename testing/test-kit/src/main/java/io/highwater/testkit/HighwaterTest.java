@@ -8,10 +8,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Gives the tests of a class an [EmbeddedBroker], as a parameter of constructors and methods. The broker is
+/// Provides an [EmbeddedBroker] to a test class, as a parameter of constructors and methods. The broker is
 /// [reset][EmbeddedBroker#reset] before each test, so the tests that share it must not run in parallel.
 ///
-/// Without Spring, the broker lives as long as the class runs. In a Spring test it is a bean and lives as long as the
+/// Without Spring, the broker is closed after the class's tests. In a Spring test it is a bean that is closed with the
 /// context, and `spring.kafka.bootstrap-servers` points to it.
 @Documented
 @Inherited
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(HighwaterExtension.class)
 public @interface HighwaterTest {
-    /// Topics that exist from the start.
+    /// The topics to create when the broker starts.
     String[] topics() default {};
 
     /// The number of partitions of [#topics].
@@ -29,6 +29,6 @@ public @interface HighwaterTest {
     String[] settings() default {};
 
     /// Whether the outbox relay runs against the application's `DataSource`; only in a Spring test. The properties
-    /// `highwater.relay.user` and `highwater.relay.password` give it another login than the application's.
+    /// `highwater.relay.user` and `highwater.relay.password` give the relay its own credentials.
     boolean relay() default false;
 }

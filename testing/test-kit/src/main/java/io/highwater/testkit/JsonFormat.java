@@ -3,11 +3,11 @@ package io.highwater.testkit;
 import io.highwater.outbox.internal.json.EnumNames;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Payloads as JSON, by the project's Jackson 3.
+/// A JSON [PayloadFormat] that uses the project's Jackson 3.
 public final class JsonFormat implements PayloadFormat {
     private final JsonMapper mapper;
 
-    /// With Jackson's default settings.
+    /// Creates a format with Jackson's default settings.
     public JsonFormat() {
         this(JsonMapper.shared());
     }
@@ -16,7 +16,7 @@ public final class JsonFormat implements PayloadFormat {
         this.mapper = withEnumNames(mapper);
     }
 
-    /// A project with the outbox writes and reads its enums as that does.
+    /// Adds the outbox library's enum serialization, if that library is on the class path.
     private static JsonMapper withEnumNames(JsonMapper mapper) {
         try {
             return EnumNames.addTo(mapper);

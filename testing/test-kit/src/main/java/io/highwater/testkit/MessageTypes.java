@@ -11,13 +11,13 @@ final class MessageTypes {
 
     private MessageTypes() {}
 
-    /// @throws IllegalArgumentException if the class has none
+    /// @throws IllegalArgumentException if the class has neither `@MessageType` nor `@Externalized`
     static String of(Class<?> message) {
         return find(message)
                 .orElseThrow(() -> new IllegalArgumentException(message.getName() + " has no @MessageType"));
     }
 
-    /// The type that the outbox gives a payload that has a serializer.
+    /// Returns the message type or else the class name, as the outbox does for a payload with a serializer.
     static String orClassName(Class<?> message) {
         return find(message).orElseGet(message::getName);
     }

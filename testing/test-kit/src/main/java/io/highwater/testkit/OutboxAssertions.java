@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The kit's assertions on a [RecordingOutbox], for tests without PostgreSQL and without a broker. Each topic has one
-/// partition.
+/// The test kit's assertions on a [RecordingOutbox], for tests without PostgreSQL and without a broker. Each topic has
+/// one partition.
 ///
 /// ```java
 /// published(outbox, "loans").withKey("dune").awaitMessages(new BookLent("dune", "ann"));
@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 public final class OutboxAssertions {
     private OutboxAssertions() {}
 
-    /// The committed messages of a topic.
+    /// Selects the committed messages of a topic.
     public static Published published(RecordingOutbox outbox, String topic) {
         return new Published(new OutboxRecords(outbox, outbox::published), topic);
     }
 
-    /// The same with those of this thread's transaction, for a `@Transactional` test such as a `@DataJpaTest`. Its
-    /// assertions do not wait.
+    /// Selects a topic's committed messages and those of this thread's transaction, for a `@Transactional` test
+    /// such as a `@DataJpaTest`. Assertions on this selection do not wait.
     public static Published appended(RecordingOutbox outbox, String topic) {
         return new Published(new OutboxRecords(outbox, outbox::appended), topic).within(Duration.ZERO);
     }

@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 /// broker.published("loans").withKey("978-3").awaitTypes("BookLent.v1", "BookReturned.v1");
 /// ```
 ///
-/// An assertion waits up to 30 s for the records that it expects. Then it waits until the relays have sent all
-/// committed outbox rows, so that a record too many is noticed. A failure is an [AssertionError] that shows what is
-/// there instead.
+/// An assertion waits up to 30 s for the expected records. All but `awaitAtLeast` then wait until the relays have sent
+/// all committed outbox rows, so that surplus records are detected. A failure is an [AssertionError] that lists the
+/// actual records.
 ///
-/// Immutable: the methods that select return a new selection.
+/// Immutable: the filter methods return a new selection.
 public final class Published {
     private final RecordSource source;
     private final String topic;
@@ -61,7 +61,7 @@ public final class Published {
         return matching("of type '%s'".formatted(type), record -> record.type().equals(type));
     }
 
-    /// Selects by the CloudEvents type in the `@MessageType` of a class, or by its name if it has none.
+    /// Selects by the CloudEvents type in a class's `@MessageType`, or by the class name if it has none.
     public Published ofType(Class<?> message) {
         return ofType(MessageTypes.orClassName(message));
     }
@@ -75,17 +75,17 @@ public final class Published {
 
     /// Selects by any condition.
     ///
-    /// @param what says it in a failure's message, such as "for overdue books"
+    /// @param what describes the condition in a failure message, such as "for overdue books"
     public Published matching(String what, Predicate<PublishedRecord> condition) {
         return new Published(source, topic, filter.and(condition), description + " " + what, timeout);
     }
 
-    /// Waits so long instead of 30 s.
+    /// Returns a selection whose assertions use this timeout instead of 30 s.
     public Published within(Duration timeout) {
         return new Published(source, topic, filter, description, timeout);
     }
 
-    /// The selected records now, by partition and offset. Waits for nothing.
+    /// Returns the selected records without waiting, sorted by partition and offset.
     public List<PublishedRecord> records() {
         return source.records(topic).stream()
                 .map(stored -> new PublishedRecord(stored, source::payloadFormat))
@@ -130,8 +130,8 @@ public final class Published {
                         && message.equals(record.payload(message.getClass())));
     }
 
-    /// Asserts that there is no record. It waits for the relays, but cannot know of a record that a producer of the
-    /// application has yet to send.
+    /// Asserts that there is no record. Waits for the relays, but cannot detect a record that one of the
+    /// application's own producers has yet to send.
     public void assertNone() {
         var _ = awaitExactly(0, "no record");
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class PublishedRecord {
     private static final int MAX_SHOWN_CHARS = 300;
 
-    /// What is left of bytes that are no UTF-8, and control characters other than white space.
+    /// Matches the replacement character for invalid UTF-8, and control characters other than white space.
     private static final Pattern BINARY = Pattern.compile("[\\x{FFFD}\\p{Cntrl}&&\\S]");
 
     private final StoredRecord record;
@@ -43,49 +43,49 @@ public final class PublishedRecord {
         return record.timestamp();
     }
 
-    /// The key as UTF-8; empty if there is none.
+    /// Returns the key decoded as UTF-8, or an empty string if there is none.
     public String key() {
         return text(record.key());
     }
 
-    /// The value as UTF-8; empty for a tombstone.
+    /// Returns the value decoded as UTF-8, or an empty string for a tombstone.
     public String value() {
         return text(record.value());
     }
 
-    /// The key for a deserializer of your own.
+    /// Returns the raw key; empty if there is none.
     public Optional<byte[]> keyBytes() {
         return Optional.ofNullable(record.key()).map(bytes -> bytes.clone());
     }
 
-    /// The value for a deserializer of your own; empty for a tombstone.
+    /// Returns the raw value; empty for a tombstone.
     public Optional<byte[]> valueBytes() {
         return Optional.ofNullable(record.value()).map(bytes -> bytes.clone());
     }
 
-    /// The headers as UTF-8; the last value of each name.
+    /// Returns the last value of each header, decoded as UTF-8.
     public Map<String, String> headers() {
         return record.headers();
     }
 
-    /// The last value of a header that may be no text; empty if there is none.
+    /// Returns the last raw value of a header; empty if there is none.
     public Optional<byte[]> headerBytes(String name) {
         return Optional.ofNullable(record.headerBytes().get(name)).map(bytes -> bytes.clone());
     }
 
-    /// Whether it has no value, not even an empty one.
+    /// Returns whether the value is null. An empty value is not a tombstone.
     public boolean isTombstone() {
         return record.value() == null;
     }
 
-    /// The CloudEvents type, header `ce_type`; empty if there is none.
+    /// Returns the CloudEvents type from the header `ce_type`, or an empty string if there is none.
     public String type() {
         return headers().getOrDefault("ce_type", "");
     }
 
-    /// The value, read in the broker's [PayloadFormat].
+    /// Deserializes the value with the broker's [PayloadFormat].
     ///
-    /// @throws AssertionError if it does not fit the class
+    /// @throws AssertionError if the value does not fit the class
     public <T> T payload(Class<T> type) {
         var reader = format.get();
         try {
@@ -96,7 +96,7 @@ public final class PublishedRecord {
         }
     }
 
-    /// One line, without the headers that every CloudEvent has.
+    /// Returns a one-line description, without the standard CloudEvents and tracing headers.
     @Override
     public String toString() {
         var others = headers().entrySet().stream()
@@ -116,7 +116,7 @@ public final class PublishedRecord {
                         others);
     }
 
-    /// In hexadecimal unless it is text.
+    /// Formats bytes as a string, or in hexadecimal if they are binary.
     private static String shown(byte @Nullable [] bytes) {
         var text = text(bytes);
         return shown(

@@ -4,19 +4,19 @@ import io.highwater.testkit.bridge.StoredRecord;
 import java.time.Duration;
 import java.util.List;
 
-/// What a [Published] selects from.
+/// The source of the records that a [Published] selects from.
 interface RecordSource {
-    /// Sorted.
+    /// Returns the topic names, sorted.
     List<String> topics();
 
-    /// Those of this test, by partition and offset.
+    /// Returns the current test's records of a topic, sorted by partition and offset.
     List<StoredRecord> records(String topic);
 
     PayloadFormat payloadFormat();
 
-    /// Returns when the records that are committed have arrived.
+    /// Waits until all committed outbox rows are available as records.
     void awaitCommitted(Duration timeout);
 
-    /// Lines that may explain a failed assertion.
+    /// Returns diagnostic lines for the message of a failed assertion.
     List<String> notes();
 }

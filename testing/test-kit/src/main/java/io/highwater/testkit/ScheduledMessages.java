@@ -12,28 +12,28 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// The scheduled messages of one test in a database. Time passes for them by moving their due times, because the
+/// The scheduled messages of one test in a database. Time is simulated by moving their due times, because the
 /// database's clock cannot be set. The application's own poller then sends them.
 ///
 /// Thread-safety: immutable.
 final class ScheduledMessages {
-    /// The tables may have any name, so the columns tell.
+    /// Finds the tables of scheduled messages by their columns, because their names are configurable.
     private static final String TABLES = """
         SELECT format('%s.%I', relnamespace::regnamespace, relname) FROM pg_class t
         WHERE relkind = 'r' AND has_table_privilege(oid, 'UPDATE') AND has_schema_privilege(relnamespace, 'USAGE')
             AND ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = t.oid) @> '{row_id,previous_state,due_at}'\
         """;
 
-    /// Names the database, whatever its URL.
+    /// Identifies the database independently of its URL.
     private static final String DATABASE = "SELECT pg_postmaster_start_time() || ' ' || current_database() || ' '";
 
-    /// No message waits longer, and PostgreSQL's timestamps have an end.
+    /// Upper limit of an advance. No message is due later, and more could overflow PostgreSQL's timestamps.
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
     private final DatabaseLogin login;
     private final long testBeganNs;
 
-    /// Includes the messages that wait already.
+    /// Creates an instance that includes the messages that are already scheduled.
     ScheduledMessages(DatabaseLogin login) {
         this(login, System.nanoTime() - LONGEST.toNanos());
     }
@@ -43,15 +43,15 @@ final class ScheduledMessages {
         this.testBeganNs = testBeganNs;
     }
 
-    /// Only the messages that are appended from now on.
+    /// Returns an instance that covers only the messages appended after this call.
     ScheduledMessages fromNowOn() {
         return new ScheduledMessages(login, System.nanoTime());
     }
 
-    /// Returns when the due messages are in the outbox table.
+    /// Brings the due times forward, and returns when the due messages are in the outbox table.
     ///
-    /// @param advanced the tables for which this time has passed already, as through another relay of the same
-    ///                 database. Those of this database are added
+    /// @param advanced the tables that were already advanced, for example through another relay of the same
+    ///     database. This database's tables are added
     void advance(Duration time, Set<String> advanced) {
         try (var connection = DriverManager.getConnection(login.jdbcUrl(), login.user(), login.password())) {
             var since = testBegan(connection);
@@ -72,7 +72,7 @@ final class ScheduledMessages {
         }
     }
 
-    /// By the database's clock. Each estimate is early by the delay of its answer, so the latest is the best.
+    /// Returns the test's start by the database's clock. Latency makes each estimate early, so the latest is used.
     private OffsetDateTime testBegan(Connection connection) {
         return Stream.generate(() -> query(connection, OffsetDateTime.class, "SELECT clock_timestamp()")
                         .getFirst()
@@ -98,7 +98,7 @@ final class ScheduledMessages {
         }
     }
 
-    /// The timeout is for a row that an open transaction of the test has locked.
+    /// Runs a query with a timeout, because an open transaction of the test may have locked a row.
     private static <T> List<T> query(Connection connection, Class<T> type, String sql, Object... parameters) {
         try (var statement = connection.prepareStatement(sql)) {
             statement.setQueryTimeout((int) ConditionPoller.DEFAULT.toSeconds());

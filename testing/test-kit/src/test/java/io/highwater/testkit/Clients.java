@@ -8,7 +8,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// The clients of an application under test.
+/// Creates the Kafka clients of an application under test.
 final class Clients {
     private Clients() {}
 
@@ -16,7 +16,7 @@ final class Clients {
         return new KafkaProducer<>(settings(broker, settings), new StringSerializer(), new StringSerializer());
     }
 
-    /// Subscribed, in a group of its own.
+    /// Returns a consumer that is subscribed to the topic, in a group named after the topic.
     static KafkaConsumer<String, String> consumer(EmbeddedBroker broker, String topic) {
         var settings = Map.of("group.id", topic, "auto.offset.reset", "earliest", "enable.auto.commit", "false");
         var consumer =

@@ -25,7 +25,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 class EmbeddedRelayIT {
     private static final String URL = TestDatabase.jdbcUrl("postgres");
 
-    /// One story, because each start of a relay takes seconds.
+    /// Covers several cases in one test, because starting a relay takes seconds.
     @Test
     void eachMissingPrerequisiteIsOneSentenceAndThenRowsAreRelayedOnce(EmbeddedBroker broker) throws Exception {
         var login = new PGSimpleDataSource();
@@ -94,7 +94,7 @@ class EmbeddedRelayIT {
         }
     }
 
-    /// As after a compaction, the record is removed before the kit has read it.
+    /// Simulates compaction by deleting the record before the kit has read it.
     private static void aRowWhoseRecordIsGoneIsNotWaitedFor(EmbeddedBroker broker) throws Exception {
         var partition = new TopicPartition("shelves", 0);
         try (var admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
@@ -102,7 +102,7 @@ class EmbeddedRelayIT {
                     .all()
                     .get();
             execute("INSERT INTO outbox_event (topic, type) VALUES ('shelves', 'BookMoved.v1')");
-            // The broker refuses until it has the record and its commit marker.
+            // The broker rejects the deletion until it has the record and its commit marker.
             await().atMost(Duration.ofSeconds(30))
                     .ignoreExceptions()
                     .untilAsserted(() -> admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(2)))

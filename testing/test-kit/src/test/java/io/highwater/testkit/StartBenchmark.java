@@ -13,8 +13,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 
-/// Time from the start of a broker with one topic to the first acknowledged record of a new producer with default
-/// settings. The kit and the broker behind `@EmbeddedKafka` take turns in one JVM. Runs only by name.
+/// Measures the time from starting a broker with one topic to the first acknowledged record of a default producer. The
+/// kit and the broker behind `@EmbeddedKafka` alternate in one JVM. Runs only when selected by name.
 class StartBenchmark {
     private static final int WARM_UP_ROUNDS = 3;
     private static final int ROUNDS = 11;

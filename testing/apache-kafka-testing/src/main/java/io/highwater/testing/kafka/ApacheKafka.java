@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 public final class ApacheKafka implements AutoCloseable {
     private static final int PORTS_PER_NODE = 3;
 
-    /// Three nodes start at once on a machine that may be busy with others.
+    /// Start timeout, long enough for three nodes that start at once on a busy machine.
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final List<ApacheKafkaNode> nodes;
@@ -30,7 +30,7 @@ public final class ApacheKafka implements AutoCloseable {
         this.nodes = List.copyOf(nodes);
     }
 
-    /// Formats what is new, starts all nodes and returns when each of them answers.
+    /// Formats new data directories, starts all nodes, and returns when each node responds.
     public static ApacheKafka start(ApacheKafkaSettings settings) throws IOException, InterruptedException {
         var kafka = prepare(settings);
         try {
@@ -42,7 +42,7 @@ public final class ApacheKafka implements AutoCloseable {
         }
     }
 
-    /// Formats what is new and starts nothing.
+    /// Configures the nodes and formats new data directories, without starting the nodes.
     public static ApacheKafka prepare(ApacheKafkaSettings settings) throws IOException, InterruptedException {
         ApacheKafka kafka = configure(settings);
         for (ApacheKafkaNode node : kafka.nodes) {
@@ -51,7 +51,7 @@ public final class ApacheKafka implements AutoCloseable {
         return kafka;
     }
 
-    /// Writes the configuration only: the data folders are there already, or another program makes them.
+    /// Writes only the configuration, for data directories that exist or that another program creates.
     public static ApacheKafka configure(ApacheKafkaSettings settings) throws IOException {
         List<Integer> ports = ports(settings);
         var nodes = new ArrayList<ApacheKafkaNode>();
@@ -65,12 +65,12 @@ public final class ApacheKafka implements AutoCloseable {
         return new ApacheKafka(nodes);
     }
 
-    /// Every node, for clients.
+    /// Returns the client addresses of all nodes, for `bootstrap.servers`.
     public String bootstrapServers() {
         return nodes.stream().map(ApacheKafkaNode::address).collect(Collectors.joining(","));
     }
 
-    /// @param id from 1
+    /// @param id the node id, starting at 1
     public ApacheKafkaNode node(int id) {
         return nodes.get(id - 1);
     }
@@ -79,7 +79,7 @@ public final class ApacheKafka implements AutoCloseable {
         return nodes;
     }
 
-    /// Starts the nodes that do not run and returns when all answer.
+    /// Starts the nodes that are not running, and returns when all nodes respond.
     public void startAll() throws IOException, InterruptedException {
         for (ApacheKafkaNode node : nodes) {
             node.launch();
@@ -89,10 +89,10 @@ public final class ApacheKafka implements AutoCloseable {
         }
     }
 
-    /// Stops all nodes, the way a service manager does. The data stays.
+    /// Stops all nodes gracefully, as a service manager does. The data is kept.
     @Override
     public void close() {
-        // All at once: the last ones would otherwise wait for the quorum that the first ones took with them.
+        // Stopped one by one, the last nodes would wait for a quorum that has already been lost.
         nodes.forEach(ApacheKafkaNode::requestStop);
         nodes.forEach(ApacheKafkaNode::awaitStop);
     }

@@ -19,14 +19,14 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// One node, broker and controller in one process. It can be killed or stopped and started again; its ports stay.
+/// An Apache Kafka process that is both broker and controller. It keeps its ports when it is restarted.
 ///
 /// Thread-safety: none; the owner of the cluster uses it.
 public final class ApacheKafkaNode {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BETWEEN_QUESTIONS = Duration.ofMillis(100);
-    /// A TLS handshake may take seconds on a machine that is busy otherwise; with less, asking again never ends.
+    /// Timeout of the readiness probe. It must cover a TLS handshake, which can take seconds on a busy machine.
     private static final int ANSWER_WITHIN_MS = 15_000;
 
     private static final int MOST_REPLICAS = 3;
@@ -52,32 +52,31 @@ public final class ApacheKafkaNode {
         return id;
     }
 
-    /// For clients, `host:port`.
+    /// Returns the client listener's `host:port`.
     public String address() {
         return "127.0.0.1:" + clientPort;
     }
 
-    /// For the other controllers and for tools that ask them, `host:port`.
+    /// Returns the controller listener's `host:port`, for other controllers and for tools.
     public String controllerAddress() {
         return "127.0.0.1:" + controllerPort;
     }
 
-    /// Where its partitions are: `<topic>-<partition>/` with the segments.
+    /// Returns the data directory, which has a folder `<topic>-<partition>/` of segments for each partition.
     public Path data() {
         return directory.resolve("data");
     }
 
-    /// Its `server.properties`.
+    /// Returns the path of the node's `server.properties`.
     public Path configuration() {
         return directory.resolve("server.properties");
     }
 
-    /// What it logged since it was started for the first time.
+    /// Returns the node's log file, which covers all of its starts.
     public Path log() {
         return directory.resolve("server.log");
     }
 
-    /// Of the running process.
     public long pid() {
         return running().pid();
     }
@@ -86,24 +85,24 @@ public final class ApacheKafkaNode {
         return process != null && process.isAlive();
     }
 
-    /// Starts it and returns when it answers as a member of its cluster; that needs a majority of the nodes.
+    /// Starts the node, and returns when it responds as a cluster member. This needs a majority of the nodes.
     public void start() throws IOException, InterruptedException {
         launch();
         awaitAnswer(TIMEOUT);
     }
 
-    /// kill -9.
+    /// Kills the process with SIGKILL, and waits for it to exit.
     public void kill() {
         running().destroyForcibly().onExit().join();
     }
 
-    /// Asks it to end and waits; kills it if it does not.
+    /// Stops the process gracefully, and kills it if it has not exited after 30 s.
     public void stop() {
         requestStop();
         awaitStop();
     }
 
-    /// The command that starts its process, for callers that start it themselves.
+    /// Returns the command that starts the node, for callers that manage the process themselves.
     public ProcessBuilder command() {
         var command = PublishedJars.command(
                 settings.jvmArguments(),
@@ -120,7 +119,7 @@ public final class ApacheKafkaNode {
         writeConfiguration(voters);
     }
 
-    /// @param voters the controllers that the cluster begins with
+    /// @param voters the initial controllers of the cluster
     void format(List<ApacheKafkaNode> voters) throws IOException, InterruptedException {
         if (Files.exists(data().resolve("meta.properties"))) {
             return;
@@ -191,7 +190,7 @@ public final class ApacheKafkaNode {
         return process;
     }
 
-    /// Whether the cluster, asked at this node, counts it among its brokers.
+    /// Returns whether this node's `describeCluster` response lists the node as a broker.
     private boolean answers() throws InterruptedException {
         var client = new HashMap<String, Object>(settings.clientProperties());
         client.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, address());
@@ -199,7 +198,7 @@ public final class ApacheKafkaNode {
         client.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, ANSWER_WITHIN_MS);
         client.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, ANSWER_WITHIN_MS);
         if (!PortProbe.isOpen(clientPort)) {
-            return false; // or the client would write a warning for every attempt
+            return false; // the admin client would log a warning for every attempt
         }
         try (var admin = Admin.create(client)) {
             return admin.describeCluster().nodes().get().stream().anyMatch(node -> node.id() == id);
@@ -208,7 +207,7 @@ public final class ApacheKafkaNode {
         }
     }
 
-    /// The quorum changes at run time, which needs directories with names; any will do.
+    /// Returns this node's entry for `--initial-controllers`. A dynamic quorum needs an arbitrary directory id.
     private String voter() {
         String directoryId = new Uuid(settings.clusterId().hashCode(), id).toString();
         return "%s@%s:%s".formatted(id, controllerAddress(), directoryId);

@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What a cluster is made of. Everything that is not said here is Apache Kafka's default, except that internal topics
-/// fit the number of nodes. Each `with…` changes these settings and returns them; a running cluster takes no notice
-/// of that before its nodes start again.
+/// Settings of an [ApacheKafka] cluster. All others are Apache Kafka's defaults, except that internal topics fit the
+/// number of nodes. Each `with…` method modifies and returns this instance. A running cluster ignores changes until its
+/// nodes restart.
 public final class ApacheKafkaSettings {
     private final Path directory;
     private final Map<String, String> properties = new LinkedHashMap<>();
@@ -20,7 +20,7 @@ public final class ApacheKafkaSettings {
     private boolean staticVoters;
     private String clientProtocol = "PLAINTEXT";
     private List<Path> plugins = List.of();
-    /// The log level is the one that Apache Kafka's start script configures. Clients can ask for it.
+    /// Default JVM arguments. The log level, which clients can query, matches Apache Kafka's start script.
     private List<String> jvmArguments =
             List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dlog4j2.level=INFO");
 
@@ -28,14 +28,14 @@ public final class ApacheKafkaSettings {
         this.directory = directory.toAbsolutePath().normalize();
     }
 
-    /// One node on free ports, small enough to stand beside others.
+    /// Returns settings for one node on free ports, small enough to run alongside others.
     ///
-    /// @param directory holds a folder `node-N` each, with configuration, data and log; formatted when it is new
+    /// @param directory holds a folder `node-N` with each node's configuration, data and log; formatted if new
     public static ApacheKafkaSettings in(Path directory) {
         return new ApacheKafkaSettings(directory);
     }
 
-    /// @param count how many, each broker and controller in one; ids from 1
+    /// @param count the number of nodes, each both broker and controller; their ids start at 1
     public ApacheKafkaSettings withNodes(int count) {
         if (count < 1) {
             throw new IllegalArgumentException("a cluster has at least one node but %s are asked for".formatted(count));
@@ -44,56 +44,55 @@ public final class ApacheKafkaSettings {
         return this;
     }
 
-    /// @param id 22 characters of base64; clusters that meet need different ones
+    /// @param id 22 characters of base64; clusters that communicate with each other need different ids
     public ApacheKafkaSettings withClusterId(String id) {
         clusterId = id;
         return this;
     }
 
-    /// @param port node N takes three in a row from `port + 3 * (N - 1)`, the first for clients
+    /// @param port node N uses three consecutive ports from `port + 3 * (N - 1)`, the first one for clients
     public ApacheKafkaSettings withFirstPort(int port) {
         firstPort = port;
         return this;
     }
 
-    /// @param protocol `PLAINTEXT`, `SASL_PLAINTEXT`, `SSL` or `SASL_SSL`, for clients only
+    /// @param protocol `PLAINTEXT`, `SASL_PLAINTEXT`, `SSL` or `SASL_SSL`; applies only to the client listener
     public ApacheKafkaSettings withClientProtocol(String protocol) {
         clientProtocol = protocol;
         return this;
     }
 
-    /// Adds to every node's `server.properties`; wins over what is written there.
+    /// Adds a property to every node's `server.properties`, overriding a generated value.
     public ApacheKafkaSettings withProperty(String name, String value) {
         properties.put(name, value);
         return this;
     }
 
-    /// The configuration names the controllers (`controller.quorum.voters`), and they cannot be changed while the
-    /// cluster runs.
+    /// Uses a static quorum (`controller.quorum.voters`), whose controllers cannot change at run time.
     public ApacheKafkaSettings withStaticVoters() {
         staticVoters = true;
         return this;
     }
 
-    /// Further arguments for the format tool, such as `--add-scram`.
+    /// Adds arguments for the format tool, such as `--add-scram`.
     public ApacheKafkaSettings withFormatArguments(String... arguments) {
         formatArguments.addAll(List.of(arguments));
         return this;
     }
 
-    /// With which a node is asked whether it is there: mechanism, user, trust store.
+    /// Sets a property of the admin client that probes the nodes, such as a SASL mechanism or a trust store.
     public ApacheKafkaSettings withClientProperty(String name, String value) {
         clientProperties.put(name, value);
         return this;
     }
 
-    /// Of every node, in place of those for a small one.
+    /// Sets the JVM arguments of every node, replacing the defaults for a small node.
     public ApacheKafkaSettings withJvmArguments(String... arguments) {
         jvmArguments = List.of(arguments);
         return this;
     }
 
-    /// Jars, or folders of classes, that the nodes have besides their own, such as a policy for new topics.
+    /// Sets extra jars or class folders for the nodes' class path, such as one with a topic creation policy.
     public ApacheKafkaSettings withPlugins(Path... jars) {
         plugins = List.of(jars);
         return this;
@@ -111,7 +110,7 @@ public final class ApacheKafkaSettings {
         return nodes;
     }
 
-    /// 0: free ones.
+    /// Returns the first port, or 0 to use free ports.
     int firstPort() {
         return firstPort;
     }

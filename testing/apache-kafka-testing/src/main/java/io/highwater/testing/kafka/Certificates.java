@@ -7,16 +7,15 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.List;
 
-/// Keys for a cluster with TLS and for its clients: a store for each party with a key and a certificate for this
-/// machine's loopback address, signed by itself, and one store that trusts them all. PKCS #12, made by the JDK's
-/// `keytool`.
+/// PKCS #12 stores for a TLS cluster and its clients, generated with the JDK's `keytool`. Each party has a key store
+/// with a self-signed certificate for the loopback address, and one trust store contains all certificates.
 ///
-/// @param directory holds the stores
+/// @param directory the folder of the stores
 public record Certificates(Path directory) {
-    /// Of every store and key.
+    /// The password of every store and key.
     public static final String PASSWORD = "changeit";
 
-    /// @param parties names for [#keyStore]; a broker that asks for certificates knows them as `User:CN=<party>`
+    /// @param parties names for [#keyStore]; with client authentication, each principal is `User:CN=<party>`
     public static Certificates create(Path directory, String... parties) throws IOException, InterruptedException {
         var certificates = new Certificates(Files.createDirectories(directory));
         for (String party : parties) {

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/// Whether a process listens on a port of this machine.
+/// Checks whether a process listens on a local port.
 final class PortProbe {
     private static final int TIMEOUT_MS = 500;
 

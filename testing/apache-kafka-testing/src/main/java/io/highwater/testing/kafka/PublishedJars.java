@@ -16,7 +16,7 @@ public final class PublishedJars {
 
     private PublishedJars() {}
 
-    /// For `java -cp`.
+    /// Returns the jars as a class path for `java -cp`.
     public static String classPath() {
         try (var list = PublishedJars.class.getResourceAsStream(LIST)) {
             if (list == null) {
@@ -29,19 +29,19 @@ public final class PublishedJars {
         }
     }
 
-    /// The `java` of this JVM.
+    /// Returns the path of this JVM's `java` executable.
     public static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    /// How to run one of Apache Kafka's main classes, such as `org.apache.kafka.tools.TopicCommand`.
+    /// Returns the command line for an Apache Kafka main class, such as `org.apache.kafka.tools.TopicCommand`.
     ///
     /// @param jvmArguments heap, collector and system properties
     public static List<String> command(List<String> jvmArguments, String mainClass, String... arguments) {
         return command(jvmArguments, List.of(), mainClass, arguments);
     }
 
-    /// @param plugins come last on the class path
+    /// @param plugins jars or folders that are appended to the class path
     static List<String> command(List<String> jvmArguments, List<Path> plugins, String mainClass, String... arguments) {
         var command = new ArrayList<>(List.of(java()));
         command.addAll(jvmArguments);
@@ -58,9 +58,9 @@ public final class PublishedJars {
         return List.copyOf(command);
     }
 
-    /// Runs one to its end and returns what it printed, which is also left in `output`.
+    /// Runs a main class to completion and returns its output, which is also written to `output`.
     ///
-    /// @throws IOException when it ends with another exit code than 0; the message has all that it printed
+    /// @throws IOException if the exit code is not 0; the message contains the whole output
     public static String run(Path output, List<String> jvmArguments, String mainClass, String... arguments)
             throws IOException, InterruptedException {
         return run(output, jvmArguments, List.of(), mainClass, arguments);

@@ -1,4 +1,4 @@
-/// Apache Kafka as the tests' counterpart: its published jars, formatted and started as processes of their own.
+/// Runs Apache Kafka for tests, from its published jars and in separate processes.
 @NullMarked
 package io.highwater.testing.kafka;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The nodes are real ones. Clusters of three are what the matrix of the compatibility tests runs on.
+/// Tests real Apache Kafka nodes. The compatibility test matrix covers clusters of three.
 @Tag("full")
 class ApacheKafkaIT {
     @TempDir

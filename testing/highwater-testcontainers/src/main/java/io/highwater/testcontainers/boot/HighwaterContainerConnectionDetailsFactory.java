@@ -8,7 +8,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.testcontainers.service.connection.ContainerConnectionDetailsFactory;
 import org.springframework.boot.testcontainers.service.connection.ContainerConnectionSource;
 
-/// Makes `@ServiceConnection` on a [HighwaterContainer] the place where Spring Kafka connects to.
+/// Provides `KafkaConnectionDetails` for a [HighwaterContainer] with `@ServiceConnection`.
 final class HighwaterContainerConnectionDetailsFactory
         extends ContainerConnectionDetailsFactory<HighwaterContainer, KafkaConnectionDetails> {
     HighwaterContainerConnectionDetailsFactory() {

@@ -5,11 +5,10 @@ import java.util.OptionalInt;
 import org.springframework.boot.docker.compose.core.ConnectionPorts;
 import org.springframework.boot.docker.compose.core.RunningService;
 
-/// Which of the broker's published ports is for clients on this machine: 19092 where it has a listener for
-/// them beside the one for containers, as in Highwater's own compose file, else 9092. A label of the
-/// service overrides both.
+/// Selects the broker's published port for clients on the host: container port 19092 if it is published, as in
+/// Highwater's compose file, and otherwise 9092. A label on the compose service overrides both.
 final class PublishedPort {
-    /// Its value is a port inside the container.
+    /// The label whose value selects a port inside the container.
     static final String LABEL = "io.highwater.port";
 
     private static final int OWN_LISTENER = 19092;
@@ -17,7 +16,7 @@ final class PublishedPort {
 
     private PublishedPort() {}
 
-    /// The port of this machine.
+    /// Returns the host port to which the selected container port is published.
     ///
     /// @throws IllegalStateException if the service publishes none of these ports
     static int of(RunningService service) {

@@ -1,4 +1,4 @@
-/// What Spring Boot learns about the broker from a container: `@ServiceConnection` and Docker Compose.
+/// Spring Boot connection details for a broker in a container, through `@ServiceConnection` and Docker Compose.
 /// Registered in `META-INF/spring.factories`; user code never calls these classes.
 @NullMarked
 package io.highwater.testcontainers.boot;

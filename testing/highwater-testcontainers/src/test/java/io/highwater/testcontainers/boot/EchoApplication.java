@@ -9,7 +9,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;
 
-/// Sends a record and hears it, and knows nothing of where the broker is.
+/// An application that sends and receives a record, without a configured broker address.
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class EchoApplication {
@@ -32,7 +32,7 @@ class EchoApplication {
         template.send("echo", "key", value).get(30, TimeUnit.SECONDS);
     }
 
-    /// What was heard first, waiting for it; null if nothing was.
+    /// Waits for the first received value; returns null after the timeout.
     @Nullable
     String heard() throws InterruptedException {
         return heard.poll(30, TimeUnit.SECONDS);

@@ -13,8 +13,7 @@ import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.WaitStrategy;
 
-/// A server in a container. Its port is chosen here and not by the engine, which would choose another one at every
-/// start.
+/// A server in a container. This class chooses the host port, because Docker would assign a new one at each start.
 final class ContainerServer implements TestServer {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int ATTEMPTS = 3;
@@ -30,8 +29,8 @@ final class ContainerServer implements TestServer {
         this.port = port;
     }
 
-    /// @param innerPort where the server listens in its container
-    /// @param ready     passes as soon as it answers, at each start
+    /// @param innerPort the server's port inside the container
+    /// @param ready     waits until the server responds, at each start
     static TestServer start(int innerPort, WaitStrategy ready, Supply container) {
         for (int attempt = 1; ; attempt++) {
             var server = new ContainerServer(container.get(), ready.withStartupTimeout(TIMEOUT), ReservedPorts.take());
@@ -55,7 +54,7 @@ final class ContainerServer implements TestServer {
         container.withExposedPorts(innerPort).waitingFor(ready).start();
     }
 
-    /// On loopback if the engine is here: these servers have well-known passwords.
+    /// Binds to loopback if the engine is local, because these servers have well-known passwords.
     private Binding binding() {
         var host = DockerClientFactory.instance().dockerHostIpAddress();
         var here = host.equals("localhost") || host.startsWith("127.");
@@ -100,7 +99,7 @@ final class ContainerServer implements TestServer {
         container.stop();
     }
 
-    /// Makes a container that is not started, another one at each call.
+    /// Creates a new, unstarted container on each call.
     interface Supply {
         GenericContainer<?> get();
     }

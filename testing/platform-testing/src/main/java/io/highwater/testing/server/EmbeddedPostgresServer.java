@@ -24,7 +24,7 @@ public final class EmbeddedPostgresServer implements TestServer {
         this.postgres = launch();
     }
 
-    /// @param settings as in `postgresql.conf`
+    /// @param settings `postgresql.conf` settings
     public static TestServer start(Map<String, String> settings) {
         try {
             var server = new EmbeddedPostgresServer(ScratchFolder.create("highwater-test-postgres"), settings);
@@ -40,7 +40,7 @@ public final class EmbeddedPostgresServer implements TestServer {
             return RootPostgres.start(folder, port, settings);
         }
         try {
-            // Texts sort as in the user's language, and errors are English.
+            // Keeps the collation of the user's locale, with English error messages.
             return launchWithC("lc-messages");
         } catch (IllegalStateException _) { // initdb has failed: the machine may lack the user's locale
             return launchWithC("locale");
@@ -50,7 +50,7 @@ public final class EmbeddedPostgresServer implements TestServer {
     private Closeable launchWithC(String localeOption) throws IOException {
         var builder = EmbeddedPostgres.builder()
                 .setDataDirectory(folder.resolve("data"))
-                // It starts again on what it left; close() cleans up.
+                // A restart reuses the data directory; close() deletes it.
                 .setCleanDataDirectory(false)
                 .setRegisterShutdownHook(false)
                 .setLocaleConfig(localeOption, "C")

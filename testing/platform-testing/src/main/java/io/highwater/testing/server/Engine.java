@@ -10,33 +10,33 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
 
-/// A Docker engine that tests may use. Everything is asked before Testcontainers is: that tries for minutes what an
-/// engine without the image, or none at all, cannot give.
+/// A Docker engine for tests. It checks the engine and the image before Testcontainers is used, which would retry for
+/// minutes if either is missing.
 public final class Engine {
-    /// The container with which Testcontainers cleans up after a JVM; the version is its own.
+    /// The image of Testcontainers' clean-up container, in the version that Testcontainers uses.
     static final String REAPER_IMAGE = "testcontainers/ryuk:0.14.0";
 
     private static final Engine THIS_MACHINES = new Engine();
     private static final int PULL_LIMIT_S = 60;
     private static final Pattern STATUS = Pattern.compile("Status \\d+: \\{\"message\":\"(.*)\"}");
 
-    /// Whether a container of an image can be had.
+    /// The result of checking whether a container can be started from an image.
     public sealed interface Offer {
-        /// @param engine which one, for people
+        /// @param engine a human-readable description of the engine
         record Ready(String engine) implements Offer {}
 
-        /// @param reason the rest of a sentence that ends with it
+        /// @param reason a clause that completes a sentence, for example after "because"
         record Unavailable(String reason) implements Offer {}
     }
 
     private Engine() {}
 
-    /// The engine that `DOCKER_HOST` names, else one that listens where engines usually do.
+    /// Returns the engine that `DOCKER_HOST` names, or else the one at a default socket.
     public static Engine ofThisMachine() {
         return THIS_MACHINES;
     }
 
-    /// Takes seconds at the most, or a minute if the image is being pulled. The image is on the engine afterwards.
+    /// Checks the engine and pulls the image if it is missing. Takes seconds, or up to a minute for a pull.
     public synchronized Offer offer(String image) {
         var sockets = EngineSockets.ofThisMachine();
         if (sockets.silence().isPresent()) {
@@ -71,7 +71,7 @@ public final class Engine {
         return problem.isEmpty() ? new Offer.Ready(engine) : new Offer.Unavailable("%s %s".formatted(engine, problem));
     }
 
-    /// @return empty if the image is there, else what is wrong
+    /// Pulls an image if it is missing. Returns an empty string on success, and otherwise the problem.
     private static String fetch(DockerClient client, String image) {
         var name = ImageNameSubstitutor.instance()
                 .apply(DockerImageName.parse(image))
@@ -103,7 +103,7 @@ public final class Engine {
         }
     }
 
-    /// The first line of what went wrong at the bottom, without the wrapping of Docker's HTTP interface.
+    /// Returns the first line of the root cause's message, without the JSON wrapper of Docker's HTTP API.
     static String innermost(Throwable failure) {
         var cause = failure;
         while (cause.getCause() != null) {

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 
 /// Probes the sockets on which a Docker engine would listen, so that a machine without one is recognised at once.
 ///
-/// @param environment as of the process
-/// @param home        of the user
-/// @param properties  the user's settings of Testcontainers, which may name an engine as well
+/// @param environment the environment variables of the process
+/// @param home        the user's home directory
+/// @param properties  the user's Testcontainers settings, which may also name an engine
 record EngineSockets(Map<String, String> environment, Path home, Map<String, String> properties) {
     private static final int KNOCK_MS = 2000;
     private static final int DOCKER_PORT = 2375;
@@ -33,7 +33,7 @@ record EngineSockets(Map<String, String> environment, Path home, Map<String, Str
                 settings.stringPropertyNames().stream().collect(Collectors.toMap(name -> name, settings::getProperty)));
     }
 
-    /// Empty if an engine listens, or if only Testcontainers can tell; else why there is no engine.
+    /// Returns why there is no engine; empty if one listens, or if only Testcontainers can determine that.
     Optional<String> silence() {
         if (properties.containsKey("docker.host") || properties.containsKey("tc.host") || onWindows()) {
             return Optional.empty();
@@ -65,7 +65,7 @@ record EngineSockets(Map<String, String> environment, Path home, Map<String, Str
             return switch (String.valueOf(uri.getScheme())) {
                 case "unix" -> listens(Path.of(uri.getPath()));
                 case "tcp", "http", "https" -> listens(uri.getHost(), uri.getPort() < 0 ? DOCKER_PORT : uri.getPort());
-                // Not ours to know.
+                // Other schemes are left to Testcontainers.
                 default -> true;
             };
         } catch (IllegalArgumentException e) {

@@ -11,14 +11,14 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
-/// The engine of this machine, seen from a machine that looks like a container. Where `/.dockerenv` is, Testcontainers
-/// looks for published ports at the bridge's gateway. If that address is this machine's own, the engine is here too:
-/// its ports are on loopback for certain, and at the gateway only if it publishes them everywhere.
+/// Client strategy for a local engine on a machine that looks like a container. If `/.dockerenv` exists, Testcontainers
+/// expects published ports at the bridge's gateway. If that address belongs to this machine, the engine is local. Its
+/// ports are then always on loopback, but at the gateway only if they are published on all interfaces.
 public final class LoopbackEngine extends DockerClientProviderStrategy {
     private static final Path SOCKET = Path.of("/var/run/docker.sock");
     private static final String LAST_STRATEGY = "docker.client.strategy";
 
-    /// Forgets, in this JVM, which strategy Testcontainers used the last time: it would prefer that one to this.
+    /// Clears Testcontainers' last used strategy for this JVM, because it would take precedence over this one.
     static void considerFirst() {
         if (looksLikeAContainer()) {
             TestcontainersConfiguration.getInstance().getUserProperties().remove(LAST_STRATEGY);
@@ -39,7 +39,7 @@ public final class LoopbackEngine extends DockerClientProviderStrategy {
 
     @Override
     protected int getPriority() {
-        // Before the strategy for any local socket, which is at 80; after whatever the user configured.
+        // Ranks above the Unix socket strategy, which has 80, and below the user's configuration.
         return 90;
     }
 

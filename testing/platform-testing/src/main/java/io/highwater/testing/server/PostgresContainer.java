@@ -11,12 +11,12 @@ import org.testcontainers.containers.wait.strategy.Wait;
 /// PostgreSQL in a container.
 public final class PostgresContainer {
     private static final int PORT = 5432;
-    // Over TCP: while the image creates its first database, the server listens on its socket only.
+    // Pings over TCP, because the server listens only on its Unix socket while the image initializes the database.
     private static final String PING = "pg_isready -h 127.0.0.1 -U " + Postgres.SUPERUSER;
 
     private PostgresContainer() {}
 
-    /// @param settings as in `postgresql.conf`
+    /// @param settings `postgresql.conf` settings
     public static TestServer start(String image, Map<String, String> settings) {
         return ContainerServer.start(
                 PORT,

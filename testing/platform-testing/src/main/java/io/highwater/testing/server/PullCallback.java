@@ -3,12 +3,12 @@ package io.highwater.testing.server;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.PullResponseItem;
 
-/// Listens to one pull of an image and remembers what went wrong. Docker's own listener would log it with a stack
-/// trace, where it is no more than a reason to do without.
+/// Records the error of an image pull. Docker's own callback would log a stack trace, although a failed pull is only a
+/// reason to run without a container.
 final class PullCallback extends ResultCallback.Adapter<PullResponseItem> {
     private volatile String problem = "";
 
-    /// Empty as long as nothing went wrong.
+    /// Returns the error message, or an empty string if there was no error.
     String problem() {
         return problem;
     }

@@ -4,18 +4,18 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Which servers the tests should use: `-Dhighwater.test.servers` or `HIGHWATER_TEST_SERVERS`.
+/// The kind of servers that tests use, as set by `-Dhighwater.test.servers` or `HIGHWATER_TEST_SERVERS`.
 enum ServerPreference {
-    /// Containers if they can be had, else embedded binaries. The default.
+    /// Uses containers if available, and otherwise embedded binaries. The default.
     AUTO,
-    /// Containers, or a failure that says why not.
+    /// Uses containers, and fails with the reason if they are unavailable.
     CONTAINERS,
-    /// Embedded binaries, and no look at any engine.
+    /// Uses embedded binaries, without checking for a Docker engine.
     EMBEDDED;
 
     private static final String PROPERTY = "highwater.test.servers";
 
-    /// @throws IllegalArgumentException for a word that is none of the three
+    /// @throws IllegalArgumentException if the setting has an unknown value
     static ServerPreference ofThisRun() {
         return setting(PROPERTY).map(ServerPreference::parse).orElse(AUTO);
     }
@@ -28,7 +28,7 @@ enum ServerPreference {
                         "%s must be one of %s but is \"%s\"".formatted(PROPERTY, Arrays.toString(values()), word)));
     }
 
-    /// A system property, or the environment variable of the same words.
+    /// Returns a system property, or else the corresponding environment variable.
     static Optional<String> setting(String property) {
         var variable = property.toUpperCase(Locale.ROOT).replace('.', '_');
         return Optional.ofNullable(System.getProperty(property, System.getenv(variable)))

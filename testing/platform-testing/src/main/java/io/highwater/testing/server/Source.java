@@ -5,8 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The one place that chooses between a container and embedded binaries. It says in the test's output what it chose
-/// and why, once for each server.
+/// Chooses between a container and embedded binaries, and prints the choice and its reason for each server.
 public final class Source {
     private final String kind;
     private final String image;
@@ -14,9 +13,9 @@ public final class Source {
     private final ServerPreference preference;
     private final Consumer<String> output;
 
-    /// @param kind         what the server is called in the output
-    /// @param name         the word in `highwater.test.NAME.image`, which overrides the image
-    /// @param defaultImage the one that the platform itself runs on
+    /// @param kind         the server's name in the output
+    /// @param name         the `NAME` in `highwater.test.NAME.image`, which overrides the image
+    /// @param defaultImage the image that the platform itself uses
     public Source(String kind, String name, String defaultImage) {
         this(
                 kind,
@@ -42,8 +41,8 @@ public final class Source {
 
     /// Starts one server.
     ///
-    /// @param container starts it from the image of that name
-    /// @throws IllegalStateException if containers were asked for and cannot be had
+    /// @param container starts the server from the named image
+    /// @throws IllegalStateException if containers are required but unavailable
     public TestServer start(Function<String, TestServer> container, Supplier<TestServer> embedded) {
         if (preference == ServerPreference.EMBEDDED) {
             return embedded("that is what highwater.test.servers asks for", embedded);

@@ -1,5 +1,5 @@
-/// Where the tests' servers come from: the choice ([Source]), the Docker engine behind it ([Engine]), and the servers
-/// themselves, in containers and embedded.
+/// Container and embedded implementations of the test servers. [Source] chooses between them, and [Engine] checks
+/// Docker.
 @NullMarked
 package io.highwater.testing.server;
 

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 
-/// The SQL that a piece of a test runs, as it is sent: a batch is one statement. Being on the class path is enough.
+/// Auto-configuration that records the SQL statements that test code sends. A JDBC batch counts as one statement.
 ///
-/// Thread-safety: each thread has its own record, which the threads that it starts share.
+/// Thread-safety: each thread has its own recording, which the threads that it starts share.
 @AutoConfiguration
 public class Statements implements BeanPostProcessor {
     private static final ThreadLocal<@Nullable List<String>> RECORD = new InheritableThreadLocal<>();
 
-    /// The statements of `work`, in their order.
+    /// Runs `work`, and returns the statements that it sent, in order.
     public static List<String> of(Runnable work) {
         var record = new CopyOnWriteArrayList<String>();
         RECORD.set(record);

@@ -3,20 +3,20 @@ package io.highwater.testing.sql;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.LinkedHashSet;
 
-/// Counts the database round trips of a piece of a test, by the metrics of a service with `highwater.jdbc.metrics`.
+/// Asserts the database round trips of test code, using the metrics of a service with `highwater.jdbc.metrics`.
 ///
-/// @param roundTrips   counted at the socket
-/// @param transactions those that only read included
+/// @param roundTrips   the number of round trips, counted at the socket
+/// @param transactions the number of transactions, including read-only ones
 public record Trips(long roundTrips, long transactions) {
-    /// The driver prepares a statement on the server at its fifth use.
+    /// Number of uncounted runs, because the driver prepares a statement on the server at its fifth use.
     private static final int WARM_UP_RUNS = 6;
 
     private static final int MAX_RUNS = 100;
 
-    /// Repeats `work` until a run costs exactly this. A clean-up, a poll or the pool's check of an idle connection adds
-    /// to some runs, and on a busy machine to most.
+    /// Repeats `work` until a run has exactly these counts. A clean-up, a poll or the pool's check of an idle
+    /// connection adds round trips to some runs, and on a busy machine to most.
     ///
-    /// @throws AssertionError when none does
+    /// @throws AssertionError if no run matches
     public void assertTakenBy(MeterRegistry meters, Runnable work) {
         for (var run = 0; run < WARM_UP_RUNS; run++) {
             work.run();

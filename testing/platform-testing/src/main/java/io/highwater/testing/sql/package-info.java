@@ -1,4 +1,4 @@
-/// Counts what a use case asks of its database.
+/// Counts the SQL statements and database round trips of a use case.
 @NullMarked
 package io.highwater.testing.sql;
 

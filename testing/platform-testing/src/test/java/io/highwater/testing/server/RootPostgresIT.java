@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "needs root")
 class RootPostgresIT {
-    /// Closed to other users, as `/root` is.
+    /// A folder that other users cannot access, like `/root`.
     @TempDir
     private Path folder;
 
@@ -36,7 +36,7 @@ class RootPostgresIT {
                 .contains("unshare is refused; setpriv is refused", "Run this as another user");
     }
 
-    /// In a JVM of its own, because none can change its path.
+    /// Starts PostgreSQL from a separate JVM, because a JVM cannot change its own `PATH`.
     private String countStartsWhileRefusing(String... programs) throws IOException, InterruptedException {
         Path bin = Files.createTempDirectory(folder, "bin");
         for (String program : programs) {

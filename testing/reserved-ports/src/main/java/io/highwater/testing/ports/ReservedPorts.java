@@ -17,8 +17,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Ports for servers that start later, or start again. A port found by binding to 0 can meanwhile go to any other
-/// socket. These lie below the ephemeral ports, and a file lock keeps them from the user's other JVMs.
+/// Reserves ports for servers that start later or restart. A port found by binding to 0 could meanwhile be assigned to
+/// another socket. Reserved ports are below the ephemeral range, and a file lock excludes the user's other JVMs.
 ///
 /// Thread-safety: any thread.
 public final class ReservedPorts {
@@ -30,20 +30,20 @@ public final class ReservedPorts {
 
     private ReservedPorts() {}
 
-    /// A free port, reserved until this JVM ends.
+    /// Returns a free port, which stays reserved until this JVM exits.
     ///
-    /// @throws IllegalStateException if all are taken
+    /// @throws IllegalStateException if all ports are taken
     public static int take() {
-        // Builds that share a machine or a container engine, but not the lock file, must not all begin at one port.
+        // A random start avoids collisions between builds that share a machine or engine, but not the lock file.
         return takeFrom(FIRST + ThreadLocalRandom.current().nextInt(COUNT));
     }
 
-    /// As many different ones as asked for, each as by [#take()].
+    /// Returns `count` distinct ports, each reserved as by [#take()].
     public static List<Integer> take(int count) {
         return Stream.generate(ReservedPorts::take).limit(count).toList();
     }
 
-    /// This port, or the next one that can be reserved.
+    /// Reserves the given port, or the next available one.
     static synchronized int takeFrom(int wanted) {
         try {
             if (locks == null) {

@@ -1,4 +1,4 @@
-/// Ports that a test names before its server listens on them.
+/// Port reservation for tests that need a server's port before the server starts.
 @NullMarked
 package io.highwater.testing.ports;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReservedPortsTest {
-    /// Where Linux begins with the ports that it hands out; macOS and Windows begin higher.
+    /// The first ephemeral port on Linux. The ranges of macOS and Windows start higher.
     private static final int FIRST_EPHEMERAL = 32_768;
 
     @Test

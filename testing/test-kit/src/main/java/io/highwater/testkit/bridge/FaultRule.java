@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Which requests a fault hits, what it does to them, and how often it has done so. Thread-safe.
+/// The target requests, the effect and the hit count of a fault. Thread-safe.
 public final class FaultRule {
     private final Target target;
     private final Effect effect;
@@ -26,7 +26,7 @@ public final class FaultRule {
         return effect;
     }
 
-    /// Counts a hit, unless the fault is over.
+    /// Counts a hit and returns true, unless the fault has ended.
     public synchronized boolean tryHit() {
         if (!isActive()) {
             return false;
@@ -39,7 +39,7 @@ public final class FaultRule {
         return hits;
     }
 
-    /// Whether it would hit another request.
+    /// Returns whether the fault still applies to requests.
     public synchronized boolean isActive() {
         return hits < target.times() && !healed.isDone();
     }
@@ -48,28 +48,28 @@ public final class FaultRule {
         healed.complete(true);
     }
 
-    /// Completes with [#heal].
+    /// Returns a stage that completes when [#heal] is called.
     public CompletionStage<Boolean> healed() {
         return healed.minimalCompletionStage();
     }
 
-    /// @param apis  names as in the protocol guide; empty for all
-    /// @param topic only for Produce and Fetch; null for all
-    /// @param times how many requests are hit at most
+    /// @param apis  API names from Kafka's protocol guide; empty for all APIs
+    /// @param topic the topic of Produce and Fetch requests; null for all topics
+    /// @param times the maximum number of affected requests
     public record Target(Set<String> apis, @Nullable String topic, int times) {}
 
-    /// What happens to a request that is hit.
+    /// The effect of a fault on a request.
     public sealed interface Effect {
-        /// It is not executed; the response has this error, named as in the protocol guide.
+        /// Responds with this error, named as in the protocol guide, without executing the request.
         record Fail(String error) implements Effect {}
 
-        /// It is executed; the response is held back.
+        /// Executes the request, and delays the response.
         record DelayResponse(Duration delay) implements Effect {}
 
-        /// It is not executed; the connection is closed.
+        /// Closes the connection without executing the request.
         record DropConnection() implements Effect {}
 
-        /// It is executed; the connection is closed in place of the response.
+        /// Executes the request, and closes the connection instead of responding.
         record LoseResponse() implements Effect {}
     }
 }

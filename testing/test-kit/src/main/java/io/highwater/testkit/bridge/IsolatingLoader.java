@@ -5,7 +5,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.List;
 
-/// Sees the JDK, the packed libraries, the package `isolated` and this package. Sees nothing of the project.
+/// A class loader for the JDK, the packed libraries, the package `isolated` and this package, but no project classes.
 final class IsolatingLoader extends URLClassLoader {
     private static final String ISOLATED = "io.highwater.testkit.isolated.";
     private static final String SHARED = "io.highwater.testkit.bridge.";
@@ -19,7 +19,7 @@ final class IsolatingLoader extends URLClassLoader {
         super("highwater-test-kit", classPath.toArray(URL[]::new), getPlatformClassLoader());
     }
 
-    /// @param simpleName of a public class in the package `isolated`
+    /// @param simpleName the name of a public class in the package `isolated`
     Object instantiate(String simpleName) {
         try {
             return loadClass(ISOLATED + simpleName).getConstructor().newInstance();

@@ -5,7 +5,7 @@ import java.lang.reflect.Proxy;
 import java.sql.DriverManager;
 import org.jspecify.annotations.Nullable;
 
-/// The way into the class loader in which broker and relay run. There is one for the JVM, made by the first call.
+/// Entry point to the class loader of the broker and the relay. The first call creates one loader for the JVM.
 public final class Isolation {
     private static @Nullable Launcher launcher;
 
@@ -14,7 +14,7 @@ public final class Isolation {
     /// @throws IllegalStateException if the kit's libraries cannot be unpacked
     public static synchronized Launcher launcher() {
         if (launcher == null) {
-            // The first call looks for drivers with the thread's class loader. It must find the project's, not ours.
+            // DriverManager loads drivers once, with the context class loader, which must be the project's.
             var _ = DriverManager.getDrivers();
             var loader = new IsolatingLoader(PackedLibraries.unpack());
             launcher = entering(loader, Launcher.class, loader.instantiate("BrokerLauncher"));
@@ -22,7 +22,7 @@ public final class Isolation {
         return launcher;
     }
 
-    /// Kafka and Debezium load classes by name with the thread's class loader, and their threads inherit it.
+    /// Proxies `target` to set the context class loader, which Kafka and Debezium use and their threads inherit.
     private static <T> T entering(ClassLoader loader, Class<T> type, Object target) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, values) -> {
             var thread = Thread.currentThread();

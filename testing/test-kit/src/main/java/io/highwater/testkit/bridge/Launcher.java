@@ -4,6 +4,6 @@ import java.util.Map;
 
 /// Starts brokers in the isolating class loader.
 public interface Launcher {
-    /// Returns when clients can use the broker.
+    /// Starts a broker, and returns when clients can use it.
     RunningBroker start(Map<String, String> settings);
 }

@@ -15,7 +15,7 @@ final class PackedLibraries {
 
     private PackedLibraries() {}
 
-    /// Returns them as a class path. They are copied to a temporary folder, which is deleted when the JVM ends.
+    /// Returns the jars as a class path. They are copied to a temporary folder, which is deleted on JVM exit.
     static List<URL> unpack() {
         try {
             var kit = Path.of(PackedLibraries.class
@@ -38,7 +38,7 @@ final class PackedLibraries {
             for (var file : files.toList()) {
                 var copy =
                         target.resolve(archive.getPath(FOLDER).relativize(file).toString());
-                // After the shutdown hooks, in which a Spring context closes its broker.
+                // Deletion runs after the shutdown hooks, in which a Spring context closes its broker.
                 Files.copy(file, copy).toFile().deleteOnExit();
             }
         }

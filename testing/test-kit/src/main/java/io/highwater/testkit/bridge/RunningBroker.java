@@ -7,25 +7,25 @@ import java.util.Map;
 public interface RunningBroker {
     String bootstrapServers();
 
-    /// Leaves an existing topic as it is.
+    /// Creates a topic, unless it exists.
     void createTopic(String topic, int partitions);
 
-    /// All but the broker's and the relay's internal ones, sorted.
+    /// Returns the sorted topic names, without the internal topics of the broker and the relay.
     List<String> topics();
 
-    /// The committed records since [#forgetRecords], by partition and offset. Empty for an unknown topic.
+    /// Returns the committed records since [#forgetRecords], by partition and offset; empty for an unknown topic.
     List<StoredRecord> records(String topic);
 
-    /// Hides the present records from [#records].
+    /// Hides the existing records from [#records].
     void forgetRecords();
 
-    /// Returns when the record is stored.
+    /// Sends a record, and returns when it is stored.
     void send(String topic, String key, byte[] value, Map<String, String> headers);
 
     /// @throws IllegalArgumentException if the rule names an unknown API or error
     void inject(FaultRule rule);
 
-    /// Returns at once; the relay connects in the background.
+    /// Starts a relay, which connects in the background.
     ///
     /// @throws IllegalStateException if the database is not prepared for a relay
     RunningRelay startRelay(String jdbcUrl, String user, String password);

@@ -2,13 +2,13 @@ package io.highwater.testkit.bridge;
 
 /// A relay in the isolating class loader. Thread-safe.
 public interface RunningRelay {
-    /// Whether it follows the write-ahead log.
+    /// Returns whether the relay is streaming the write-ahead log.
     boolean isStreaming();
 
-    /// How many committed rows of the outbox table have reached neither their topic nor the quarantine topic.
+    /// Returns the number of committed outbox rows that are in neither their topic nor the quarantine topic.
     int pendingRows();
 
-    /// Its state, and what it waits for.
+    /// Returns the relay's state, and the reason why it is waiting.
     String status();
 
     /// Stops the relay and drops its replication slot.

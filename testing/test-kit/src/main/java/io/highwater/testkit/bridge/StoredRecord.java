@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A record as it was read from the broker.
 ///
-/// @param headers     as UTF-8; the last value of each name
-/// @param headerBytes the same values as they are
-@SuppressWarnings("ArrayRecordComponent") // never compared
+/// @param headers     the last value of each header, decoded as UTF-8
+/// @param headerBytes the last raw value of each header
+@SuppressWarnings("ArrayRecordComponent") // instances are never compared
 public record StoredRecord(
         String topic,
         int partition,
@@ -18,7 +18,7 @@ public record StoredRecord(
         byte @Nullable [] value,
         Map<String, String> headers,
         Map<String, byte @Nullable []> headerBytes) {
-    /// Without the bytes of its headers.
+    /// Creates a record without raw header values.
     public StoredRecord(
             String topic,
             int partition,

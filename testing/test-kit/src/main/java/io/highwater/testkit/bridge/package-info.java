@@ -1,4 +1,4 @@
-/// The isolating class loader, and the only types that both of its sides see. Not for use by tests.
+/// The isolating class loader, and the only types that it shares with the project. Not for use by tests.
 @NullMarked
 package io.highwater.testkit.bridge;
 

@@ -4,7 +4,7 @@ import io.highwater.testkit.bridge.Launcher;
 import io.highwater.testkit.bridge.RunningBroker;
 import java.util.Map;
 
-/// The entry into this package; instantiated by name.
+/// The entry point of this package, which is instantiated by reflection.
 public final class BrokerLauncher implements Launcher {
     @Override
     public RunningBroker start(Map<String, String> settings) {

@@ -16,11 +16,11 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/// The faults of one broker, and which of them hits a request. The oldest one that matches wins. Thread-safe.
+/// Holds the fault rules of one broker, and selects the oldest rule that matches a request. Thread-safe.
 final class FaultInjector {
     private final List<FaultRule> rules = new CopyOnWriteArrayList<>();
 
-    /// Produce and Fetch name topics by their ids, which a client has from a Metadata response.
+    /// Topic names by id, taken from Metadata responses, because Produce and Fetch identify topics by id.
     private final Map<Uuid, String> topicNames = new ConcurrentHashMap<>();
 
     void add(FaultRule rule) {
@@ -52,12 +52,12 @@ final class FaultInjector {
         return rules.stream().noneMatch(FaultRule::isActive);
     }
 
-    /// Counts a hit for a fault that names no topic.
+    /// Returns the first active rule for this API that names no topic, and counts a hit.
     Optional<FaultRule> hit(ApiKeys api) {
         return first(rulesOf(api).filter(rule -> rule.target().topic() == null));
     }
 
-    /// Counts a hit for a fault that names one of these topics.
+    /// Returns the first active rule for this API that names one of these topics, and counts a hit.
     Optional<FaultRule> hit(ApiKeys api, Set<String> topics) {
         return first(rulesOf(api).filter(rule -> topics.contains(rule.target().topic())));
     }
@@ -85,7 +85,7 @@ final class FaultInjector {
         }
     }
 
-    /// @param name empty in the versions that have the id
+    /// @param name empty in the protocol versions that use topic ids
     String topicName(String name, Uuid id) {
         return name.isEmpty() ? topicNames.getOrDefault(id, "") : name;
     }

@@ -12,8 +12,8 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
-/// Converts between the broker's bytes and the message classes of `kafka-clients`. Those classes are internal, but they
-/// know the error response of every API, and the kit packs the version that it was built with.
+/// Converts between the broker's frames and the message classes of `kafka-clients`. Those classes are internal, but
+/// they can build the error response of every API, and the kit packs the version that it was built with.
 final class Frames {
     private Frames() {}
 
@@ -21,7 +21,7 @@ final class Frames {
         return RequestHeader.parse(frame.nioBuffer());
     }
 
-    /// A copy, which stays valid when the frame is released.
+    /// Parses a copy of the frame, so that the request stays valid after the frame is released.
     static AbstractRequest request(ByteBuf frame) {
         var bytes = ByteBuffer.wrap(ByteBufUtil.getBytes(frame));
         var header = RequestHeader.parse(bytes);
@@ -34,7 +34,7 @@ final class Frames {
                 RequestUtils.serialize(header.data(), header.headerVersion(), request, header.apiVersion()));
     }
 
-    /// Releases the reply.
+    /// Parses a reply, and releases its buffers.
     static ApiMessage response(RequestHeader header, Reply reply) {
         var whole = reply.gather();
         try {

@@ -30,7 +30,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/// One request on its way to the broker, and what a fault does to it. Runs on the broker's threads and never blocks.
+/// Dispatches one request to the broker, applying a matching fault. Runs on the broker's threads and never blocks.
 final class InterceptedRequest {
     private final FaultInjector faults;
     private final Dispatcher broker;
@@ -85,15 +85,15 @@ final class InterceptedRequest {
 
     private CompletionStage<Reply> refuse(Errors error) {
         var response = Frames.request(frame).getErrorResponse(0, error.exception());
-        // There is none for acks=0.
+        // A Produce request with acks=0 has no response.
         return completedFuture(response == null ? Reply.NONE : Frames.reply(header, response.data(), 0));
     }
 
-    /// Faults of a topic still apply.
+    /// Executes the request, subject to faults that name a topic.
     private CompletionStage<Reply> execute() {
         return switch (header.apiKey()) {
             case PRODUCE -> faults.isIdle() ? pass() : produce();
-            // A fetch may have waited for records since before the fault, and need not name its topics.
+            // Checks the response, because a long poll may predate the fault, and a fetch need not name its topics.
             case FETCH -> pass().thenCompose(reply -> faults.isIdle() ? completedFuture(reply) : deliver(reply));
             case METADATA -> pass().thenApply(this::learnTopicIds);
             default -> pass();
@@ -118,7 +118,7 @@ final class InterceptedRequest {
                 .orElseGet(this::pass);
     }
 
-    /// The other topics of the request are written.
+    /// Fails the rule's topic with `error`, and writes the other topics of the request.
     private CompletionStage<Reply> produceOthers(ProduceRequestData request, FaultRule rule, Errors error) {
         var refused = request.topicData().stream()
                 .filter(topic -> name(topic).equals(rule.target().topic()))
@@ -147,7 +147,7 @@ final class InterceptedRequest {
                 .setPartitionResponses(partitions);
     }
 
-    /// Only a response with records of the topic is hit, so that an idle consumer does not use a fault up.
+    /// Applies a fault only to a response with records of its topic, so that idle fetches do not count as hits.
     private CompletionStage<Reply> deliver(Reply reply) {
         var response = (FetchResponseData) Frames.response(header, reply);
         var topics = response.responses().stream()

@@ -20,7 +20,7 @@ import org.springframework.util.FileSystemUtils;
 
 /// One broker on a free port of the loopback interface, with its files in a temporary folder.
 final class IsolatedBroker implements RunningBroker {
-    /// A test needs no fsync, and no 100 partitions for its groups and transactions.
+    /// Default broker settings. Tests need no fsync, and no 100 partitions for groups and transactions.
     private static final Map<String, String> DEFAULTS = Map.of(
             "listeners", "PLAINTEXT://127.0.0.1:0",
             "highwater.http.port", "-1",

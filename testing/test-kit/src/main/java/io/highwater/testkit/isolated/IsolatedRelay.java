@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/// The relay's own [Relays] with one source and a replication slot of its own, without the Spring application.
+/// Runs the relay's [Relays] without its Spring application, with one source and a dedicated replication slot.
 final class IsolatedRelay implements RunningRelay {
     private static final Logger LOG = LoggerFactory.getLogger(IsolatedRelay.class);
 
@@ -37,7 +37,7 @@ final class IsolatedRelay implements RunningRelay {
     private final RelaySettings settings;
     private final Relays relays;
 
-    /// Takes over the duty to close `outbox`.
+    /// Starts the relay, which takes ownership of `outbox` and closes it.
     IsolatedRelay(OutboxTable outbox, KitClients clients, Path folder) {
         this.outbox = outbox;
         this.clients = clients;
@@ -61,9 +61,9 @@ final class IsolatedRelay implements RunningRelay {
         var values = new HashMap<String, String>();
         values.put("relay.bootstrap-servers", clients.bootstrapServers());
         values.put("relay.data-directory", folder.toString());
-        // A test that forgot a topic is told so before its assertion times out.
+        // Reports a missing topic before the test's assertion times out.
         values.put("relay.topic-patience", "5s");
-        // Its Kafka classes number their clients from 1, as the application's do, so their names in JMX would collide.
+        // The isolated Kafka clients are numbered from 1 like the application's, so their JMX names would collide.
         values.put("relay.producer.metric.reporters", "");
         values.put("relay.sources.%s.slot".formatted(source), slot);
         outbox.sourceSettings().forEach((key, value) -> values.put("relay.sources." + source + "." + key, value));
@@ -93,8 +93,8 @@ final class IsolatedRelay implements RunningRelay {
                 .forEach(record -> relayedIds.add(record.headers().getOrDefault(header, "")));
     }
 
-    /// Compaction can remove a record before the kit has read it. An acknowledged record that is missing is gone,
-    /// unless an open transaction still hides it.
+    /// Counts an acknowledged but missing record as relayed, unless an open transaction still hides it. Compaction
+    /// can remove a record before the kit has read it.
     private void noteRemovedIds(Map<String, String> topicsById) {
         var missing = topicsById.keySet().stream()
                 .filter(row -> acknowledgedIds.contains(row) && !relayedIds.contains(row))
@@ -126,7 +126,7 @@ final class IsolatedRelay implements RunningRelay {
             outbox.release(slot);
             outbox.dropUnusedSlots();
         } catch (IllegalStateException failed) {
-            // Usual when the JVM ends: the database of the tests is stopped at the same time.
+            // Expected at JVM exit, when the test database stops concurrently.
             LOG.atInfo()
                     .addKeyValue("slot", slot)
                     .addKeyValue("error", failed)

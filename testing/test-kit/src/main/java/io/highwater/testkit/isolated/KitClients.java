@@ -28,9 +28,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
-/// The kit's own Kafka clients. Each is made when it is first needed. Thread-safe.
+/// The test kit's own Kafka clients, which are created lazily. Thread-safe.
 final class KitClients {
-    /// By which the [FaultInjector] lets them pass.
+    /// The client id whose requests the [FaultInjector] ignores.
     static final String CLIENT_ID = "highwater-test-kit";
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
@@ -76,12 +76,12 @@ final class KitClients {
                 .toList();
     }
 
-    /// The last stable offset of every partition.
+    /// Returns the last stable offset of every partition.
     synchronized Map<TopicPartition, Long> endOffsets() {
         return consumer().endOffsets(partitions());
     }
 
-    /// Whether a record that the topic has now is beyond the last stable offset.
+    /// Returns whether the topic has a record beyond the last stable offset.
     synchronized boolean hasOpenTransaction(String topic) {
         var latest = partitionsOf(topic).stream().collect(Collectors.toMap(each -> each, _ -> OffsetSpec.latest()));
         try (var admin = Admin.create(settings())) {
@@ -105,7 +105,7 @@ final class KitClients {
         consumer().endOffsets(partitionsOf(topic)).forEach((partition, end) -> {
             long next = nextOffsets.getOrDefault(partition, 0L);
             if (next != end) {
-                // Beyond the end if the topic was deleted and created again.
+                // The position is beyond the end offset if the topic was deleted and recreated.
                 read(partition, next > end ? 0 : next, end, records);
                 nextOffsets.put(partition, end);
             }
@@ -154,7 +154,7 @@ final class KitClients {
             settings.put("isolation.level", "read_committed");
             settings.put("auto.offset.reset", "earliest");
             settings.put("allow.auto.create.topics", "false");
-            // The consumer fetches ahead, and its next request waits behind that fetch.
+            // The consumer prefetches, and its next request would queue behind that fetch.
             settings.put("fetch.max.wait.ms", "0");
             consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         }

@@ -11,7 +11,7 @@ import org.postgresql.Driver;
 ///
 /// Thread-safety: none.
 final class OutboxTable implements AutoCloseable {
-    /// Of the replication slots that the kit makes.
+    /// The name prefix of the replication slots that the kit creates.
     static final String SLOT_PREFIX = "highwater_test_kit_";
 
     private final String jdbcUrl;
@@ -39,7 +39,7 @@ final class OutboxTable implements AutoCloseable {
         }
     }
 
-    /// The relay's settings for this database, without their prefix.
+    /// Returns the relay's source settings for this database, without their prefix.
     Map<String, String> sourceSettings() {
         var outbox = published();
         return Map.of(
@@ -55,7 +55,7 @@ final class OutboxTable implements AutoCloseable {
                 outbox.getValue());
     }
 
-    /// The table and its publication. Both may have any name, so the columns tell. If there is none, the usual names.
+    /// Finds the outbox table by its columns, and returns it with its publication; the default names if none.
     private Map.Entry<String, String> published() {
         var outboxes = query("""
             SELECT format('%I.%I', schemaname, tablename),
@@ -75,21 +75,21 @@ final class OutboxTable implements AutoCloseable {
         return outboxes.entrySet().stream().findFirst().orElse(Map.entry("public.outbox_event", "outbox"));
     }
 
-    /// The topic of every committed row, by the row's id. Through JSON, because a table may lack `binary_topic`.
+    /// Returns the topic of every committed row by id. Uses JSON, because the table may lack `binary_topic`.
     Map<String, String> topicsById() {
         return query("SELECT id, coalesce(topic, to_jsonb(o) ->> 'binary_topic', '') FROM %s o"
                 .formatted(published().getKey()));
     }
 
-    /// Drops the kit's slots of this database that no relay reads. That includes those of a JVM that was killed, which
-    /// would keep the write-ahead log for ever.
+    /// Drops the kit's inactive slots in this database. This includes the slots of a killed JVM, which would retain
+    /// the write-ahead log forever.
     void dropUnusedSlots() {
         query("SELECT slot_name, pg_drop_replication_slot(slot_name) FROM pg_replication_slots"
                 + " WHERE database = current_database() AND NOT active AND starts_with(slot_name, '%s')"
                         .formatted(SLOT_PREFIX));
     }
 
-    /// Ends the server process that may still hold the slot of a relay that has stopped.
+    /// Terminates the backend that may still hold the slot of a stopped relay.
     void release(String slot) {
         query("SELECT slot_name, pg_terminate_backend(active_pid, 5000) FROM pg_replication_slots"
                 + " WHERE active AND slot_name = '%s'".formatted(slot));

@@ -12,8 +12,8 @@ import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
-/// Sends the log of the isolated classes to [System.Logger], under `highwater.testkit`. Warnings and errors of broker
-/// and relay keep their level. All else is lowered, so that it does not bury the log of the application.
+/// Routes the logging of the isolated classes to [System.Logger], under `highwater.testkit`. Warnings and errors of the
+/// broker and the relay keep their level. Other levels are lowered, so as not to flood the application's log.
 public final class SystemLogging implements SLF4JServiceProvider {
     @Override
     public ILoggerFactory getLoggerFactory() {

@@ -1,4 +1,4 @@
-/// What runs in the isolating class loader, with its own Netty, Kafka client and Debezium. Not for use by tests.
+/// Code that runs in the isolating class loader, with its own Netty, Kafka client and Debezium. Not for use by tests.
 @NullMarked
 package io.highwater.testkit.isolated;
 

@@ -17,7 +17,7 @@ import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Gives a context its own broker. Test classes with equal annotations can share the context.
+/// Starts a broker for an application context. Test classes with equal annotations can share the context.
 record HighwaterContextCustomizer(HighwaterTest test) implements ContextCustomizer {
     private static final String NAME = "highwaterEmbeddedBroker";
 
@@ -26,7 +26,7 @@ record HighwaterContextCustomizer(HighwaterTest test) implements ContextCustomiz
         var broker = EmbeddedBroker.start(test);
         var beans = (DefaultSingletonBeanRegistry) context.getBeanFactory();
         beans.registerSingleton(NAME, broker);
-        // Registered first, so it is closed last, after the application's clients.
+        // The broker is registered first, so it is closed last, after the application's clients.
         beans.registerDisposableBean(NAME, broker::close);
         var address = Map.<String, Object>of(
                 "spring.kafka.bootstrap-servers", broker.bootstrapServers(),
@@ -34,7 +34,7 @@ record HighwaterContextCustomizer(HighwaterTest test) implements ContextCustomiz
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(NAME, address));
         var connected = new AtomicBoolean();
         context.addApplicationListener(event -> {
-            // By then the application has created its tables and topics.
+            // After the refresh, the application has created its tables and topics.
             if (event instanceof ContextRefreshedEvent refreshed
                     && refreshed.getApplicationContext().equals(context)
                     && connected.compareAndSet(false, true)) {

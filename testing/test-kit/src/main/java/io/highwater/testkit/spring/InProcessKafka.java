@@ -36,17 +36,17 @@ public final class InProcessKafka extends GenericContainer<InProcessKafka>
         this.settings = Map.copyOf(settings);
     }
 
-    /// The broker, which is started if it does not run.
+    /// Returns the broker, starting it if necessary.
     public synchronized EmbeddedBroker broker() {
         if (broker == null) {
             broker = EmbeddedBroker.start(settings);
-            // Nothing else stops the one of a static field. These handlers run when all contexts are closed.
+            // Nothing else stops a static field's broker. Shutdown handlers run after all contexts are closed.
             SpringApplication.getShutdownHandlers().add(broker::close);
         }
         return broker;
     }
 
-    /// As in `KafkaContainer`.
+    /// Returns the value for `bootstrap.servers`, like the method of `KafkaContainer`.
     public String getBootstrapServers() {
         return broker().bootstrapServers();
     }
@@ -69,7 +69,7 @@ public final class InProcessKafka extends GenericContainer<InProcessKafka>
         return broker != null;
     }
 
-    /// The inherited method would pull the image.
+    /// Returns a fixed name, because the inherited method would pull the image.
     @Override
     public String getDockerImageName() {
         return NAME;

@@ -7,7 +7,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.testcontainers.service.connection.ContainerConnectionDetailsFactory;
 import org.springframework.boot.testcontainers.service.connection.ContainerConnectionSource;
 
-/// Makes `@ServiceConnection` on an [InProcessKafka] the place where Spring Kafka connects to.
+/// Provides `KafkaConnectionDetails` for an [InProcessKafka] with `@ServiceConnection`.
 final class InProcessKafkaConnectionDetailsFactory
         extends ContainerConnectionDetailsFactory<InProcessKafka, KafkaConnectionDetails> {
     InProcessKafkaConnectionDetailsFactory() {
