@@ -1,6 +1,6 @@
-# What './highwater new service' adds to the files of the checkout. A text goes before the first match of the regular
-# expression `before` (before its group, if it has one), or else to the end of its file. In a block, the first four spaces
-# are not part of the text. A text that finds no place is printed for the user to add, unless it is `optional`.
+# The entries that './highwater new service' adds to the checkout's files. `text` is inserted before the first match of the
+# regular expression `before` (or its group, if it has one); without `before`, it is appended. In a block, the first four
+# spaces are not part of the text. An entry without a match is printed for the user to add, unless it is `optional`.
 
 services.yml:
 - before: '^saga-orchestrator:(?:\n .*)*?\n +writes: \[[^\]]*\w( *,?\s*\])'
@@ -101,7 +101,7 @@ infrastructure/prometheus/prometheus.yml:
   text: |2
               - courier
 
-# The last database stays the last: by it a start sees that 1.0.0 has run the script to its end.
+# The script's last database must stay last: its existence shows the runner that version 1.0.0 completed the script.
 infrastructure/postgres/init.sql:
 - before: '^\nCREATE ROLE notifications '
   text: |2

@@ -25,7 +25,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.web.context.WebApplicationContext;
 
-/// The service with a real database, relay and broker. The test plays the shop and the saga.
+/// Tests the service with a real database, relay and broker. The test simulates the shop and the saga.
 @SpringBootTest(
         properties = {"highwater.database=under_test", "highwater.relay.user=relay", "highwater.relay.password=relay"})
 @HighwaterTest(

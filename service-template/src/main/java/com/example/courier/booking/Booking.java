@@ -7,7 +7,7 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import java.util.UUID;
 
-/// What this service does for one order.
+/// This service's booking for one order.
 @Entity
 public class Booking extends Aggregate<UUID> {
     public enum State {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.data.repository.CrudRepository;
 
-/// The stored bookings, by the id of their order.
+/// Stores and finds bookings by order id.
 public interface BookingRepository extends CrudRepository<Booking, UUID> {
-    /// The id of an order begins with its time.
+    /// Returns the bookings of the 20 newest orders. Order ids begin with a timestamp.
     List<Booking> findTop20ByOrderByOrderIdDesc();
 }

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Changes bookings. A change, its event and its reply are one transaction.
+/// Changes bookings. Each change is committed in one transaction with its event and its reply.
 @Service
 @Transactional
 public class BookingService {
@@ -35,7 +35,7 @@ public class BookingService {
         this.outbox = outbox;
     }
 
-    /// The saga step. A repeated command gets the stored reply, and changes nothing.
+    /// Executes the saga step. A repeated command gets the stored reply, and changes nothing.
     public void book(UUID sagaId, UUID orderId, int pieces) {
         steps.executeOnce(SAGA_REPLIES, sagaId, STEP, Reply.class, () -> {
             if (pieces > MAX_PIECES) {
@@ -46,12 +46,12 @@ public class BookingService {
         });
     }
 
-    /// The compensation. If it overtakes its step, that step is blocked.
+    /// Compensates the saga step. If the compensation arrives first, the step is blocked.
     public void cancel(UUID sagaId, UUID orderId) {
         steps.compensate(SAGA_REPLIES, sagaId, STEP, Reply.class, this::undo, new Cancelled(orderId));
     }
 
-    /// For a shipped order, also if its saga has no step that books.
+    /// Completes the booking of a shipped order. Creates the booking if the saga had no step for it.
     public void complete(UUID orderId) {
         change(orderId, State.COMPLETED);
     }

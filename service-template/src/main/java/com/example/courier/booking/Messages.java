@@ -3,12 +3,12 @@ package com.example.courier.booking;
 import io.highwater.contracts.MessageType;
 import java.util.UUID;
 
-/// The messages of this service, and their topics. Another service knows a message by its type and its fields.
+/// The messages of this service, and their topics. Other services depend only on a message's type name and fields.
 public final class Messages {
-    /// Key: order id.
+    /// The event topic, keyed by order id.
     public static final String EVENTS = "courier_events";
 
-    /// Key: saga id.
+    /// The command topic, keyed by saga id.
     public static final String COMMANDS = "courier_commands";
 
     /// The event for every change of a booking.
@@ -19,11 +19,11 @@ public final class Messages {
     @MessageType("BookCourier.v1")
     public record Book(UUID sagaId, UUID orderId, int pieces) {}
 
-    /// The command of its compensation.
+    /// The command that compensates the saga step.
     @MessageType("CancelCourier.v1")
     public record Cancel(UUID sagaId, UUID orderId) {}
 
-    /// An answer to one of the two commands.
+    /// A reply to [Book] or [Cancel].
     public sealed interface Reply {}
 
     @MessageType("CourierBooked.v1")

@@ -1,4 +1,4 @@
-/// The rules of a booking. REST and messaging are in the packages below.
+/// The business rules of a booking. The REST and messaging adapters are in the subpackages.
 @NullMarked
 package com.example.courier.booking;
 

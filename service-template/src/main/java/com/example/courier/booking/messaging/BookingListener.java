@@ -9,7 +9,7 @@ import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// Receives the events of orders and the commands of sagas. The type of its parameter selects a handler's messages.
+/// Receives order events and saga commands. Each handler's parameter type selects its messages.
 @Component
 @KafkaListener(
         groupId = "${spring.application.name}",
@@ -21,13 +21,13 @@ class BookingListener {
         this.bookings = bookings;
     }
 
-    /// The inbox lets each event take effect once.
+    /// Handles each event once, because the inbox drops duplicates.
     @KafkaHandler
     void on(OrderShipped event) {
         bookings.complete(event.orderId());
     }
 
-    /// A saga repeats a command whose reply is missing, so a command passes the inbox every time.
+    /// Bypasses inbox deduplication, because a saga repeats a command to get a missing reply.
     @KafkaHandler
     @EveryDelivery
     void on(Messages.Book command) {

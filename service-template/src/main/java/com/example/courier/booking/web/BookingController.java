@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Shows bookings. On a secured platform, only to operators.
+/// REST endpoints to query bookings. On a secured platform, only operators have access.
 @RestController
 class BookingController {
     private final BookingRepository bookings;
