@@ -20,7 +20,7 @@
     <module>venue</module>
   </modules>
 
-  <!-- A new project gets these too. -->
+  <!-- The generator copies these dependencies into a new project's POM. -->
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

@@ -1,7 +1,7 @@
-# What each service adds to the files of a project. The rules are those of service-template/generator/entries.yml.
+# The entries that each service adds to a project's files. service-template/generator/entries.yml describes the format.
 
 services.yml:
-# The first service that runs sagas may send it commands.
+# Allows the first service that runs sagas to send commands to the new service.
 - before: '^ +reads: \[[^\]]*saga_replies.*\n +writes: \[[^\]]*\w( *,?\s*\])'
   text: ', venue_commands'
   optional: true

@@ -1,7 +1,7 @@
 # Once:             ./highwater images
 # After a change:   mvn package && docker compose up --build --wait
 # On Apache Kafka:  HIGHWATER_BOOTSTRAP_SERVERS=kafka.example.com:9092 docker compose up --build --wait --scale broker=0
-#                   Begin with empty volumes there: messages do not follow to another cluster.
+#                   Start with empty volumes, because messages are not migrated to another cluster.
 name: my-project
 
 x-environment: &environment
@@ -13,11 +13,11 @@ x-environment: &environment
   HIGHWATER_KAFKA_SASL_MECHANISM:
   HIGHWATER_POSTGRES_HOST: postgres
   HIGHWATER_POSTGRES_PORT: "5432"
-  # The services ask for no tokens, so their ports must be published only to this machine.
+  # The services require no access tokens, so their ports must be published only to this machine.
   HIGHWATER_PUBLISHED_ADDRESS: 127.0.0.1
   HIGHWATER_LOG_FORMAT: short
 
-# For the relay and the console. They read services.yml when they start, so restart them after you edit it.
+# Environment of the relay and the console. They read services.yml at start-up, so restart them after you edit it.
 x-platform-environment: &platform-environment
   <<: *environment
   HIGHWATER_SERVICES_FILE: /services.yml

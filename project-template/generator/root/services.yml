@@ -6,7 +6,7 @@ meetings:
   writes: [meetings_events]
   page: /sagas
 
-# The last two are programs of Highwater.
+# Highwater provides the relay and the console.
 outbox-relay:
   port: 8087
   heap: 256m

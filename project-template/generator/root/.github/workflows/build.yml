@@ -9,7 +9,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: 25, cache: maven}
-      # Highwater's libraries are not on Maven Central. Two variables of this repository say where its sources are.
+      # Highwater's libraries are not on Maven Central. Two repository variables specify the location of its sources.
       - name: Install Highwater's libraries
         env:
           URL: ${{ vars.HIGHWATER_GIT_URL }}

@@ -3,9 +3,9 @@ package com.example.myproject.contracts;
 import io.highwater.contracts.MessageType;
 import java.util.UUID;
 
-/// The events of meetings.
+/// The events of the meetings service.
 public final class MeetingsMessages {
-    /// Key: meeting id.
+    /// The event topic, keyed by meeting id.
     public static final String EVENTS = "meetings_events";
 
     public enum State {

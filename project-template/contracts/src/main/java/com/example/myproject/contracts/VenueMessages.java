@@ -3,7 +3,7 @@ package com.example.myproject.contracts;
 import io.highwater.contracts.MessageType;
 import java.util.UUID;
 
-/// The messages of venue. Commands and replies have the id of their saga as key, events that of their booking.
+/// The messages of the venue service. Commands and replies are keyed by saga id, and events by booking id.
 public final class VenueMessages {
     public static final String COMMANDS = "venue_commands";
     public static final String REPLIES = "saga_replies";

@@ -29,7 +29,7 @@ class MeetingController {
         this.sagas = sagas;
     }
 
-    /// The meeting and its saga are committed together.
+    /// Stores the meeting and starts its saga, in one transaction.
     @PostMapping("/meetings")
     @Transactional
     ResponseEntity<Meeting> request(@Valid @RequestBody Request request) {

@@ -25,7 +25,7 @@ class MeetingSaga {
     static final String TYPE = "meeting";
     private static final Logger LOG = LoggerFactory.getLogger(MeetingSaga.class);
 
-    /// What the steps know. It is stored as JSON.
+    /// The saga's data, which is passed to each step and stored as JSON.
     record Data(UUID meetingId, int seats) {}
 
     private final MeetingRepository meetings;
@@ -70,7 +70,7 @@ class MeetingSaga {
                         VenueMessages.Cancelled.class));
     }
 
-    /// A saga that is cancelled or expires before its first step has nothing to compensate.
+    /// Calls off the meeting if its saga was cancelled or expired before the first step, when no compensation runs.
     @EventListener
     void on(SagaEnded saga) {
         if (saga.type().equals(TYPE)) {
@@ -80,7 +80,7 @@ class MeetingSaga {
         }
     }
 
-    /// The change, its event and the end of the step are one transaction.
+    /// Changes the meeting's state and appends its event, in the transaction that completes the step.
     private void change(UUID id, State state) {
         meetings.findById(id).orElseThrow().changeTo(state);
         outbox.append(MeetingsMessages.EVENTS, id.toString(), new MeetingChanged(id, state));

@@ -1,4 +1,4 @@
-/// A service that takes requests, and runs a saga for each.
+/// A service that accepts meeting requests, and runs a saga for each.
 @NullMarked
 package com.example.myproject.meetings;
 

@@ -16,7 +16,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.web.context.WebApplicationContext;
 
-/// The service with a real database, relay and broker. The test plays the venue.
+/// Tests the service with a real database, relay and broker. The test simulates the venue service.
 @SpringBootTest(
         properties = {"highwater.database=under_test", "highwater.relay.user=relay", "highwater.relay.password=relay"})
 @HighwaterTest(
@@ -55,7 +55,7 @@ class MeetingIT {
         awaitState(command.bookingId(), State.CALLED_OFF);
     }
 
-    /// Returns the saga's command, which it repeats if the reply is slow.
+    /// Requests a meeting and returns the saga's first command. The saga repeats it if the reply is slow.
     private VenueMessages.Book requestMeeting() {
         var request = rest.post().uri("/meetings").contentType("application/json");
         assertThat(request.content("{\"title\": \"Planning\", \"seats\": 8}")).hasStatus(201);

@@ -22,7 +22,7 @@ import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// A saga step and its compensation. Each handler runs in one transaction with its event and its reply.
+/// Handles a saga step and its compensation. Each handler runs in one transaction with its event and its reply.
 @Component
 @EveryDelivery
 @KafkaListener(groupId = "${spring.application.name}", topics = COMMANDS)
@@ -41,13 +41,13 @@ class BookingListener {
         this.outbox = outbox;
     }
 
-    /// A saga repeats a command whose reply is missing. It then gets the stored reply, and nothing changes.
+    /// Executes the step once. If the saga repeats the command, the stored reply is sent again.
     @KafkaHandler
     void on(Book command) {
         steps.executeOnce(REPLIES, command.sagaId(), STEP, Reply.class, () -> book(command));
     }
 
-    /// If this arrives before its `Book`, that one has no effect.
+    /// Compensates the step. If `Cancel` arrives before its `Book`, the `Book` has no effect.
     @KafkaHandler
     void on(Cancel command) {
         steps.compensate(REPLIES, command.sagaId(), STEP, Reply.class, this::undo, new Cancelled());

@@ -1,4 +1,4 @@
-/// A service that takes part in sagas.
+/// A service that participates in sagas.
 @NullMarked
 package com.example.myproject.venue;
 

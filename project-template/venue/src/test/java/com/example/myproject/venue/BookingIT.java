@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 
-/// The service with a real database, relay and broker. The test plays the saga.
+/// Tests the service with a real database, relay and broker. The test simulates the saga.
 @SpringBootTest(
         properties = {"highwater.database=under_test", "highwater.relay.user=relay", "highwater.relay.password=relay"})
 @HighwaterTest(
