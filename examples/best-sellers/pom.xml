@@ -45,7 +45,7 @@
   <build>
     <finalName>${project.artifactId}</finalName>
     <plugins>
-      <!-- Only to make a jar that runs; the example has no Spring. -->
+      <!-- Builds an executable jar. The example itself does not use Spring. -->
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>

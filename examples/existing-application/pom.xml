@@ -45,7 +45,7 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>
-    <!-- All that was added. -->
+    <!-- The only dependencies that the application needs to adopt Highwater. -->
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>highwater-outbox</artifactId>

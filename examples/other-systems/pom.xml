@@ -153,7 +153,7 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <!-- The last one that runs on Maven 3.8. -->
+        <!-- The last version that runs on Maven 3.8. -->
         <version>3.10.3</version>
         <executions>
           <execution>

@@ -2,6 +2,6 @@ package io.highwater.inventory.soldout;
 
 import io.highwater.contracts.MessageType;
 
-/// No piece of this item is free to sell.
+/// Event: an item has no available stock.
 @MessageType("SoldOut.v1")
 public record SoldOut(String sku) {}

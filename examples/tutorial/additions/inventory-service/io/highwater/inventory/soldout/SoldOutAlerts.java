@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.kafka.annotation.KafkaListener;
 
-/// Publishes [SoldOut] for each change of the stock that leaves nothing to sell.
+/// Publishes [SoldOut] for each stock change that leaves no piece available.
 @Configuration(proxyBeanMethods = false)
 public class SoldOutAlerts {
     public static final String TOPIC = "stock_alerts";

@@ -1,4 +1,4 @@
-/// Announces items that are sold out: the event that the tutorial adds.
+/// The event that the tutorial adds, which is published when an item is sold out.
 @NullMarked
 package io.highwater.inventory.soldout;
 

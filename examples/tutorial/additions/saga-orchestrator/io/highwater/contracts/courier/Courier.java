@@ -3,7 +3,7 @@ package io.highwater.contracts.courier;
 import io.highwater.contracts.MessageType;
 import java.util.UUID;
 
-/// The commands to the courier service, and its replies. The key of each is the id of its saga.
+/// The commands to the courier service, and its replies. Each is keyed by its saga id.
 public final class Courier {
     public static final String COMMANDS = "courier_commands";
 

@@ -1,4 +1,4 @@
-/// What the order saga and the courier service say to each other.
+/// The messages between the order saga and the courier service.
 @NullMarked
 package io.highwater.contracts.courier;
 

@@ -20,9 +20,9 @@ import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.kstream.Windowed;
 
-/// Counts the shipped pieces of each item, minute by minute.
+/// Kafka Streams topology that counts the shipped pieces of each item per minute.
 final class BestSellers {
-    /// Key: SKU. A later record for the same item and minute replaces the earlier one.
+    /// Output topic, keyed by SKU. A later record for the same item and minute replaces the earlier one.
     static final String TOPIC = "best_sellers";
 
     record Sales(String sku, Instant minute, long pieces) {}
@@ -45,13 +45,13 @@ final class BestSellers {
                 .mapValues(event -> (OrderPlaced) event)
                 .toTable(Materialized.with(Serdes.String(), Json.of(OrderPlaced.class)));
 
-        // A join: a shipment does not say what was shipped, but its order does.
+        // A join: the shipment event has no order lines, so they are taken from the placed order.
         KStream<String, Long> piecesBySku = events.filter((_, event) -> event instanceof OrderShipped)
                 .join(orders, (_, order) -> order.lines())
                 .flatMapValues(lines -> lines)
                 .map((_, line) -> KeyValue.pair(line.sku(), (long) line.quantity()));
 
-        // A window: one sum for each item and minute. It takes late records for an hour.
+        // A window: one sum for each item and minute, with a grace period of an hour for late records.
         KTable<Windowed<String>, Long> sums = piecesBySku
                 .groupByKey(Grouped.with(Serdes.String(), Serdes.Long()))
                 .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(1), Duration.ofHours(1)))

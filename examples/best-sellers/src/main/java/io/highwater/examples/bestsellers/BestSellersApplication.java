@@ -38,7 +38,7 @@ public final class BestSellersApplication {
         settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "best-sellers");
         settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, servers);
         settings.put(StreamsConfig.STATE_DIR_CONFIG, "data");
-        // Sums, results and offsets are one transaction, and aborted records of the relay are not read.
+        // Commits state, output and offsets in one transaction, and skips the relay's aborted records.
         settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
         settings.put(
                 StreamsConfig.DESERIALIZATION_EXCEPTION_HANDLER_CLASS_CONFIG, LogAndContinueExceptionHandler.class);

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Records as JSON.
+/// JSON serdes for the topology's records.
 final class Json {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .build();
 
-    /// Reads placements and shipments; any other event is null.
+    /// Serde for `OrderPlaced` and `OrderShipped`. Other event types are deserialized as null.
     static final Serde<OrderEvent> ORDER_EVENTS =
             Serdes.serdeFrom((_, event) -> MAPPER.writeValueAsBytes(event), new ByType());
 
@@ -30,7 +30,7 @@ final class Json {
                 (_, value) -> MAPPER.writeValueAsBytes(value), (_, json) -> MAPPER.readValue(json, type));
     }
 
-    /// The type of an event is in its header `ce_type`. The DSL's operators see no headers, but a deserializer does.
+    /// Selects the event class by the header `ce_type`, which the DSL's operators cannot access.
     private static final class ByType implements Deserializer<OrderEvent> {
         @Override
         public @Nullable OrderEvent deserialize(String topic, Headers headers, byte[] json) {

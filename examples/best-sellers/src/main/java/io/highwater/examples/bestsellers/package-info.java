@@ -1,4 +1,4 @@
-/// Shipped pieces by item and minute: a table, a join and a window in the DSL of Kafka Streams.
+/// Kafka Streams example that counts shipped pieces by item and minute, with a table, a join and a window.
 @NullMarked
 package io.highwater.examples.bestsellers;
 

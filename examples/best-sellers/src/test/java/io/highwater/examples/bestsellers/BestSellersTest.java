@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The topology without a broker: the driver processes each record at once, at the time that the test gives it.
+/// Tests the topology without a broker. The driver processes each record synchronously, with the test's timestamp.
 class BestSellersTest {
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 

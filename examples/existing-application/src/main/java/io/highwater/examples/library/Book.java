@@ -7,7 +7,7 @@ import jakarta.validation.constraints.Min;
 import java.util.List;
 import org.springframework.data.domain.AbstractAggregateRoot;
 
-/// A title, with the copies that are on the shelf.
+/// A book title, with the number of available copies.
 @Entity
 class Book extends AbstractAggregateRoot<Book> {
     @Id
@@ -25,7 +25,7 @@ class Book extends AbstractAggregateRoot<Book> {
         return List.copyOf(readers);
     }
 
-    /// Returns the copies that are left. Less than none is refused at the commit.
+    /// Lends a copy and returns the number left. A negative number fails validation at commit.
     int lend() {
         return --copies;
     }

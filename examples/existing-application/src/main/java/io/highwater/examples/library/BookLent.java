@@ -2,6 +2,6 @@ package io.highwater.examples.library;
 
 import io.highwater.contracts.MessageType;
 
-/// A reader has taken a copy home.
+/// Event: a reader has borrowed a copy.
 @MessageType("BookLent.v1")
 record BookLent(long bookId, String reader) {}

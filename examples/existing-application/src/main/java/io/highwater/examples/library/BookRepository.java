@@ -10,7 +10,7 @@ interface BookRepository extends JpaRepository<Book, Long> {
         return findById(id).orElseThrow(NoSuchBookException::new);
     }
 
-    /// The application's own way to answer 404.
+    /// Results in a 404 response, through the application's existing error handling.
     @ResponseStatus(HttpStatus.NOT_FOUND)
     final class NoSuchBookException extends RuntimeException {}
 }

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/// What the application did before: REST with lazy loading, and plain text through its own Kafka template and listener.
+/// The application's original code: REST with lazy loading, and a plain-text Kafka template and listener.
 @RestController
 class LibraryController {
     private final BookRepository books;

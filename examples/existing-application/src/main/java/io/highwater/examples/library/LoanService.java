@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// What was added: events that leave with their transactions, and a listener that handles one of them once.
+/// The code that uses Highwater: publishes events through the outbox, and handles [BookLent] exactly once.
 @RestController
 class LoanService {
     private final BookRepository books;

@@ -1,4 +1,4 @@
-/// A lending library that was there before the outbox. Only `LoanService` and the events know of Highwater.
+/// An existing lending library that adopts the outbox. Only `LoanService` and the events depend on Highwater.
 @NullMarked
 package io.highwater.examples.library;
 

@@ -27,7 +27,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
-/// The application does what it did before, and its event arrives.
+/// Tests that the application's original features still work, and that its events are published.
 @SpringBootTest(
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {"highwater.relay.user=relay", "highwater.relay.password=relay", "logging.level.root=WARN"})
@@ -70,7 +70,7 @@ class LibraryIT {
         http.delete().uri("/books/1/loans/bob").exchange().expectStatus().isOk();
         var book = books.existing(1);
         book.takeBack("bob");
-        books.save(book); // in no transaction but the repository's
+        books.save(book); // no transaction other than the repository's own
 
         broker.published("loans").awaitMessages(new BookReturned(1, "bob"), new BookReturned(1, "bob"));
     }

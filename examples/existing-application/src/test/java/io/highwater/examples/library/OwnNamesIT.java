@@ -23,7 +23,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// A message and its headers on the whole way, through tables and a publication with other names.
+/// Tests a message and its headers end to end, with custom schema, table and publication names.
 @SpringBootTest(
         properties = {
             "highwater.schema.name=messaging",

@@ -2,6 +2,6 @@ package io.highwater.examples.loyalty;
 
 import io.highwater.contracts.MessageType;
 
-/// A customer has so many points now.
+/// Event with a customer's new balance of points.
 @MessageType("PointsChanged.v1")
 record PointsChanged(String userId, long points) {}

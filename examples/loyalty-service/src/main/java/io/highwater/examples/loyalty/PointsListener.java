@@ -9,7 +9,7 @@ import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// Counts points for what customers buy. The listener's transaction has both the change and the event that tells of it.
+/// Awards points for purchases. The balance and its event are stored in the listener's transaction.
 @Component
 @KafkaListener(groupId = "loyalty-service", topics = Topics.ORDERS_EVENTS)
 class PointsListener {

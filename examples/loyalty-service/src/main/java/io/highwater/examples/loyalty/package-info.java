@@ -1,4 +1,4 @@
-/// Points for what customers buy: a service that joins the platform from outside.
+/// Loyalty points for purchases: an example of an external service that joins the platform.
 @NullMarked
 package io.highwater.examples.loyalty;
 

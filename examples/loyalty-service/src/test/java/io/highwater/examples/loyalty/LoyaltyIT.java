@@ -34,7 +34,7 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.kafka.core.KafkaTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The service between a real broker and a real relay, which knows of it by two settings.
+/// Tests the service with a real broker and a real relay, to which two settings add the service's database.
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 @Tag("full")
 class LoyaltyIT {
@@ -77,7 +77,7 @@ class LoyaltyIT {
                 "--highwater.relay.host=" + TestDatabase.host(),
                 "--highwater.relay.port=" + TestDatabase.port(),
                 "--highwater.relay.data-directory=" + directory);
-        // With this JVM's output, a relay that outlives the test would keep the build waiting.
+        // If the relay inherited this JVM's output and outlived the test, the build would hang.
         relay = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(RELAY_LOG.toFile())
@@ -115,7 +115,7 @@ class LoyaltyIT {
         kafka.send(sent).join();
     }
 
-    /// What the relay has brought to the topic about this user.
+    /// Returns the events for this user that the relay has published to the topic.
     private List<String> announced(int count) {
         var settings = Map.<String, Object>of(
                 "bootstrap.servers",

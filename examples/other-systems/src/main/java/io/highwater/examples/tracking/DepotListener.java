@@ -9,7 +9,7 @@ import org.springframework.messaging.handler.annotation.Header;
 import org.springframework.messaging.handler.annotation.Payload;
 import org.springframework.stereotype.Component;
 
-/// Keeps a copy of another team's depots. A tombstone closes one.
+/// Keeps a copy of another team's depots. A tombstone deletes a depot.
 @Component
 class DepotListener {
     private final JdbcClient jdbc;

@@ -6,13 +6,13 @@ import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
 import org.springframework.stereotype.Component;
 
-/// Tells other teams where parcels are, in the caller's transaction. [PublishingConfiguration] has the formats.
+/// Publishes parcel locations in the caller's transaction. [PublishingConfiguration] defines the formats.
 @Component
 class ParcelPublisher {
-    /// Every move, in Avro.
+    /// Topic with every move of a parcel, in Avro.
     static final String MOVES = "parcel.moves";
 
-    /// Compacted: the last location of each parcel that is on its way, in Protobuf.
+    /// Compacted topic with the latest location of each undelivered parcel, in Protobuf.
     static final String LOCATIONS = "parcel.locations";
 
     private final Outbox outbox;

@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.kafka.config.TopicBuilder;
 import org.springframework.kafka.core.KafkaAdmin;
 
-/// The topics that this application writes, and their formats. With a schema registry, pass its serializers instead.
+/// Declares the output topics and their serializers. With a schema registry, pass its serializers instead.
 @Configuration(proxyBeanMethods = false)
 class PublishingConfiguration {
     @Bean

@@ -13,7 +13,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// Stores each scan once, whichever system has published it, and passes the news on.
+/// Stores each scan exactly once, whichever system published it, and publishes the parcel's new location.
 @Component
 class ScanListener {
     private static final Logger LOG = LoggerFactory.getLogger(ScanListener.class);
@@ -38,7 +38,7 @@ class ScanListener {
         store(scan.parcel(), scan.depot());
     }
 
-    /// These records have no id, so their position stands in for one.
+    /// Handles records without an id. The inbox identifies them by their position in the topic.
     @KafkaListener(groupId = "tracking-json", topics = "scans.json")
     @RecordMapping
     void onJson(Scan scan) {

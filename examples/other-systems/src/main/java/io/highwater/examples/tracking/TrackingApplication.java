@@ -11,17 +11,17 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 
-/// Its deserializers need no schema registry. With one, name the registry's deserializer in the `@RecordMapping`.
+/// Starts the application and declares its deserializers. With a schema registry, name its own in `@RecordMapping`.
 @SpringBootApplication
 public class TrackingApplication {
     public static void main(String[] args) {
         SpringApplication.run(TrackingApplication.class, args);
     }
 
-    /// For Avro's single-object encoding, which begins with the fingerprint of the schema.
+    /// Deserializes Avro's single-object encoding, which begins with the schema fingerprint.
     @Bean
     Deserializer<AvroScan> avroScans() {
-        // Avro creates objects only of classes that it was told to trust.
+        // Avro instantiates only classes that are declared as trusted.
         ClassSecurityValidator.setGlobal(
                 ClassSecurityValidator.composite(ClassSecurityValidator.getGlobal(), type -> type == AvroScan.class));
         return (_, bytes) -> {

@@ -40,7 +40,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.StringUtils;
 
-/// Runs the application's jar. Needs kcat.
+/// Tests the application's jar with records from other systems. Requires kcat.
 @Tag("full")
 class OtherSystemsIT {
     private static final String NAME = "tracking";
@@ -80,9 +80,8 @@ class OtherSystemsIT {
         application.destroyForcibly().waitFor();
     }
 
-    /// The first scan of each producer is from a depot that is not known yet. It keeps the offsets from being
-    /// committed, so that all others are delivered again after the kill. Then it becomes a dead letter, and is
-    /// redriven twice.
+    /// Each producer's first scan names an unknown depot and blocks the offset commit, so all other records are
+    /// redelivered after the kill. That scan then becomes a dead letter, and is redriven twice.
     @Test
     void eachRecordTakesEffectOnceThroughAKillAndARedrive() throws Exception {
         start("--highwater.listener.attempts=1000", "--highwater.listener.backoff.max-delay=1s");
@@ -122,7 +121,7 @@ class OtherSystemsIT {
         scans("structured").forEach(scan -> producers.cloudEvent(scan, true));
         for (var scan : scans("avro")) {
             producers.avro(scan);
-            if (scan.id() > 1) { // The producer repeats itself.
+            if (scan.id() > 1) { // The producer sends a duplicate.
                 producers.avro(scan);
             }
         }
@@ -186,7 +185,7 @@ class OtherSystemsIT {
         return letters;
     }
 
-    /// The records of scans behind the committed offsets.
+    /// Returns the consumer lag, summed over the scan topics.
     private long lag() throws Exception {
         var lag = 0L;
         for (var topic : TOPICS) {
@@ -215,7 +214,7 @@ class OtherSystemsIT {
         return jdbc.sql(query).query(String.class).list();
     }
 
-    /// The tables are missing until the application has started.
+    /// Ignores exceptions, because the tables are missing until the application has started.
     private static void awaitThat(ThrowingRunnable assertion) {
         await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(assertion);
     }

@@ -29,7 +29,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The other systems, each with its own library or program.
+/// Producers that simulate the other systems, each with its own library or program.
 record Producers(Producer<byte[], byte[]> kafka, JdbcClient jdbc) {
     record Scan(long id, String parcel, String depot) {
         String json() {
@@ -37,7 +37,7 @@ record Producers(Producer<byte[], byte[]> kafka, JdbcClient jdbc) {
         }
     }
 
-    /// @param lines each with a key, a `|` and a value, which is empty for a tombstone
+    /// @param lines one `key|value` per record; an empty value is a tombstone
     static void kcat(String topic, List<String> lines) throws IOException, InterruptedException {
         var kcat = new ProcessBuilder("kcat", "-b", TestBroker.bootstrapServers(), "-P", "-Z", "-K", "|", "-t", topic)
                 .redirectErrorStream(true)
@@ -81,7 +81,7 @@ record Producers(Producer<byte[], byte[]> kafka, JdbcClient jdbc) {
         send("scans.protobuf", scan.parcel(), message.toByteArray());
     }
 
-    /// Has the router read a table as in its manual. Each row is sent twice, once for each of `JsonConverter`'s modes.
+    /// Runs Debezium's outbox router on its documented table. Sends each row in both `JsonConverter` modes.
     void debezium(String database, List<Scan> scans) throws IOException, InterruptedException {
         jdbc.sql("""
             CREATE TABLE outboxevent (id uuid PRIMARY KEY DEFAULT gen_random_uuid(), aggregatetype text NOT NULL,
@@ -129,7 +129,7 @@ record Producers(Producer<byte[], byte[]> kafka, JdbcClient jdbc) {
         return settings;
     }
 
-    /// As a worker of Kafka Connect does it.
+    /// Converts a source record as a Kafka Connect worker does.
     private static ProducerRecord<byte[], byte[]> convert(SourceRecord row, boolean hasSchemas) {
         var headers = new SimpleHeaderConverter();
         try (var json = new JsonConverter()) {

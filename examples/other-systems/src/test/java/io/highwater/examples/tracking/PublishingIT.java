@@ -59,8 +59,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// What a plain consumer gets from the application through the relay's jar. One story, because each start of a relay
-/// takes seconds.
+/// Tests the records that a plain consumer receives from the application through the relay's jar. All cases share one
+/// test, because starting a relay takes seconds.
 @Tag("full")
 class PublishingIT {
     private static final String NAME = "publishing";
@@ -74,7 +74,7 @@ class PublishingIT {
     private final Random random = new Random(1);
     private final AvroKafkaSerializer<ParcelMoved> withRegistry = registrySerializer();
 
-    /// By topic, key and value of each record that it should have.
+    /// Expected records by topic, each as a string of its key and value.
     private final Map<String, List<String>> expected = new HashMap<>();
 
     @TempDir
@@ -88,7 +88,7 @@ class PublishingIT {
     @BeforeEach
     void start() throws Exception {
         TestDatabase.create(NAME);
-        for (var script : OutboxTable.SCHEMA.scripts().subList(0, 2)) { // those of 1.0.0
+        for (var script : OutboxTable.SCHEMA.scripts().subList(0, 2)) { // the schema of 1.0.0
             database.execute(new ClassPathResource(script).getContentAsString(UTF_8));
         }
         database.execute("GRANT SELECT ON outbox_event TO relay");
@@ -221,7 +221,7 @@ class PublishingIT {
         awaitCompaction(topic);
     }
 
-    /// The cleaner leaves the last segment alone, so the topic needs further records.
+    /// Appends records until the topic is compacted, because the cleaner skips the active segment.
     private void awaitCompaction(String topic) {
         awaitThat(() -> {
             append(OutboxMessage.of(topic, "later", new byte[0]));
@@ -231,7 +231,7 @@ class PublishingIT {
         });
     }
 
-    /// In each format, and with each kind of key and value.
+    /// Publishes messages in each format, and with each kind of key and value.
     private void publish(int count) throws IOException {
         var publisher = application.getBean(ParcelPublisher.class);
         for (var i = 0; i < count; i++) {
@@ -259,7 +259,7 @@ class PublishingIT {
         }
     }
 
-    /// Protobuf writes no byte for an empty one.
+    /// Returns an empty city for some parcels, which Protobuf serializes as zero bytes.
     private static String cityOf(int parcel) {
         return parcel % 7 == 0 ? "" : "Köln " + parcel;
     }
@@ -295,7 +295,7 @@ class PublishingIT {
                 .containsExactlyElementsOf(records));
     }
 
-    /// Waits for the relay's own proof that it has sent every row.
+    /// Waits until the relay's `completeUpTo` shows that it has sent every row.
     private void awaitRelay() {
         var now = database.queryForObject("SELECT now()", Timestamp.class).toInstant();
         awaitThat(() -> {
@@ -327,7 +327,7 @@ class PublishingIT {
         }
     }
 
-    /// Apicurio's writes the same framing as Confluent's.
+    /// Returns Apicurio's serializer, which writes the same framing as Confluent's.
     private static AvroKafkaSerializer<ParcelMoved> registrySerializer() {
         ClassSecurityValidator.setGlobal(ClassSecurityValidator.composite(
                 ClassSecurityValidator.getGlobal(), type -> type == ParcelMoved.class));
@@ -364,7 +364,7 @@ class PublishingIT {
         }
     }
 
-    /// The relay does not answer until it has started.
+    /// Ignores exceptions, because the relay does not respond until it has started.
     private static void awaitThat(ThrowingRunnable assertion) {
         await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(assertion);
     }

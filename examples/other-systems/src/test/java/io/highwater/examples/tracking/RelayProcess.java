@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The relay's jar with one source, which has the name of its database. Closing it is a `kill -9`.
+/// Runs the relay's jar with one source, named after its database. Closing kills the process with SIGKILL.
 final class RelayProcess implements AutoCloseable {
     private final HttpClient http = HttpClient.newHttpClient();
     private final int port = ReservedPorts.take();
@@ -39,14 +39,14 @@ final class RelayProcess implements AutoCloseable {
                 .start();
     }
 
-    /// @param path below `/actuator`
+    /// @param path the path below `/actuator`
     JsonNode get(String path) throws IOException, InterruptedException {
         return JsonMapper.shared()
                 .readTree(http.send(request(path).build(), BodyHandlers.ofString())
                         .body());
     }
 
-    /// @return the status
+    /// Returns the HTTP status.
     int post(String path, String json) throws IOException, InterruptedException {
         var request = request(path).header("Content-Type", "application/json").POST(BodyPublishers.ofString(json));
         return http.send(request.build(), BodyHandlers.discarding()).statusCode();

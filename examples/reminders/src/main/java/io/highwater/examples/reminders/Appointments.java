@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Keeps each appointment and its reminder in step, by changing both in one transaction.
+/// Keeps each appointment consistent with its reminder, by changing both in one transaction.
 @Service
 class Appointments {
     private static final String SAVE = """
@@ -44,7 +44,7 @@ class Appointments {
         }
     }
 
-    /// Whoever has been reminded of the appointment is told that it is off.
+    /// Cancels an appointment. Publishes [ReminderWithdrawn] if a reminder has already been sent.
     @Transactional
     public void callOff(String id) {
         database.sql("DELETE FROM appointment WHERE id = ? RETURNING was_reminded")

@@ -3,7 +3,7 @@ package io.highwater.examples.reminders;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/// Needs `spring.datasource.*`, and a relay for that database.
+/// Starts the application. Requires `spring.datasource.*`, and a relay for that database.
 @SpringBootApplication
 public class RemindersApplication {
     public static void main(String[] arguments) {

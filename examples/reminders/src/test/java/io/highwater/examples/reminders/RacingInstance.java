@@ -16,8 +16,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// An instance of the application in a process of its own. It sends due messages, and meanwhile cancels and replaces
-/// those around the head of the queue. Each answer is noted in the table `answer`, in the transaction that got it.
+/// An application instance in a separate process. It sends due messages while it cancels and replaces messages near the
+/// head of the queue. Each result is recorded in the table `answer`, in the transaction of its call.
 final class RacingInstance {
     private static final int THREADS = 3;
     private static final int CHANGES_PER_THREAD = 300;
@@ -32,7 +32,7 @@ final class RacingInstance {
         transactions = context.getBean(TransactionTemplate.class);
     }
 
-    /// @param number its seed, and its `application_name` in PostgreSQL
+    /// @param number the instance's random seed, and its `application_name` in PostgreSQL
     static Process start(int number, String jdbcUrl, String user) throws IOException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -66,7 +66,7 @@ final class RacingInstance {
                 .sql("UPDATE instance SET is_done = true WHERE number = ?")
                 .param(number)
                 .update();
-        // The input ends with the test's JVM.
+        // Standard input is closed when the test's JVM exits.
         System.in.readAllBytes();
     }
 
@@ -87,7 +87,7 @@ final class RacingInstance {
         }
     }
 
-    /// The name of a message is the number of its row.
+    /// Cancels or replaces a random message. Each message is named after its row id.
     private void change(Random random) {
         var head = jdbc.sql(
                         "SELECT row_id FROM outbox_scheduled_message WHERE state = 'WAITING' ORDER BY due_at LIMIT 1")

@@ -31,8 +31,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// What a million waiting messages cost. Two databases, one of them with that million, take turns in one JVM, each with
-/// the kit's relay. Lateness is measured at a `read_committed` consumer. Runs only by name.
+/// Measures the cost of a million waiting messages. An empty and a full database alternate in one JVM, each with the
+/// test kit's relay. Lateness is measured at a `read_committed` consumer. Runs only when selected by name.
 @HighwaterTest(
         topics = {"empty", "million"},
         partitions = 1)
@@ -41,7 +41,7 @@ class SchedulingBenchmark {
     private static final int ROUNDS = 7;
     private static final int CALLS = 3_000;
 
-    /// Copies of one real row, with random names and times, as a calendar has them.
+    /// Inserts copies of one real row, with random names and due times, as in a calendar.
     private static final String FILL = """
         INSERT INTO outbox_scheduled_message (name, due_at, id, source, topic, message_key, type, subject, payload)
         SELECT gen_random_uuid(), now() + (1 + random() * 365) * interval '1 day', gen_random_uuid(), source, topic,
@@ -49,7 +49,7 @@ class SchedulingBenchmark {
         FROM outbox_scheduled_message, generate_series(2, 1000000)\
         """;
 
-    /// The figures of all rounds, by measure and database.
+    /// The results of all rounds, by metric and database.
     private final Map<String, List<Double>> figures = new TreeMap<>();
 
     @Test
@@ -91,7 +91,7 @@ class SchedulingBenchmark {
         instances.forEach(it -> it.measureLateness("10,000 in one second", 10_000, Duration.ofSeconds(1)));
     }
 
-    /// Each call has its own transaction. The instances alternate call by call, so that noise hits them alike.
+    /// Times each call in its own transaction. The instances alternate, so that noise affects them equally.
     private static void time(String call, List<Instance> instances, BiConsumer<Instance, Integer> work) {
         var durationsUs = new HashMap<Instance, List<Double>>();
         for (var i = 0; i < CALLS; i++) {
@@ -105,7 +105,7 @@ class SchedulingBenchmark {
         durationsUs.forEach((instance, values) -> instance.note(call + ", median in us", values, 0.5));
     }
 
-    /// An application with its own database, relay and topic, all of one name.
+    /// An application with its own database, relay and topic, which share one name.
     private final class Instance implements AutoCloseable {
         private final String name;
         private final ConfigurableApplicationContext context;
@@ -161,7 +161,7 @@ class SchedulingBenchmark {
                     _ -> outbox.append(messageFor(time), Schedule.at(time).withName(scheduleName)));
         }
 
-        /// Its key is its due time.
+        /// Returns a message whose key is its due time.
         private OutboxMessage messageFor(Instant time) {
             return OutboxMessage.of(name, String.valueOf(time.toEpochMilli()), new ReminderDue("dentist", time));
         }

@@ -31,8 +31,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Two processes send 10,000 messages that are due in the same second, and cancel and replace them meanwhile. One of
-/// them is killed in the middle of a move, three times.
+/// Tests two processes that send 10,000 messages due in the same second, while cancelling and replacing them. Three
+/// times, a process is killed while it moves messages to the outbox.
 @HighwaterTest(topics = "reminders")
 @Tag("full")
 class TwoInstancesIT {
@@ -42,8 +42,8 @@ class TwoInstancesIT {
     private static final String USER = "racing";
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    /// The test holds the advisory locks 0 to 3. The first starts the race, and each other one stops the inserts into
-    /// the outbox after another 2,000 rows. So a kill does not depend on timing.
+    /// Schema with gates that make the kills independent of timing. The test holds the advisory locks 0 to 3: lock
+    /// 0 starts the race, and each other lock blocks the outbox inserts after another 2,000 rows.
     private static final String TABLES = """
         CREATE TABLE instance (number integer PRIMARY KEY, is_done boolean);
         CREATE TABLE answer (position serial, name text, previous text, new_id uuid);
@@ -100,7 +100,7 @@ class TwoInstancesIT {
         assertThat(new HashSet<>(published)).isEqualTo(expected);
     }
 
-    /// Returns the ids by name.
+    /// Schedules all messages, and returns their ids by name.
     private Map<String, UUID> scheduleAll(Instant time) {
         try (var context = SpringApplication.run(
                 RemindersApplication.class,
@@ -128,7 +128,7 @@ class TwoInstancesIT {
         awaitTrue("SELECT count(*) = %s FROM instance".formatted(instances.size()));
     }
 
-    /// The statement of a killed process runs on, and may commit unseen. At the second gate it is ended too.
+    /// A killed process's statement continues, and may commit. At gate 2 its backend is terminated as well.
     private void killAt(int gate) throws IOException {
         var waiting = await().pollInSameThread()
                 .atMost(TIMEOUT)
@@ -143,7 +143,7 @@ class TwoInstancesIT {
         execute("SELECT pg_advisory_unlock(%s)".formatted(gate));
     }
 
-    /// The sessions of pollers that wait there. Only they hold an advisory lock with two keys.
+    /// Returns the poller sessions that wait at a gate. Only pollers hold an advisory lock with two keys.
     private List<Session> sessionsAt(int gate) {
         return jdbc.sql("""
             SELECT pid, application_name::int AS instance FROM pg_stat_activity
@@ -161,7 +161,7 @@ class TwoInstancesIT {
         awaitTrue("SELECT count(*) = 0 FROM outbox_scheduled_message WHERE state = 'WAITING'");
     }
 
-    /// Each answer is about the message that had its name last.
+    /// Returns the ids of the messages not cancelled. Each result refers to the latest message of its name.
     private static Set<UUID> notCancelled(Map<String, UUID> first, List<Answer> answers) {
         var ids = new HashSet<>(first.values());
         var latest = new HashMap<>(first);

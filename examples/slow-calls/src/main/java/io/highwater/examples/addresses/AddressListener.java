@@ -5,7 +5,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
-/// Has each address checked, and stores the answer. Only a setting decides for how many customers at once.
+/// Checks each address over HTTP and stores the result. A setting controls how many customers are handled in parallel.
 @Component
 class AddressListener {
     private final RestClient postOffice;

@@ -12,7 +12,7 @@ import org.springframework.messaging.support.MessageBuilder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Stands for the service that publishes the addresses, and reports how long their checks have taken.
+/// Simulates the service that publishes the addresses, and logs how long their checks took.
 @Component
 record Demo(KafkaTemplate<String, String> kafka, JdbcClient jdbc) implements CommandLineRunner {
     private static final Logger LOG = LoggerFactory.getLogger(Demo.class);

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.concurrent.Executors;
 import org.springframework.stereotype.Component;
 
-/// Stands for another company's HTTP service. It answers with the address in capitals, and takes its time.
+/// Simulates a slow third-party HTTP service, which responds with the address in upper case.
 @Component
 class PostOfficeStub implements AutoCloseable {
     private static final Duration DELAY = Duration.ofMillis(200);

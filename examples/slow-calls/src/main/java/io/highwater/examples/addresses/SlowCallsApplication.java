@@ -6,7 +6,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.kafka.config.TopicBuilder;
 
-/// Sends addresses to one partition, and ends when its listener has checked them.
+/// Sends addresses to one partition, and exits when the listener has checked them.
 @SpringBootApplication
 public class SlowCallsApplication {
     public static void main(String[] args) {

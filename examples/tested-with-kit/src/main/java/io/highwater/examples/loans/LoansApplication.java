@@ -3,7 +3,7 @@ package io.highwater.examples.loans;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/// Needs `spring.datasource.*` and `spring.kafka.bootstrap-servers`.
+/// Starts the application. Requires `spring.datasource.*` and `spring.kafka.bootstrap-servers`.
 @SpringBootApplication
 public class LoansApplication {
     public static void main(String[] arguments) {

@@ -1,4 +1,4 @@
-/// A library that lends books, and announces each loan and its end.
+/// A lending library that publishes an event for each loan and each return.
 @NullMarked
 package io.highwater.examples.loans;
 

@@ -14,7 +14,7 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Needs neither PostgreSQL nor a broker.
+/// Slice test that needs neither PostgreSQL nor a broker.
 @JdbcTest
 @Import(Loans.class)
 class LoansSliceIT {

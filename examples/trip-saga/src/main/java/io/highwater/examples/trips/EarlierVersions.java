@@ -20,7 +20,7 @@ import io.highwater.saga.engine.Step;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Each stays until the last trip that started under it has ended.
+/// Earlier versions of the trip saga. Each must stay defined until the last saga that started under it has ended.
 @Configuration(proxyBeanMethods = false)
 class EarlierVersions {
     @Bean
@@ -33,7 +33,7 @@ class EarlierVersions {
                 .build();
     }
 
-    /// Adds a car, and books everything at once.
+    /// Adds a car, and runs all bookings in parallel.
     @Bean
     static SagaDefinition<Trip> tripVersion2() {
         return SagaDefinition.of(TYPE, 2, Trip.class)
@@ -43,7 +43,7 @@ class EarlierVersions {
                 .build();
     }
 
-    /// Adds the approval and the invoice, and cancels its one hotel by the number from the reply.
+    /// Adds the approval and the invoice, and cancels the hotel by the booking number from its reply.
     @Bean
     static SagaDefinition<Trip> tripVersion3(Invoices invoices) {
         Exchange<Trip> cancel = Exchange.ask(

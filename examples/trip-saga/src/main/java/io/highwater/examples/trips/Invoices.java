@@ -1,6 +1,6 @@
 package io.highwater.examples.trips;
 
-/// The agency's own books: in the database of its sagas, so a local step can write them.
+/// Stores the agency's invoices. They are in the same database as the sagas, so a local step can write them.
 interface Invoices {
     void write(Trip trip);
 }

@@ -14,7 +14,7 @@ final class Messages {
     @MessageType("Book.v1")
     record Book(UUID sagaId, String trip, String item, String destination) {}
 
-    /// Whatever this saga has booked, or is about to.
+    /// Command to cancel this saga's booking of an item, even if the booking has not arrived yet.
     @MessageType("Cancel.v1")
     record Cancel(UUID sagaId, String item) {}
 
@@ -30,7 +30,7 @@ final class Messages {
     @MessageType("Denied.v1")
     record Denied() {}
 
-    /// Replies need not name their saga or their step: their key and their cause do.
+    /// A participant's reply. The record key and the causation id identify its saga and its step.
     sealed interface Reply {}
 
     @MessageType("Booked.v1")

@@ -5,10 +5,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The data of a saga.
+/// The data of the trip saga.
 ///
-/// @param stays        empty for trips that were stored before version 4
-/// @param hotelBooking of the only hotel of version 3, once it has replied
+/// @param stays        the hotels; empty for trips that were stored before version 4
+/// @param hotelBooking the booking number of version 3's only hotel; null until that hotel has replied
 record Trip(
         String id,
         String destination,
@@ -21,7 +21,7 @@ record Trip(
         stays = stays == null ? List.of() : List.copyOf(stays);
     }
 
-    /// With a hotel in each town on the way, and one at the destination.
+    /// Creates a trip with a hotel in each town on the way, and one at the destination.
     static Trip of(String id, List<String> via, String destination, long priceCents) {
         var stays = Stream.concat(via.stream(), Stream.of(destination))
                 .map(town -> new Stay(town, null))

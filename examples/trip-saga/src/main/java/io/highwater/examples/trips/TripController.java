@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
-/// Takes a trip and its approval, and shows its status.
+/// REST endpoints to book a trip, approve it and query its status.
 @RestController
 class TripController {
     private final Sagas sagas;
@@ -31,7 +31,7 @@ class TripController {
         this.jdbc = jdbc;
     }
 
-    /// The row, the saga and its first commands are committed together.
+    /// Stores the trip and starts its saga. The row, the saga and its first commands are committed together.
     @PostMapping("/trips")
     @Transactional
     String book(
@@ -47,7 +47,7 @@ class TripController {
         return trip.id();
     }
 
-    /// May come before the bookings are done.
+    /// Signals the decision to the saga. The signal may arrive before the bookings are complete.
     @PostMapping("/trips/{id}/approval")
     ResponseEntity<String> decide(@PathVariable UUID id, @RequestParam boolean granted) {
         return sagas.signal(TripSagas.TYPE, id.toString(), granted ? new Approved() : new Denied())

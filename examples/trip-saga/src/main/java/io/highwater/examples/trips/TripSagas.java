@@ -24,7 +24,7 @@ import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// The saga under which new trips start. Older ones end under the [EarlierVersions].
+/// Defines the saga version for new trips. Older trips finish under the [EarlierVersions].
 @Configuration(proxyBeanMethods = false)
 class TripSagas {
     static final String TYPE = "trip";
@@ -40,8 +40,8 @@ class TripSagas {
                 .build();
     }
 
-    /// Each hotel is cancelled by the number from its reply. If the saga turns back before that has come, by the saga's
-    /// id.
+    /// Returns the step that books all hotels. Its compensation cancels each hotel by the booking number from the
+    /// reply, or by the saga id if no reply has arrived yet.
     static Step<Trip> hotels(int atOnce) {
         Exchange<Stay> book = Exchange.ask(
                 COMMANDS,

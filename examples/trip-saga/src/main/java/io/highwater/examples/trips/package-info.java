@@ -1,4 +1,4 @@
-/// A travel agency that books trips by a saga. Start with [TripSagas].
+/// A travel agency that books trips with a saga. Start with [TripSagas].
 @NullMarked
 package io.highwater.examples.trips;
 

@@ -28,15 +28,15 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// How the time of a saga grows with its list. Trips with 100 and 1,000 hotels take turns, through PostgreSQL, the
-/// relay, the broker and the participants. Runs only by name.
+/// Measures how a saga's duration grows with its `ForEach` list. Trips with 100 and 1,000 hotels alternate, through
+/// PostgreSQL, the relay, the broker and the participants. Runs only when selected by name.
 @HighwaterTest(topics = {COMMANDS, REPLIES})
 class ForEachBenchmark {
     private static final int ROUNDS = 5;
     private static final List<Integer> CONCURRENCIES = List.of(10, 100);
 
-    /// The relay sees a commit when its log is written. Without `synchronous_commit`, that wait would hide all other
-    /// costs.
+    /// PostgreSQL with `synchronous_commit`. The relay sees a commit only when its WAL is written, and waiting for
+    /// an asynchronous write would hide all other costs.
     @AutoClose
     private static final TestServer POSTGRES =
             Postgres.start(Map.of("wal_level", "logical", "fsync", "off", "synchronous_commit", "on"));
@@ -66,7 +66,7 @@ class ForEachBenchmark {
         });
     }
 
-    /// The last hotel is at the destination. In Antarctica it is sold out, so all others are cancelled.
+    /// Times one trip. If the destination is Antarctica, its hotel is sold out and all others are cancelled.
     private static long millisOfTrip(ApplicationContext app, String type, String destination, int hotels) {
         var trip = Trip.of(UUID.randomUUID().toString(), Collections.nCopies(hotels - 1, "Porto"), destination, 1);
         var views = app.getBean(SagaViews.class);

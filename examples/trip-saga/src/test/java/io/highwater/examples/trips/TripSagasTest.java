@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// The definitions alone: no Spring, no broker, no database.
+/// Tests the saga definitions without Spring, a broker or a database.
 class TripSagasTest {
     private static final SagaDefinition<Trip> TRIP = TripSagas.tripVersion4(_ -> {});
     private static final UUID NUMBER = new UUID(0, 1);

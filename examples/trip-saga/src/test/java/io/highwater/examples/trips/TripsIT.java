@@ -27,7 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.client.RestClient;
 
-/// Releases and instances of the application on one database, with a real broker and the real relay.
+/// Tests several releases and instances of the application on one database, with a real broker and relay.
 @HighwaterTest(topics = {Messages.COMMANDS, Messages.REPLIES})
 @Tag("full")
 class TripsIT {
@@ -119,7 +119,7 @@ class TripsIT {
         }
     }
 
-    /// A release that lacks these beans.
+    /// Starts the application as a release that lacks these beans.
     private ConfigurableApplicationContext startWithout(String... beans) {
         return new SpringApplicationBuilder(TripApplication.class)
                 .initializers(context -> context.addBeanFactoryPostProcessor(

@@ -36,8 +36,8 @@ import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// All that the tutorial adds, with a real database, relay and broker. One context has the courier service, the
-/// orchestrator's sagas and the addition to the inventory. The test plays the other services.
+/// Tests the tutorial's additions with a real database, relay and broker. One context contains the courier service, the
+/// orchestrator's sagas and the inventory's addition. The test simulates the other services.
 @SpringBootTest(
         classes = {CourierApplication.class, TutorialIT.Additions.class},
         properties = {"highwater.relay.user=relay", "highwater.relay.password=relay"})
@@ -111,7 +111,7 @@ class TutorialIT {
         return saga;
     }
 
-    /// A saga repeats a command whose reply is slow, so there may be several.
+    /// Returns the first such command. There may be several, because a saga retries if the reply is slow.
     private <T> T command(String topic, UUID saga, Class<T> type) {
         return broker.published(topic)
                 .withKey(saga.toString())

@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// The tutorial's saga step, without a broker or a database.
+/// Tests the tutorial's saga step without a broker or a database.
 class OrderSagaWithCourierTest {
     private static final UUID SAGA = SagaTester.SAGA_ID;
     private static final UUID ORDER = new UUID(0, 1);

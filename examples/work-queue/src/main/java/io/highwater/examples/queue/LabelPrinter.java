@@ -6,7 +6,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
 
-/// Stands for slow work that can fail. The text of a label says how it goes.
+/// Simulates slow work that can fail. The label's text determines the outcome.
 @Component
 class LabelPrinter {
     private static final Logger LOG = LoggerFactory.getLogger(LabelPrinter.class);

@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.kafka.config.TopicBuilder;
 import org.springframework.kafka.core.KafkaAdmin;
 
-/// The topics and the settings of the group. How a queue behaves is set in the cluster, not in its consumers.
+/// Declares the topics and configures the share group. A queue is configured in the cluster, not in its consumers.
 @Configuration(proxyBeanMethods = false)
 class QueueSetup {
     static final String TOPIC = "labels";
@@ -29,7 +29,7 @@ class QueueSetup {
                         .build());
     }
 
-    /// Runs before the listeners start.
+    /// Applies the group's configuration before the listeners start.
     @Bean
     InitializingBean groupSettings(KafkaAdmin kafka) {
         var settings = List.of(

@@ -14,14 +14,14 @@ import org.springframework.kafka.core.DefaultShareConsumerFactory;
 import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.kafka.core.KafkaTemplate;
 
-/// Workers that take jobs from a topic as from a queue.
+/// Starts workers that consume jobs from a topic as a queue.
 @SpringBootApplication
 public class WorkQueueApplication {
     public static void main(String[] args) {
         SpringApplication.run(WorkQueueApplication.class, args);
     }
 
-    /// Spring Boot configures no share consumers, and they refuse some of its settings for ordinary ones.
+    /// Configures share consumers. Spring Boot does not, and they reject some of its consumer settings.
     @Bean
     ShareKafkaListenerContainerFactory<String, String> workers(KafkaAdmin admin) {
         var settings = new HashMap<>(admin.getConfigurationProperties());
@@ -40,7 +40,7 @@ public class WorkQueueApplication {
         return isHopeless ? AcknowledgeType.REJECT : AcknowledgeType.RELEASE;
     }
 
-    /// Each argument is a job.
+    /// Sends each command-line argument as a job.
     @Bean
     ApplicationRunner submit(KafkaTemplate<String, String> kafka) {
         return arguments -> arguments
