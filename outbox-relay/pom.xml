@@ -180,7 +180,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The classes, because tests cannot load them from the repackaged jar. -->
+          <!-- Uses the class directory, because tests cannot load classes from the repackaged jar. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
         </configuration>
       </plugin>

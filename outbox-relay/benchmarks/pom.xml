@@ -51,7 +51,7 @@
       <properties>
         <benchmark.arguments>3</benchmark.arguments>
         <benchmark.options/>
-        <!-- Only the adapter to KafkaTemplate. The published figures are of this version. -->
+        <!-- The version of Modulith's KafkaTemplate adapter only, as used for the published figures. -->
         <modulith.kafka.version>2.0.3</modulith.kafka.version>
       </properties>
       <dependencies>

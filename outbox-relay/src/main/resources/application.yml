@@ -39,7 +39,7 @@ highwater:
     port: ${HIGHWATER_POSTGRES_PORT:15432}
     password: ${HIGHWATER_POSTGRES_PASSWORD_RELAY:relay}
   catalog:
-    # A source for each database of services.yml. They are left out as soon as a source has a url.
+    # Adds a source for each database in services.yml. By default, these are disabled if any source has a url.
     relay-sources: true
 
 logging:
@@ -47,7 +47,7 @@ logging:
     # The relay logs its own life cycle. Debezium and the Kafka clients log only problems.
     io.debezium: warn
     org.apache.kafka: warn
-    # Warns at every start that it uses its defaults.
+    # This logger warns at every start that it uses its defaults.
     io.debezium.snapshot: error
     # The supervisor logs a failed engine once, with the cause.
     io.debezium.pipeline.ErrorHandler: "off"

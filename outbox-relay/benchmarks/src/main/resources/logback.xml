@@ -1,5 +1,5 @@
 <configuration>
-  <!-- Standard output has the figures, and the answers of the application. -->
+  <!-- Standard output is reserved for the figures and the application's replies. -->
   <appender name="errors" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>

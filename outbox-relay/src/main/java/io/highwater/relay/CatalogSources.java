@@ -7,7 +7,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/// Adds a built-in source for each database of `services.yml`, below all other settings.
+/// Adds a built-in source for each database in `services.yml`, with the lowest precedence.
 public final class CatalogSources implements EnvironmentPostProcessor {
     /// Set in the relay's `application.yml`. A configuration that replaces this file has only its own sources.
     private static final String ENABLED = "highwater.catalog.relay-sources";

@@ -21,13 +21,13 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.stereotype.Component;
 
-/// Names each setting under `highwater.relay` that has no effect. Values are never printed: one may be a password.
+/// Warns of each setting under `highwater.relay` that has no effect. Never logs values, which may be passwords.
 @Component
 class SettingsCheck implements InitializingBean {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsCheck.class);
     private static final ConfigurationPropertyName RELAY = SourceVariables.SOURCES.getParent();
 
-    /// The guarantees depend on these; see `run/KafkaSink`.
+    /// Client settings that cannot be overridden, because the guarantees depend on them; see `run/KafkaSink`.
     private static final Set<String> FIXED = Set.of(
             "bootstrap.servers",
             "client.id",
@@ -67,14 +67,14 @@ class SettingsCheck implements InitializingBean {
         settings.producer().keySet().forEach(SettingsCheck::checkClient);
     }
 
-    /// In a variable, an underscore stands for a dot or a hyphen.
+    /// Whether a property was bound. In an environment variable, an underscore matches a dot or a hyphen.
     private boolean isBound(ConfigurationPropertyName name, boolean isVariable) {
         return bound.getAll().keySet().stream()
                 .anyMatch(known ->
                         known.equals(name) || (isVariable && letters(known).equals(letters(name))));
     }
 
-    /// As compose passes on a variable that is not set.
+    /// Whether a property is blank, which is how Docker Compose passes an unset variable.
     private static boolean isEmpty(@Nullable ConfigurationProperty property) {
         return property == null || property.getValue().toString().isBlank();
     }

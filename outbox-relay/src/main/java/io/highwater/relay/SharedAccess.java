@@ -10,8 +10,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/// Applies `highwater.kafka.*`, the login settings of the services, to the relay's clients. What the relay's own
-/// `highwater.relay.producer.*` says wins.
+/// Applies the shared login settings, `highwater.kafka.*`, to the relay's clients. `highwater.relay.producer.*` takes
+/// precedence.
 public final class SharedAccess implements EnvironmentPostProcessor {
     private static final String PREFIX = "highwater.kafka";
 

@@ -15,8 +15,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
-/// Lets a source's name have several words in the environment: `HIGHWATER_RELAY_SOURCES_LOAN_SERVICE_URL`. Spring
-/// Boot takes one word for the key of a map, and would ignore that variable.
+/// Supports multi-word source names in environment variables, as in `HIGHWATER_RELAY_SOURCES_LOAN_SERVICE_URL`. Spring
+/// Boot expects a single word as a map key, and would ignore that variable.
 public final class SourceVariables implements EnvironmentPostProcessor {
     static final ConfigurationPropertyName SOURCES = ConfigurationPropertyName.of("highwater.relay.sources");
     static final List<String> SETTINGS =
@@ -42,7 +42,7 @@ public final class SourceVariables implements EnvironmentPostProcessor {
         }
     }
 
-    /// That of a source which is already known: slot and position depend on it.
+    /// Returns the spelling of a matching configured source, because the slot and offset depend on the exact name.
     private static String spelling(String words, ConfigurableEnvironment environment) {
         var source = SOURCES.append(words.replace("_", ""));
         return StreamSupport.stream(

@@ -12,7 +12,7 @@ import org.springframework.context.ApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The routes below `/actuator` of a running relay.
+/// A client for the `/actuator` routes of a running relay.
 record Actuator(ApplicationContext relay, Map<String, String> headers) {
     Actuator(ApplicationContext relay) {
         this(relay, Map.of());

@@ -23,7 +23,7 @@ class ArchitectureTest {
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.highwater.relay");
 
-    /// [Relays] is on top of all, but programs that embed the relay know it by its name in `source`.
+    /// [Relays] is the top layer, but stays in `source` because programs that embed the relay import it from there.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         operations  | source quarantine

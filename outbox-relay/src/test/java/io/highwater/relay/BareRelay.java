@@ -11,11 +11,11 @@ import java.util.Map;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/// A relay with one source, without the application around it, which takes seconds to start.
+/// A relay with one source but without the Spring application, which takes seconds to start.
 record BareRelay(Relays relays, MeterRegistry meters) implements AutoCloseable {
-    /// With the source `orders`.
+    /// Starts a relay with the source `orders`.
     ///
-    /// @param more settings, without the prefix `highwater.`
+    /// @param more additional settings, without the prefix `highwater.`
     static BareRelay start(OutboxDatabase database, String bootstrapServers, Path directory, Map<String, String> more) {
         var values = new HashMap<>(more);
         values.put("relay.sources.orders.url", database.url());

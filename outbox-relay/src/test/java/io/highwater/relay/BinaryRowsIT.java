@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Where the relay's own queries meet the columns of binary rows. The example `other-systems` tests the whole way.
+/// Tests the relay's own queries on the columns of binary rows. The example `other-systems` tests them end to end.
 @Tag("full")
 class BinaryRowsIT {
     @AutoClose

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Apache Kafka has transactions: a consumer of committed records sees every row once, whatever happens to the relay.
-/// This one also refuses settings of topics as managed clusters do.
+/// Verifies on Apache Kafka that a `read_committed` consumer sees every row once, despite any relay failure. The broker
+/// also rejects topic settings, as managed clusters do.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("full")
 class ExactlyOnceIT {
@@ -77,7 +77,7 @@ class ExactlyOnceIT {
     }
 
     @Test
-    @Order(1) // before the topic of positions exists
+    @Order(1) // before the offset topic exists
     void exactlyOnceIsRefusedWhereTheClusterCannotGiveIt() throws Exception {
         var strict = Files.createFile(directory.resolve("strict"));
         try {
@@ -114,7 +114,7 @@ class ExactlyOnceIT {
             theDatabaseHangsUp();
         }
         relay.close();
-        // What a crash leaves: the file is written after the transactions.
+        // Simulate a crash: the offset file lags, because it is written after the transactions.
         Files.copy(early, position, StandardCopyOption.REPLACE_EXISTING);
         start(kafka.bootstrapServers());
         over.set(true);
@@ -141,7 +141,7 @@ class ExactlyOnceIT {
         assertThat(read(kafka.bootstrapServers(), 10)).containsExactlyElementsOf(payloads(10, 20));
     }
 
-    /// In the middle of a transaction, as rows never stop coming.
+    /// Fences the relay in the middle of a transaction, since rows are inserted continuously.
     private void anotherRelayBegins() throws ExecutionException, InterruptedException {
         var failures = status().restarts();
         try (var admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrapServers()))) {
@@ -152,7 +152,7 @@ class ExactlyOnceIT {
     }
 
     private void theDatabaseHangsUp() {
-        // The slot is taken a moment after the engine has begun to stream.
+        // The slot becomes active shortly after the engine starts streaming.
         await().until(() -> database.count(
                         "SELECT count(pg_terminate_backend(active_pid))" + " FROM pg_replication_slots WHERE active")
                 == 1);
@@ -189,7 +189,7 @@ class ExactlyOnceIT {
         }
     }
 
-    /// In transactions of one row to seven. Returns the next number.
+    /// Inserts rows in transactions of one to seven, and returns the next row number.
     private int insertUntil(AtomicBoolean over, int from) {
         var next = from;
         while (!over.get()) {
@@ -206,7 +206,7 @@ class ExactlyOnceIT {
         return next;
     }
 
-    /// Everything that is in the topic once `count` records are.
+    /// Waits for `count` records, then returns all payloads in the topic.
     private List<String> read(String bootstrapServers, int count) {
         try (var reader = new TopicReader(bootstrapServers, topic)) {
             await().until(() -> {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Outboxes to which an application has added columns and policies of its own.
+/// Tests outbox tables to which an application has added its own columns and policies.
 @Tag("full")
 class ExtendedTableIT {
     @AutoClose

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Whatever takes rows out of the stream: each row arrives once and in its order, and until then the status says why
-/// it does not. Every test begins with five rows that were sent. `-Plong` adds further ways to lose a row.
+/// Verifies that after any gap in the stream each row arrives once and in order, and that the status explains the
+/// delay. Every test starts with five sent rows. `-Plong` adds more kinds of gap.
 @Tag("full")
 class GapIT {
     private static final String PUBLISH = "CREATE PUBLICATION outbox FOR TABLE outbox_event"
@@ -156,7 +156,7 @@ class GapIT {
         assertAllArriveOnce();
     }
 
-    /// Its id is older than those of the rows that were sent, so the backfill reads them too, and must leave them out.
+    /// The open transaction's id precedes those of the sent rows, so the backfill reads them and must skip them.
     @Test
     void anOpenTransactionThatHoldsUpAHealIsNamedAndItsRowsAreSent() throws SQLException {
         try (var open = database.connect()) {
@@ -206,7 +206,7 @@ class GapIT {
         assertThat(status().heals()).isEqualTo(heals);
     }
 
-    /// 108 MB are read from the table, and as much is streamed, by a relay with a smaller heap.
+    /// A relay with a heap below 108 MB reads that much from the table, and streams as much again.
     @EnabledIfSystemProperty(named = "gaps.all", matches = "true")
     @Test
     void theWidestRowsNeedNoLargeHeap() throws Exception {
@@ -280,7 +280,7 @@ class GapIT {
         });
     }
 
-    /// Waits for the relay's own proof that it has sent everything, which a heartbeat brings about, and checks it.
+    /// Sends heartbeats until the relay reports that it has sent everything, then verifies that claim.
     private void assertAllArriveOnce() throws SQLException {
         var now = Instant.ofEpochMilli(database.count("SELECT ceil(extract(epoch FROM now()) * 1000)"));
         await().until(() -> {

@@ -15,7 +15,7 @@ import java.util.Base64;
 
 /// An identity provider with one operator.
 ///
-/// @param setting makes a relay ask for its tokens
+/// @param setting the property that makes a relay require this issuer's tokens
 record Issuer(String setting, String token) {
     static Issuer of(String operator, Path directory) throws JOSEException, IOException {
         var key = new RSAKeyGenerator(2048).generate();

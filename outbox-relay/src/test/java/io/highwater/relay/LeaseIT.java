@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Two relays want one source, or one name.
+/// Tests two relays that compete for one source or one source name.
 @Tag("full")
 class LeaseIT {
     @AutoClose
@@ -35,7 +35,7 @@ class LeaseIT {
         trial.close();
     }
 
-    /// A row in the middle waits for its topic, and holds the snapshot there.
+    /// A row in the middle has a missing topic, which pauses the snapshot there.
     @Test
     void aStandbyWaitsDuringASnapshotAndThenFinishesIt() throws Exception {
         var database = server.another(trial.name());

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Names that need quoting, in the snapshot, the stream and a backfill.
+/// Tests identifiers that need quoting, in a snapshot, the stream and a backfill.
 @Tag("full")
 class NamesIT {
     @AutoClose
@@ -91,7 +91,7 @@ class NamesIT {
                 trial.relay(database, directory, Map.of("table", "loans.a''b")), BlockedComponent.OUTBOX, "rename");
     }
 
-    /// A view keeps the usual name for inserts.
+    /// Renames the table, and creates a view with the usual name for inserts.
     private static void rename(OutboxDatabase database, String schema, String table) throws SQLException {
         database.execute("""
             CREATE SCHEMA %1$s; ALTER TABLE outbox_event SET SCHEMA %1$s; ALTER TABLE %1$s.outbox_event RENAME TO %2$s;

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 
-/// A PostgreSQL server that can be stopped and started on its data, with the outbox table as a service's migration
-/// makes it, save for the checks that keep poison out: the relay has to stand it.
+/// A restartable PostgreSQL server with the outbox table of a service's migration. The table lacks the constraints
+/// against invalid rows, because the relay must tolerate them.
 final class OutboxDatabase implements AutoCloseable {
     private static final String[] TABLE = {
         """
@@ -44,7 +44,7 @@ final class OutboxDatabase implements AutoCloseable {
     }
 
     static OutboxDatabase start(Function<Map<String, String>, TestServer> server) throws SQLException {
-        // The relay is shown what is flushed, and the embedded server's own default is to flush five times a second.
+        // The relay sees only flushed WAL, and by default the embedded server flushes five times a second.
         var settings = Map.of(
                 "wal_level", "logical", "max_replication_slots", "20", "synchronous_commit", "on", "fsync", "off");
         var database = new OutboxDatabase(server.apply(settings), "postgres");
@@ -53,7 +53,7 @@ final class OutboxDatabase implements AutoCloseable {
         return database;
     }
 
-    /// A further database of this server, with a published outbox.
+    /// Creates another database on this server, with a published outbox.
     OutboxDatabase another(String name) throws SQLException {
         execute("CREATE DATABASE \"%s\"".formatted(name));
         var other = new OutboxDatabase(postgres, URLEncoder.encode(name, UTF_8));
@@ -111,7 +111,7 @@ final class OutboxDatabase implements AutoCloseable {
         }
     }
 
-    /// Has PostgreSQL drop log that the slot needs; no client reads from it.
+    /// Makes PostgreSQL remove WAL that the slot needs. The slot must be inactive.
     void loseSlot(String slot) throws SQLException {
         execute("ALTER SYSTEM SET max_slot_wal_keep_size = 0");
         execute("SELECT pg_reload_conf()");
@@ -154,7 +154,7 @@ final class OutboxDatabase implements AutoCloseable {
         }
     }
 
-    /// As superuser.
+    /// Connects as superuser.
     Connection connect() throws SQLException {
         return DriverManager.getConnection(url(), Postgres.SUPERUSER, Postgres.SUPERUSER);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/// What operators ask for over HTTP; database and broker are away.
+/// Tests the operators' HTTP API while the database and the broker are down.
 @Tag("full")
 class RelayEndpointIT {
     @TempDir

@@ -42,8 +42,8 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 
-/// The relay between a real PostgreSQL and a real broker, with one of them, or itself, going away. The broker
-/// creates no topic by itself.
+/// Tests the relay with a real PostgreSQL and broker, including outages of each of the three. The broker does not
+/// auto-create topics.
 class RelayIT {
     private static final ConfigResource QUARANTINE = new ConfigResource(ConfigResource.Type.TOPIC, "outbox_quarantine");
 
@@ -265,7 +265,7 @@ class RelayIT {
         }
     }
 
-    /// As a relay has left it that did not set the retention.
+    /// Removes the retention override, as on a topic created by a relay that did not set it.
     private static void letTheQuarantineExpire() throws ExecutionException, InterruptedException {
         var reset = new AlterConfigOp(new ConfigEntry("retention.ms", ""), AlterConfigOp.OpType.DELETE);
         admin.incrementalAlterConfigs(Map.of(QUARANTINE, List.of(reset))).all().get();
@@ -323,7 +323,7 @@ class RelayIT {
         await().untilAsserted(() -> assertThat(status().lagBytes()).isNotNull().isLessThan(1_000_000L));
     }
 
-    /// Each time costs a wait for the disk.
+    /// Each write costs an fsync.
     @Test
     @Tag("full")
     void thePositionIsWrittenTwiceASecondAtMost() throws SQLException, IOException {
@@ -351,7 +351,7 @@ class RelayIT {
                         .sum();
     }
 
-    /// PostgreSQL copies such slots to its standby servers.
+    /// PostgreSQL copies slots with `failover` to its standby servers.
     @Test
     @Tag("full")
     void theSlotOutlivesAFailOverAlsoIfItWasMadeWithoutThat() throws SQLException {
@@ -369,7 +369,7 @@ class RelayIT {
         assertThat(database.count(survivors)).isEqualTo(1);
     }
 
-    /// A new connection for each question would cost both sides more than all rows of a quiet day.
+    /// A connection per query would cost both sides more than all rows of a quiet day.
     @Test
     @Tag("full")
     void anIdleSourceOpensNoConnections() throws SQLException {
@@ -431,7 +431,7 @@ class RelayIT {
         });
     }
 
-    /// Leaves a relay alone that still runs.
+    /// Starts the relay unless it is running.
     private static void startRelay() {
         if (relay == null || !relay.isActive()) {
             launchRelay();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.util.FileSystemUtils;
 
-/// The database changes beneath a position. The servers are embedded ones, because their files are copied.
+/// Tests database restores under a stored offset. Uses embedded servers, because their files are copied.
 @Tag("full")
 class RestoreIT {
     private final Trial trial = new Trial();
@@ -71,7 +71,7 @@ class RestoreIT {
         assertThat(relay.status().heals()).isOne();
     }
 
-    /// PostgreSQL saves a slot only now and then.
+    /// PostgreSQL persists a slot's position only periodically.
     @Test
     void aSlotThatFellBackInARestartIsNoRestore() throws Exception {
         database.execute("SELECT pg_copy_logical_replication_slot('%s', 'saved')".formatted(trial.slot()));
@@ -88,7 +88,7 @@ class RestoreIT {
         assertThat(relay.status().heals()).isZero();
     }
 
-    /// A row in the middle waits for its topic, and holds the stream there.
+    /// A row in the middle has a missing topic, which pauses the stream there.
     @Test
     void aPositionWithinATransactionIsNoRestore() throws Exception {
         try (var late = new Trial()) {
@@ -138,7 +138,7 @@ class RestoreIT {
         }
     }
 
-    /// The newer row has the older transaction, so it alone is proved to be sent.
+    /// The newer row has the older transaction id, so only that row is proven to be sent.
     @Test
     void aRowThatTheTopicHasDroppedDoesNotBecomeTheLastOfItsKey() throws Exception {
         try (var early = database.connect();

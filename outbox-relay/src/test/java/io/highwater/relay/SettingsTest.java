@@ -19,7 +19,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/// Settings as they come from the environment, on top of the relay's own `application.yml`.
+/// Tests settings from environment variables, on top of the relay's own `application.yml`.
 @ExtendWith(OutputCaptureExtension.class)
 class SettingsTest {
     private static final String URL = "jdbc:postgresql://db:5432/loans";

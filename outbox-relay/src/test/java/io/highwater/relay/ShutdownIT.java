@@ -12,11 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("full")
 class ShutdownIT {
-    /// The relays look at their lag all the time, so a look is often due while one stops.
+    /// The relays poll their lag continuously, so a poll is often due during shutdown.
     @Test
     void aRelayThatHasStoppedHasNoSessionLeft(@TempDir Path directory) throws SQLException {
         var settings = Map.of("relay.lag-interval", "1ms");
-        // The driver closes the connections of those that are garbage.
+        // Keep the relays reachable, or the driver would close their connections on garbage collection.
         var relays = new ArrayList<BareRelay>();
         try (var database = OutboxDatabase.start();
                 var trial = new Trial()) {

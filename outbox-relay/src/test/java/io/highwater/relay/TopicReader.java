@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.awaitility.Awaitility;
 
-/// Reads what is committed of partition 0 of a topic, from its beginning.
+/// Reads the committed records of a topic's partition 0 from the beginning.
 final class TopicReader implements AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
@@ -38,7 +38,7 @@ final class TopicReader implements AutoCloseable {
         consumer.seekToBeginning(partition);
     }
 
-    /// Waits until all of `payloads` have been read, and answers with all records so far.
+    /// Waits until all of `payloads` have been read, and returns all records so far.
     List<ConsumerRecord<byte[], byte[]>> readUntil(List<String> payloads) {
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
             poll();
@@ -66,7 +66,7 @@ final class TopicReader implements AutoCloseable {
         return records.stream().map(record -> new String(record.value(), UTF_8)).toList();
     }
 
-    /// Payloads in the order of their first arrival: what is left when duplicates are dropped.
+    /// Returns the payloads without duplicates, in order of first arrival.
     List<String> distinctPayloads() {
         return payloads().stream().distinct().toList();
     }

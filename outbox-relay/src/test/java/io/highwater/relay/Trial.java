@@ -23,13 +23,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/// A source name and a topic of one test's own, and the relays that it starts for them.
+/// A unique source name and topic for one test, and the relays that the test starts for them.
 final class Trial implements AutoCloseable {
     private final String name = "trial" + UUID.randomUUID().toString().substring(0, 8);
     private final List<BareRelay> relays = new ArrayList<>();
     private final Admin admin = Admin.create(Map.of("bootstrap.servers", TestBroker.bootstrapServers()));
 
-    /// Of the source and of the topic.
+    /// Returns the name of both the source and the topic.
     String name() {
         return name;
     }
@@ -54,7 +54,7 @@ final class Trial implements AutoCloseable {
         return relay(database, directory, Map.of());
     }
 
-    /// @param ofSource further settings of the source
+    /// @param ofSource additional settings of the source
     BareRelay relay(OutboxDatabase database, Path directory, Map<String, String> ofSource) {
         var settings = new HashMap<>(Map.of("relay.heartbeat-interval", "100ms", "relay.lag-interval", "100ms"));
         settings.put("relay.sources.%s.url".formatted(name), database.url());
@@ -63,7 +63,7 @@ final class Trial implements AutoCloseable {
         return relays.getLast();
     }
 
-    /// Returns when PostgreSQL has noticed.
+    /// Stops the relay, and waits until its PostgreSQL sessions have ended.
     void stop(BareRelay relay, OutboxDatabase database) {
         relay.close();
         var sessions = "SELECT coalesce(string_agg(application_name || ': ' || query, '; '), '')"
@@ -71,14 +71,14 @@ final class Trial implements AutoCloseable {
         await().untilAsserted(() -> assertThat(database.text(sessions)).isEmpty());
     }
 
-    /// Rows of one key, each in its own transaction.
+    /// Inserts rows with one key, each in its own transaction.
     void insert(OutboxDatabase database, String... payloads) throws SQLException {
         for (var payload : payloads) {
             database.insert(name, "alice", payload);
         }
     }
 
-    /// The payloads in the topic, once the relay claims to have sent every row.
+    /// Returns the topic's payloads once the relay reports that it has sent every row.
     List<String> sentBy(BareRelay relay, OutboxDatabase database) throws Exception {
         var now = Instant.ofEpochMilli(database.count("SELECT ceil(extract(epoch FROM now()) * 1000)"));
         await().untilAsserted(() -> {

@@ -6,11 +6,11 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Tells a backfill which rows it can leave out. In doubt a row is sent.
+/// Determines which rows a backfill can skip because they are already in their topics. In doubt, a row is sent.
 ///
-/// A row that its topic has dropped is sent again, and would end up as the last of its key. So the later rows of
-/// that key follow it once more. A row that the topic cannot have dropped was committed after them, and is rightly
-/// the last.
+/// A row whose record the topic has deleted is resent, and would become the last record of its key, so the key's later
+/// rows are resent too. A missing row that the topic cannot have deleted was committed after them, and is correctly the
+/// last.
 ///
 /// Thread-safety: none; owned by the engine's thread.
 final class BackfillDeduplicator implements AutoCloseable {
@@ -20,17 +20,17 @@ final class BackfillDeduplicator implements AutoCloseable {
     private final boolean followsBackfill;
     private final Map<String, Instant> wholeAfter = new HashMap<>();
 
-    /// By the digest of topic and key: the offset of an older row, behind which the later rows must be.
+    /// Maps the digest of topic and key to an older row's offset, which the key's later rows must follow.
     private final Map<Long, Long> barriers = new HashMap<>();
 
-    /// The keys for which there was no room, in 4 MB at most. All their later rows are sent, as are those of a key
-    /// that shares their bit.
+    /// Overflow of `barriers`, 4 MB at most. All later rows of these keys are sent, as are those of any key that
+    /// hashes to the same bit.
     private final BitSet furtherKeys = new BitSet();
 
-    /// @param records     is closed with this
-    /// @param capacity    how many records are read ahead, and how many keys are remembered
-    /// @param followsBackfill whether an unfinished backfill may have left an old row behind newer ones. Otherwise
-    ///                        the order in the topic is that of the commits, and stands
+    /// @param records the reader, which is closed with this deduplicator
+    /// @param capacity how many records are read ahead, and how many keys are remembered
+    /// @param followsBackfill whether an interrupted backfill may have written an old row after newer ones;
+    ///     otherwise the topic is in commit order
     BackfillDeduplicator(SentRecordReader records, int capacity, boolean followsBackfill) {
         this.records = records;
         this.window = new RecordWindow(capacity);
@@ -38,9 +38,9 @@ final class BackfillDeduplicator implements AutoCloseable {
         this.followsBackfill = followsBackfill;
     }
 
-    /// Is asked once for each row, the oldest first.
+    /// Whether the row can be skipped. Must be called once per row, oldest first.
     ///
-    /// @throws ForwardingFailedException if the cluster does not answer
+    /// @throws ForwardingFailedException if the cluster does not respond
     boolean contains(OutboxRow row) {
         var topic = row.topic();
         var wholeSince = wholeAfter.computeIfAbsent(topic, _ -> open(topic, row.created()));

@@ -3,14 +3,14 @@ package io.highwater.relay.backfill;
 import io.highwater.relay.continuity.StartMode;
 import java.time.Instant;
 
-/// Is told what a [GapDetector] does, on the source's loop or the engine's thread.
+/// Receives the events of a [GapDetector], on the source's loop or the engine's thread.
 public interface BackfillListener {
-    /// Before each batch.
+    /// Called when the catalog is checked, before each batch.
     void checksCatalog();
 
-    /// A backfill begins.
+    /// Called when a backfill begins.
     void backfillStarted(StartMode.Gap gap);
 
-    /// Every row that was committed before `time` is in the log.
+    /// Called when every row that was committed before `time` is in Kafka.
     void completeUpTo(Instant time);
 }

@@ -21,12 +21,12 @@ import java.util.Optional;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
-/// Makes sure that one engine run leaves no row out: it chooses the [StartMode], and checks the catalog before each
-/// batch. It asks in the session of the lease, so no batch begins without that.
+/// Ensures that an engine run misses no row: chooses the [StartMode], and checks the catalog before each batch. The
+/// check uses the lease's session, so no batch starts without the lease.
 ///
 /// Thread-safety: opened on the source's loop, then owned by the engine's thread.
 public final class GapDetector implements AutoCloseable {
-    /// Records of a backfill's topics; about 5 MB.
+    /// The number of records that a backfill reads ahead in its topics, about 5 MB.
     private static final int LOOK_AHEAD = 50_000;
 
     private final Source source;
@@ -36,7 +36,7 @@ public final class GapDetector implements AutoCloseable {
     private final CheckpointTracker checkpoints;
     private final BackfillListener listener;
 
-    /// Only while a backfill reads the table.
+    /// Null unless a backfill is reading the table.
     private @Nullable BackfillDeduplicator sentRows;
 
     private GapDetector(
@@ -54,9 +54,10 @@ public final class GapDetector implements AutoCloseable {
         this.listener = listener;
     }
 
-    /// Drops the slot if the table must be read: only a new slot begins exactly where that reading ends.
+    /// Chooses the start mode. Drops the slot if the table must be read: only a new slot starts where a snapshot
+    /// ends.
     ///
-    /// @param stored   the position that the engine will find
+    /// @param stored the offset that the engine will resume from
     /// @param canDrain see [StartMode#decide]
     public static GapDetector open(
             Source source,
@@ -78,7 +79,7 @@ public final class GapDetector implements AutoCloseable {
                 : WalHistory.UNKNOWN;
         var start = StartMode.decide(stored, catalog.identity(table.oid(), snapshot), confirmedLsn, history, canDrain);
         var readsTable = start instanceof StartMode.Snapshot || start instanceof StartMode.Backfill;
-        // After the look, so that the run never takes a broken publication for the right one.
+        // Checked after the catalog snapshot, so that a broken publication never becomes the run's baseline.
         var missing = new Prerequisites(source, session).firstMissing(!readsTable);
         if (missing.isPresent()) {
             throw new SourceNotReadyException(BlockedComponent.OUTBOX, missing.get());
@@ -103,14 +104,14 @@ public final class GapDetector implements AutoCloseable {
         return table;
     }
 
-    /// The query for the rows that a snapshot reads, oldest first. Rows of one time come as they were written.
+    /// Returns the snapshot's query. Rows are ordered by creation time, then by insertion order.
     public String snapshotQuery() {
         var xid = start.checkpoint().sentBelowXid().orElse(0);
         var rows = xid == 0 ? "SELECT o.* FROM %s o".formatted(table.sql()) : unprovedRows(xid);
         return rows + " ORDER BY o.created_at, age(o.xmin) DESC, o.cmin::text::bigint, o.ctid";
     }
 
-    /// With the later rows of their keys, which may have to follow them once more.
+    /// Selects the rows not proven to be sent, plus the later rows of their keys, which may have to be resent.
     private String unprovedRows(long sentBelowXid) {
         var topicAndKey = table.hasBinaryRows()
                 ? "coalesce(o.topic, o.binary_topic), coalesce(o.message_key, o.binary_key)"
@@ -123,12 +124,12 @@ public final class GapDetector implements AutoCloseable {
             """.formatted(table.sql(), sentBelowXid & 0xFFFF_FFFFL, topicAndKey);
     }
 
-    /// Leaves out the rows of a backfill that are in their topics.
+    /// Returns a router that skips backfilled rows that are already in their topics.
     public OutboxEventRouter router() {
         return new OutboxEventRouter(row -> sentRows != null && sentRows.contains(row));
     }
 
-    /// Adds to the position of each event what it proves.
+    /// Checks the catalog, and adds a checkpoint to each event's offset.
     ///
     /// @throws ForwardingFailedException if the events must not be sent
     @SuppressWarnings("unchecked") // The connector gives every event a HashMap.
@@ -149,9 +150,9 @@ public final class GapDetector implements AutoCloseable {
         }
     }
 
-    /// The admitted events are in the log.
+    /// Records that the admitted events are in Kafka.
     ///
-    /// @throws ForwardingFailedException if the run has done its part
+    /// @throws ForwardingFailedException to end the run when a drain is complete
     public void sent() {
         checkpoints.completeUpTo().ifPresent(time -> {
             endBackfill();

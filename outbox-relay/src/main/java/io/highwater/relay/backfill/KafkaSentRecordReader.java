@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the committed records of the cluster.
+/// Reads committed records from Kafka.
 ///
 /// Thread-safety: none; owned by the engine's thread.
 final class KafkaSentRecordReader implements SentRecordReader {
@@ -52,7 +52,7 @@ final class KafkaSentRecordReader implements SentRecordReader {
             var ends = KafkaClients.highWatermarks(admin, topic);
             var firsts = KafkaClients.offsets(admin, ends.keySet(), OffsetSpec.forTimestamp(from.toEpochMilli()));
             var starts = KafkaClients.offsets(admin, ends.keySet(), OffsetSpec.earliest());
-            // Also finds out whether the topic may be read. Older rows may have gone to a topic that was deleted.
+            // Older rows may have gone to a since deleted topic. This read also tests the Read permission.
             var begun = cursors(starts, ends).stream()
                     .flatMap(cursor -> cursor.read(1).stream())
                     .map(Sent::created)
@@ -137,7 +137,7 @@ final class KafkaSentRecordReader implements SentRecordReader {
     private static Instant created(ConsumerRecord<byte[], byte[]> record) {
         try {
             return Instant.parse(header(record, "ce_time"));
-        } catch (DateTimeException _) { // another producer's
+        } catch (DateTimeException _) { // a record from another producer
             return Instant.ofEpochMilli(record.timestamp());
         }
     }

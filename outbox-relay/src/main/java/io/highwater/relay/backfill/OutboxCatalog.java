@@ -9,13 +9,13 @@ import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.OptionalLong;
 
-/// What PostgreSQL's catalog says about the stream of one engine run.
+/// Queries PostgreSQL's catalog for the state of one engine run's stream.
 ///
-/// Thread-safety: none. Every call blocks for a few seconds at most, and takes no lock on the table.
+/// Thread-safety: none. Every call blocks for a few seconds at most, and does not lock the table.
 final class OutboxCatalog {
-    /// `xmin` changes with every update of a catalog row. The table's row type stands for its name: unlike its row in
-    /// `pg_class`, a grant or a new partition leaves it alone. `pg_depend` has the schemas of a publication.
-    /// The engine also leaves out the rows of a renamed schema, and only the schema's own row tells of a rename.
+    /// `xmin` changes with every update of a catalog row. The table's row type tracks its name, because a grant or
+    /// a new partition changes the `pg_class` row but not the type. `pg_depend` lists a publication's schemas. The
+    /// engine also skips the rows of a renamed schema, which only the schema's own row reveals.
     private static final String LOOK = """
         SELECT md5(concat_ws('/',
                 (SELECT concat_ws(':', p.oid, p.xmin,
@@ -50,7 +50,7 @@ final class OutboxCatalog {
         this.connection = connection;
     }
 
-    /// The table and the server as they are now, as [StartMode#decide] takes them.
+    /// Returns the current identity of the table and the server, for [StartMode#decide].
     Checkpoint identity(long table, CatalogSnapshot snapshot) throws SQLException {
         try (var statement = connection.prepareStatement(IDENTITY);
                 var row = statement.executeQuery()) {
@@ -59,7 +59,7 @@ final class OutboxCatalog {
         }
     }
 
-    /// @param table its OID
+    /// @param table the table's OID
     CatalogSnapshot snapshot(long table) throws SQLException {
         try (var statement = connection.prepareStatement(LOOK)) {
             statement.setString(1, source.publication());
@@ -72,7 +72,7 @@ final class OutboxCatalog {
         }
     }
 
-    /// How far the slot has been read; empty if there is none.
+    /// Returns the slot's confirmed LSN, or empty if there is no slot.
     OptionalLong confirmedLsn() throws SQLException {
         var lsn = SourceDatabase.text(
                 connection,

@@ -9,8 +9,8 @@ import java.util.PriorityQueue;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/// The records of a backfill's topics from the time of its current row on. Records are nearly in the order of their
-/// rows' times, so topics of any length are compared in one pass and in bounded memory.
+/// A sliding window over the records of a backfill's topics, starting at the current row's time. Records are almost in
+/// time order, so topics of any length are compared in one pass and in bounded memory.
 ///
 /// Thread-safety: none.
 final class RecordWindow {
@@ -21,14 +21,15 @@ final class RecordWindow {
     private final TreeSet<Entry> entries = new TreeSet<>(BY_TIME.thenComparingLong(Entry::offset));
     private final PriorityQueue<Reading> readings = new PriorityQueue<>(Comparator.comparing(Reading::reached));
 
-    /// @param isLate whether its partition has a record before it that is not older
+    /// @param isLate whether an earlier record in the partition has the same or a later time
     record Entry(Instant created, long digest, long offset, boolean isLate) {}
 
-    /// @param reached the oldest time in the last part that was read, so that one wrong time does not hold it back
-    /// @param newest  of all records that were read
+    /// @param reached the oldest time in the last chunk read, so that one wrong timestamp cannot stall the
+    ///     partition
+    /// @param newest the latest time of all records read
     private record Reading(String topic, SentRecordReader.Partition partition, Instant reached, Instant newest) {}
 
-    /// @param lookAhead how many records it holds; up to twice as many while a partition has not passed the row
+    /// @param lookAhead the window's size in records; doubled while a partition has not passed the current row
     RecordWindow(int lookAhead) {
         this.lookAhead = lookAhead;
     }
@@ -37,7 +38,7 @@ final class RecordWindow {
         readings.add(new Reading(topic, partition, Instant.MIN, Instant.MIN));
     }
 
-    /// The last record of this row within the window. No row may be older than the one before.
+    /// Removes a row's records from the window, and returns the last one. Rows must be passed oldest first.
     Optional<Entry> take(String topic, String id, Instant created) {
         while (!entries.isEmpty() && entries.first().created().isBefore(created)) {
             entries.removeFirst();
@@ -75,7 +76,7 @@ final class RecordWindow {
         return readings.stream().noneMatch(reading -> reading.topic().equals(topic));
     }
 
-    /// Whether no later row can be found in the topics that it has now.
+    /// Whether the topics added so far have no records left to match.
     boolean isExhausted() {
         return entries.isEmpty() && readings.isEmpty();
     }

@@ -3,24 +3,24 @@ package io.highwater.relay.backfill;
 import java.time.Instant;
 import java.util.List;
 
-/// Reads what the topics hold, for a backfill. Every call may throw a `ForwardingFailedException`.
+/// Reads previously sent records for a backfill. Every call may throw a `ForwardingFailedException`.
 interface SentRecordReader extends AutoCloseable {
-    /// The record of a row. Its time is part of its name, because a service may write one message twice on purpose.
+    /// A row's record. Its time is part of its identity, because a service may deliberately write a message twice.
     record Sent(String id, Instant created, long offset) {}
 
-    /// Reads up to the end that the partition had when it was opened.
+    /// Reads a partition up to the end offset that it had when it was opened.
     interface Partition {
-        /// The next records, `most` at most; none at the end.
+        /// Returns up to `most` further records, or none at the end.
         List<Sent> next(int most);
     }
 
-    /// @param wholeAfter the topic has dropped no row that was created after this time
+    /// @param wholeAfter the topic has deleted no record whose row was created after this time
     record Topic(List<Partition> partitions, Instant wholeAfter) {}
 
-    /// From the first record at or after `from`. Without partitions if the topic is missing or may not be read.
+    /// Opens a topic at the first record at or after `from`. A missing or unauthorized topic has no partitions.
     Topic open(String topic, Instant from);
 
-    /// Tells the operator, once for a topic.
+    /// Warns that rows may be sent twice, once per topic.
     void mayRepeat(String topic, String why);
 
     @Override

@@ -14,22 +14,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.replication.LogSequenceNumber;
 
-/// Looks for the transaction of a position in the log that its slot still keeps. No other history has the same
-/// transaction id with the same microsecond of commit. No process may read from the slot, and it is not moved.
+/// Searches the WAL that a slot retains for the transaction of a stored offset. No other history has the same
+/// transaction id and commit microsecond. The slot must be inactive, and is not advanced.
 record SlotHistory(Source source, SourceOffset position) {
     private static final Instant POSTGRES_EPOCH = Instant.parse("2000-01-01T00:00:00Z");
 
-    /// The publication did not exist at that time; the time is up; `temp_file_limit` is reached.
+    /// SQL states: the publication did not exist at that LSN, statement timeout, `temp_file_limit` exceeded.
     private static final Set<String> UNREADABLE = Set.of("42704", "57014", "53400");
 
-    /// Decoding begins at the oldest transaction that was open, which can be gigabytes back.
+    /// Decoding starts at the oldest transaction that was open, which can be gigabytes back.
     private static final int TIMEOUT_MS = 60_000;
 
-    /// Two readings can differ in how often they describe a table.
+    /// Two peeks at the same WAL can differ in their number of Relation messages.
     private static final int SPARE_MESSAGES = 16;
 
-    /// In pgoutput, Begin is `B`, a log position (8 bytes), the time of the commit (8) and the id (4). A logical
-    /// message outside a transaction begins with `M` and a zero, and has only its place to be known by.
+    /// In pgoutput, Begin is `B`, an LSN (8 bytes), the commit time (8) and the transaction id (4). A
+    /// non-transactional logical message starts with `M` and a zero byte, and is identified only by its LSN.
     private static final String PEEK = """
         SELECT count(*), bool_or(substr(data, 1, 1) = 'B' AND substr(data, 10, 12) = ?
             OR substr(data, 1, 2) = decode('4d00', 'hex') AND lsn = ?::pg_lsn)
@@ -40,8 +40,8 @@ record SlotHistory(Source source, SourceOffset position) {
 
     private record Peek(int messages, boolean hasPosition) {}
 
-    /// @param confirmedLsn how far the slot has been read
-    /// @param walEnd       where the log ends
+    /// @param confirmedLsn the slot's confirmed LSN
+    /// @param walEnd the LSN at which the WAL ends
     WalHistory find(long confirmedLsn, long walEnd) throws SQLException {
         if (position.isInSnapshot() || position.reach() < confirmedLsn) {
             return WalHistory.UNKNOWN;
@@ -58,7 +58,7 @@ record SlotHistory(Source source, SourceOffset position) {
             SourceDatabase.text(
                     connection, "SELECT set_config('statement_timeout', '%s', false)".formatted(TIMEOUT_MS));
             var committed = peek(connection, reach(), null);
-            // A position within a transaction belongs to the next one that commits.
+            // An offset within a transaction belongs to the next transaction that commits.
             return committed.hasPosition()
                             || peek(connection, null, committed.messages() + SPARE_MESSAGES)
                                     .hasPosition()

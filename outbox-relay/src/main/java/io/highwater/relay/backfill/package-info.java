@@ -1,4 +1,4 @@
-/// Asks the database what `continuity` needs to know, and fills a gap from the table.
+/// Queries the database state that `continuity` needs, and backfills gaps from the table.
 @NullMarked
 package io.highwater.relay.backfill;
 

@@ -2,11 +2,10 @@ package io.highwater.relay.continuity;
 
 import java.time.Instant;
 
-/// What one statement saw in the source's database.
+/// The state of the source's database, as seen by a single statement.
 ///
-/// @param publication   a digest of the catalog rows that decide which rows are streamed, with their versions: it never
-///                      returns to an earlier value, even if a change is undone. After a slash, the version of the
-///                      table's schema
+/// @param publication a digest of the versioned catalog rows that determine which rows are streamed, then a slash and
+///     the version of the table's schema. It never returns to an earlier value, even if a change is undone
 /// @param oldestOpenXid every transaction with a smaller id had ended
-/// @param walEnd        those that had committed did so before this position in the write-ahead log
+/// @param walEnd an LSN after the commits of all those transactions
 public record CatalogSnapshot(String publication, long oldestOpenXid, long walEnd, Instant at) {}

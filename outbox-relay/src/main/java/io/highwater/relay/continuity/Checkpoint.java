@@ -5,15 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// What is stored with an offset to prove that no row before it is missing. It is stored as further fields of the
-/// engine's position, so it is committed with the rows, and a standby or a relay on another cluster finds it.
+/// Proof that no row before an offset is missing. It is stored as extra fields of the engine's offset, so it is
+/// committed with the rows, and is visible to a standby or a relay on another cluster.
 ///
-/// @param publication  see [CatalogSnapshot#publication]; the position was reached under it
-/// @param table        the OID of the outbox table
-/// @param timeline     the database, its timeline and the start of its server, within which transaction ids can be
-///                     compared
-/// @param sentBelowXid the rows of all transactions with a smaller id are in the log, and others may be. Empty during a
-///                     snapshot that sends every row regardless
+/// @param publication the [CatalogSnapshot#publication] under which the offset was reached
+/// @param table the OID of the outbox table
+/// @param timeline the database, its timeline and its server's start time, within which transaction ids are comparable
+/// @param sentBelowXid the rows of all transactions with a smaller id are in Kafka, and others may be. Empty during a
+///     snapshot that sends every row unconditionally
 public record Checkpoint(String publication, long table, String timeline, OptionalLong sentBelowXid) {
     private static final String PUBLICATION = "hw_publication";
     private static final String SCHEMA = "hw_schema";
@@ -21,7 +20,7 @@ public record Checkpoint(String publication, long table, String timeline, Option
     private static final String TIMELINE = "hw_timeline";
     private static final String SENT_BELOW_XID = "hw_sent_below_xid";
 
-    /// Empty for a position without one.
+    /// Returns the checkpoint stored in an offset, or empty if it has none.
     static Optional<Checkpoint> in(Map<String, ?> position) {
         if (position.get(PUBLICATION) instanceof String publication
                 && position.get(TABLE) instanceof Number table
@@ -35,9 +34,9 @@ public record Checkpoint(String publication, long table, String timeline, Option
         return Optional.empty();
     }
 
-    /// The fields that are added to a position.
+    /// Returns the fields to add to an offset.
     public Map<String, Object> fields() {
-        // Stored apart, or an older relay would take the version of the schema for a changed digest.
+        // The schema version is a separate field, or an older relay would see a changed digest.
         var parts = publication.split("/", 2);
         var fields = new HashMap<String, Object>(Map.of(PUBLICATION, parts[0], TABLE, table, TIMELINE, timeline));
         if (parts.length > 1) {
@@ -47,7 +46,7 @@ public record Checkpoint(String publication, long table, String timeline, Option
         return fields;
     }
 
-    /// Whether the same rows are streamed. A position of an older relay does not have the version of the schema.
+    /// Whether the same rows are streamed. An offset written by an older relay lacks the schema version.
     boolean hasPublicationOf(Checkpoint now) {
         return now.publication.equals(publication) || now.publication.startsWith(publication + "/");
     }

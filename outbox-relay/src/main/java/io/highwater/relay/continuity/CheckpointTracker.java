@@ -5,9 +5,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Moves the checkpoint of one engine run forward. A look at the database proves nothing at first. But if the
-/// publication was unchanged then, and the stream has passed the end of the log that it saw, every transaction that had
-/// ended is in the stream so far.
+/// Advances the checkpoint of one engine run. A catalog snapshot proves nothing by itself. But if it shows an unchanged
+/// publication and the stream has passed its WAL end, every transaction that had ended by then has been streamed.
 ///
 /// Thread-safety: none; owned by the engine's thread.
 public final class CheckpointTracker {
@@ -19,7 +18,7 @@ public final class CheckpointTracker {
     private @Nullable Instant completeUpTo;
     private boolean drained;
 
-    /// @param first the look on which `start` was decided
+    /// @param first the catalog snapshot on which `start` was decided
     public CheckpointTracker(StartMode start, CatalogSnapshot first) {
         this.start = start;
         publication = first.publication();
@@ -27,8 +26,8 @@ public final class CheckpointTracker {
         awaited = first;
     }
 
-    /// Whether the events that were read before this look may be sent. After a change of the publication none may:
-    /// they could overtake a row that was left out.
+    /// Whether the events read before this snapshot may be sent. After a publication change none may, because they
+    /// could overtake a skipped row.
     public boolean admits(CatalogSnapshot snapshot) {
         if (!snapshot.publication().equals(publication)) {
             return false;
@@ -39,7 +38,7 @@ public final class CheckpointTracker {
         return true;
     }
 
-    /// What is proved once everything up to this position is in the log. Positions come in the order of the stream.
+    /// Returns the checkpoint that holds once everything up to this offset is in Kafka. Call in stream order.
     public Checkpoint at(SourceOffset position) {
         if (awaited != null && position.hasPassed(awaited.walEnd())) {
             if (start instanceof StartMode.Drain drain) {
@@ -54,7 +53,7 @@ public final class CheckpointTracker {
         return checkpoint;
     }
 
-    /// Every row that was committed before this time is at or before the last position.
+    /// Returns a time such that every row committed before it is at or before the last offset.
     public Optional<Instant> completeUpTo() {
         return Optional.ofNullable(completeUpTo);
     }

@@ -7,18 +7,18 @@ import java.util.stream.Stream;
 
 /// An offset of Debezium's PostgreSQL connector.
 public record SourceOffset(Map<String, ?> fields) {
-    /// Whether the snapshot has more rows after this position.
+    /// Whether the snapshot has more rows after this offset.
     public boolean isInSnapshot() {
         return fields.containsKey("snapshot") && !Boolean.TRUE.equals(fields.get("snapshot_completed"));
     }
 
-    /// Whether every transaction that committed before `lsn` is behind this position. The stream is in commit order,
+    /// Whether every transaction that committed before `lsn` precedes this offset. The stream is in commit order,
     /// and a transaction with a change at or after `lsn` committed after it.
     boolean hasPassed(long lsn) {
         return !isInSnapshot() && reach() >= lsn;
     }
 
-    /// The furthest place in the log that it names; 0 if none.
+    /// Returns the highest LSN in this offset, or 0 if it has none.
     public long reach() {
         return Stream.of("lsn", "lsn_proc", "lsn_commit")
                 .mapToLong(this::number)
@@ -26,12 +26,12 @@ public record SourceOffset(Map<String, ?> fields) {
                 .orElseThrow();
     }
 
-    /// The id of its transaction; 0 if it is in none.
+    /// Returns the transaction id, or 0 outside a transaction.
     public long xid() {
         return number("txId");
     }
 
-    /// When that transaction committed.
+    /// Returns the commit time of the offset's transaction.
     public Instant commitTime() {
         return Instant.EPOCH.plusNanos(number("ts_usec") * 1000);
     }
@@ -40,7 +40,7 @@ public record SourceOffset(Map<String, ?> fields) {
         return fields.get(name) instanceof Number number ? number.longValue() : 0;
     }
 
-    /// Empty for a position that a relay without checkpoints has stored.
+    /// Returns the offset's checkpoint, or empty if a relay without checkpoints stored the offset.
     public Optional<Checkpoint> checkpoint() {
         return Checkpoint.in(fields);
     }

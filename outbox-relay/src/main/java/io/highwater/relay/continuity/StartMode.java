@@ -3,26 +3,26 @@ package io.highwater.relay.continuity;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// How an engine must start so that no committed row is left out.
+/// The way in which an engine must start so that no committed row is missed.
 public sealed interface StartMode {
-    /// What the positions of this run prove at first.
+    /// Returns the run's initial checkpoint.
     Checkpoint checkpoint();
 
-    /// The slot holds every row after the position.
+    /// Resumes streaming, because the slot retains every row after the offset.
     record Resume(Checkpoint checkpoint) implements StartMode {}
 
-    /// The table is another one, and only the slot still has the last rows of the old one. They are sent first.
+    /// First sends the last rows of a replaced table, which only the slot still has.
     ///
-    /// @param drained what is proved once they are; the start after that is a [Backfill]
+    /// @param drained the checkpoint once they are sent; the next start is a [Backfill]
     record Drain(Checkpoint checkpoint, Checkpoint drained) implements StartMode {}
 
-    /// Every row of the table is sent, and a new slot takes over from there.
+    /// Sends every row of the table, then streams from a new slot.
     record Snapshot(Checkpoint checkpoint) implements StartMode {}
 
-    /// Rows may be missing from the stream. They are read from the table, and a new slot takes over from there.
+    /// Reads the rows that may be missing from the table, then streams from a new slot.
     record Backfill(Checkpoint checkpoint, Gap gap) implements StartMode {}
 
-    /// Why rows may be missing.
+    /// The reason why rows may be missing.
     enum Gap {
         SLOT_GONE("the replication slot is gone"),
         SLOT_AHEAD("the replication slot is ahead of the relay's position"),
@@ -42,16 +42,16 @@ public sealed interface StartMode {
         }
     }
 
-    /// The decision where the history is unknown.
+    /// Decides the start mode when the WAL history is unknown.
     static StartMode decide(
             Optional<SourceOffset> stored, Checkpoint now, OptionalLong confirmedLsn, boolean canDrain) {
         return decide(stored, now, confirmedLsn, WalHistory.UNKNOWN, canDrain);
     }
 
-    /// @param stored       where the last engine stopped
-    /// @param now          the database as it is; as its `sentBelowXid`, the id of the next transaction
-    /// @param confirmedLsn how far the slot has been read; empty if there is none
-    /// @param canDrain     false if the slot is known to fail before its end
+    /// @param stored the offset at which the last engine stopped
+    /// @param now the database's current state, with the next transaction id as its `sentBelowXid`
+    /// @param confirmedLsn the slot's confirmed LSN; empty if there is no slot
+    /// @param canDrain false if reading the slot is known to fail before its end
     static StartMode decide(
             Optional<SourceOffset> stored,
             Checkpoint now,
@@ -59,7 +59,7 @@ public sealed interface StartMode {
             WalHistory history,
             boolean canDrain) {
         if (stored.isEmpty()) {
-            // A backfill can finish a first snapshot. It would take the rows of a repeated one for sent.
+            // A backfill can finish a first snapshot, but would skip the rows of a resnapshot as already sent.
             return new Snapshot(now.sentBelow(confirmedLsn.isEmpty() ? OptionalLong.of(0) : OptionalLong.empty()));
         }
         var position = stored.get();
@@ -89,12 +89,12 @@ public sealed interface StartMode {
                 : new Backfill(next, Gap.PUBLICATION_CHANGED);
     }
 
-    /// A server that was started anew may have been restored.
+    /// Whether the WAL history is unchanged. Without proof, a restarted server counts as possibly restored.
     private static boolean isSameHistory(Checkpoint before, Checkpoint now, WalHistory history) {
         return history == WalHistory.UNKNOWN ? before.timeline().equals(now.timeline()) : history == WalHistory.SHARED;
     }
 
-    /// An id says nothing about another table or history. And a row keeps only 32 bits of its transaction's id.
+    /// Returns the bound, or 0 for another table or history, or if it is too old for a row's 32-bit transaction id.
     private static long stillSentBelow(Checkpoint before, Checkpoint now, WalHistory history) {
         var xid = before.sentBelowXid().orElse(0);
         var age = now.sentBelowXid().orElse(0) - xid;

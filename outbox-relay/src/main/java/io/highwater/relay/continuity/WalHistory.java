@@ -1,12 +1,12 @@
 package io.highwater.relay.continuity;
 
-/// Whether the database's write-ahead log is the one in which a position was reached. A restored server gives the
-/// same log positions and transaction ids to other changes, so numbers do not tell.
+/// Whether the database's WAL is the one in which an offset was reached. A restored server reuses LSNs and transaction
+/// ids for other changes, so the numbers alone prove nothing.
 public enum WalHistory {
-    /// It is, up to the position.
+    /// The WAL is the same up to the offset.
     SHARED,
-    /// It is not.
+    /// The WAL diverged before the offset.
     FORKED,
-    /// The log of that time cannot be read.
+    /// The WAL at the offset cannot be read.
     UNKNOWN
 }

@@ -1,5 +1,5 @@
-/// Whether the stream of a source holds every committed row, and how a gap is filled. Pure: the source's shell asks the
-/// database and acts.
+/// Decides whether a source's stream contains every committed row, and how to fill a gap. Free of I/O: the caller
+/// queries the database and acts on the decision.
 @NullMarked
 package io.highwater.relay.continuity;
 

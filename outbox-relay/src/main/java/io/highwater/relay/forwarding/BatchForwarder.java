@@ -24,15 +24,13 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the batches of one engine run: every row of a batch at once, then waits for the
-/// acknowledgements in the rows' order, and only then lets the position move on. At least once: a crash
-/// in between repeats a batch.
+/// Forwards the batches of one engine run at least once. Sends all rows of a batch, awaits the acknowledgements in row
+/// order, and only then commits the offset. A crash in between repeats a batch.
 ///
-/// Order per key survives a broker's absence: the producer itself never gives a record up
-/// (`delivery.timeout.ms` is endless), and a record that did not get into the producer is tried again
-/// before the next one is touched.
+/// Order per key survives a broker outage: the producer never expires a record (`delivery.timeout.ms` is unlimited),
+/// and a record that the producer did not accept is retried before the next one is sent.
 ///
-/// Thread-safety: {@link #handleBatch} runs on the engine's thread, {@link #stop} on any.
+/// Thread-safety: {@link #handleBatch} runs on the engine's thread, {@link #stop} on any thread.
 public final class BatchForwarder implements Forwarder {
     private static final Duration ANSWER_EXPECTED_WITHIN = Duration.ofSeconds(5);
 
@@ -43,7 +41,7 @@ public final class BatchForwarder implements Forwarder {
     private final ForwardingTimeouts timeouts;
     private final OutboxEventRouter router;
 
-    /// Each has taken a record without a key in this run.
+    /// The topics that have accepted a record without a key during this run.
     private final Set<String> topicsThatNeedNoKey = new HashSet<>();
 
     public BatchForwarder(
@@ -87,7 +85,7 @@ public final class BatchForwarder implements Forwarder {
         listener.settled();
     }
 
-    /// A compacted topic refuses a record without a key, and with it the other records of the producer's batch.
+    /// Whether to send a record alone. A compacted topic rejects a keyless record along with its producer batch.
     private boolean mustGoAlone(RoutingResult mapping) {
         return mapping instanceof RoutingResult.Forward(var _, var record)
                 && record.key() == null
@@ -120,10 +118,10 @@ public final class BatchForwarder implements Forwarder {
         }
     }
 
-    /// A row on its way.
+    /// A row that awaits its acknowledgement.
     private record PendingSend(OutboxRow row, Future<RecordMetadata> acknowledgement) {}
 
-    /// Empty for what is not sent.
+    /// Starts sending a row. Returns empty for a skipped or quarantined event.
     private Optional<PendingSend> start(RoutingResult mapping) throws InterruptedException {
         return switch (mapping) {
             case RoutingResult.Forward(var row, var record) -> Optional.of(new PendingSend(row, enqueue(record)));
@@ -135,8 +133,8 @@ public final class BatchForwarder implements Forwarder {
         };
     }
 
-    /// Hands a record to the producer, and waits until it has really taken it: without metadata of the
-    /// topic, or with its buffer full, it gives the record back with a time-out.
+    /// Passes a record to the producer, and retries while `send` times out because the topic's metadata is missing
+    /// or the buffer is full.
     private Future<RecordMetadata> enqueue(ProducerRecord<byte[], byte[]> record) throws InterruptedException {
         while (topics.contains(record.topic())) {
             topics.stopIfAsked();
@@ -181,7 +179,7 @@ public final class BatchForwarder implements Forwarder {
         RowLogger.forwarded(row, metadata);
     }
 
-    /// Waits as long as it takes, within the broker's timeout; a stop ends the wait.
+    /// Waits for an acknowledgement until the broker timeout expires or the forwarder is stopped.
     private RecordMetadata await(String topic, Future<RecordMetadata> acknowledgement)
             throws InterruptedException, ExecutionException {
         var waitedSince = Instant.now();
@@ -227,7 +225,7 @@ public final class BatchForwarder implements Forwarder {
         }
     }
 
-    /// Marks a record whose topic was missing.
+    /// Signals that a record's topic does not exist.
     private static final class MissingTopic extends Exception {
         private MissingTopic(String topic) {
             super("topic %s does not exist".formatted(topic));

@@ -3,31 +3,31 @@ package io.highwater.relay.forwarding;
 import io.highwater.router.internal.OutboxRow;
 import java.time.Instant;
 
-/// Is told what happened to the rows of one source. Called on the engine's thread.
+/// Receives the forwarding events of one source, on the engine's thread.
 public interface ForwardingListener {
-    /// The broker has acknowledged a row that was written at `created`.
+    /// Called when the broker has acknowledged a row that was written at `created`.
     void sent(Instant created);
 
-    /// The same, with the whole row.
+    /// Called when the broker has acknowledged the row.
     default void sent(OutboxRow row) {
         sent(row.created());
     }
 
-    /// A row was quarantined.
+    /// Called when a row has been quarantined.
     void quarantined(QuarantineCause.Reason reason);
 
-    /// A batch was read whose oldest row was written at `oldest`; {@link #settled} ends it.
+    /// Called when a batch was read whose oldest row was written at `oldest`; {@link #settled} follows.
     void pending(Instant oldest);
 
-    /// Everything that was read is acknowledged, and the position is on its way to disk.
+    /// Called when all rows read so far are acknowledged. The offset may not be on disk yet.
     void settled();
 
-    /// The batch in flight waits for the broker. Told again and again while it does.
+    /// Called repeatedly while the batch in flight waits for the broker.
     void waits(String reason);
 
-    /// The batch in flight waits for a topic to be created. Told again and again while it does.
+    /// Called repeatedly while the batch in flight waits for a topic to be created.
     void waitsForTopic(String topic);
 
-    /// The broker has taken a record.
+    /// Called when the broker has accepted a record, which ends any wait.
     void resumes();
 }

@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The topics that were seen to be there. Each is asked for before it is first sent to: a producer's own question would
-/// make the broker create the topic with its default number of partitions, ahead of the service that knows how many
-/// there should be. A topic that is not sent to for some minutes is forgotten, and asked for again.
+/// Caches the topics that are known to exist. Each is looked up before the first send, because a producer's metadata
+/// request would auto-create it with the default partition count before its owning service does. A topic that is idle
+/// for some minutes is evicted, and looked up again.
 ///
-/// Thread-safety: none but for {@link #stop}; owned by the engine's thread.
+/// Thread-safety: owned by the engine's thread; only {@link #stop} is thread-safe.
 final class KnownTopics {
     /// Less than the time after which a producer forgets an idle topic (`metadata.max.idle.ms`, 5 minutes).
     private static final Duration IDLE_LIMIT = Duration.ofMinutes(4);
@@ -23,10 +23,9 @@ final class KnownTopics {
     private final ForwardingListener listener;
     private final ForwardingTimeouts timeouts;
     private final LongSupplier clock;
-    /// When each topic was last sent to, in nanoseconds; the longest idle one is first.
+    /// The time of the last send to each topic, in nanoseconds, least recently used first.
     private final Map<String, Long> known = new LinkedHashMap<>(16, 0.75f, true);
-    /// Topics that did not appear in time. One missing topic holds up the rows behind it once, and not for each of its
-    /// rows.
+    /// Topics that did not appear in time. A missing topic delays later rows only once, not for each of its rows.
     private final Set<String> missing = new HashSet<>();
     private volatile boolean stopped;
 
@@ -34,7 +33,7 @@ final class KnownTopics {
         this(topics, listener, timeouts, System::nanoTime);
     }
 
-    /// @param clock in nanoseconds, as [System#nanoTime]
+    /// @param clock a nanosecond clock, like [System#nanoTime]
     KnownTopics(TopicLookup topics, ForwardingListener listener, ForwardingTimeouts timeouts, LongSupplier clock) {
         this.topics = topics;
         this.listener = listener;
@@ -42,7 +41,8 @@ final class KnownTopics {
         this.clock = clock;
     }
 
-    /// Waits for an absent broker for ever, and for a missing topic within its timeout, once.
+    /// Whether the topic exists. Waits indefinitely for the broker, and once, up to the timeout, for a missing
+    /// topic.
     boolean contains(String topic) throws InterruptedException {
         forgetIdle();
         if (!known.containsKey(topic) && !appears(topic)) {
@@ -95,15 +95,15 @@ final class KnownTopics {
         missing.add(topic);
     }
 
-    /// Ends the run if a topic is gone whose records are with the producer: it would keep them for ever. The next run
-    /// asks for the topic before it sends.
+    /// Fails the run if the topic was deleted, because the producer would retry its records forever. The next run
+    /// looks the topic up before sending.
     void failIfDeleted(String topic) {
         if (topics.lookUp(topic) == TopicLookup.Presence.ABSENT) {
             throw new ForwardingFailedException("topic %s was deleted".formatted(topic));
         }
     }
 
-    /// It may have been deleted.
+    /// Evicts a topic that may have been deleted.
     void forget(String topic) {
         known.remove(topic);
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/// Makes the last record of each transaction.
+/// Creates the offset record that ends each transaction.
 public interface OffsetRecordFactory {
-    /// The record which says that everything up to an event was sent.
+    /// Returns the record that marks everything up to the event as sent.
     ///
-    /// @param sent the other records of the transaction that are on their way, so the producer knows their topics
+    /// @param sent the transaction's other records in flight, for whose topics the producer has metadata
     ProducerRecord<byte[], byte[]> after(SourceRecord event, List<ProducerRecord<byte[], byte[]>> sent);
 }

@@ -8,18 +8,17 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/// Decides whether a change event of an outbox table is sent, skipped or quarantined. Whatever stands in the row, the
-/// answer is never an exception.
+/// Decides whether a change event of an outbox table is sent, skipped or quarantined. Never throws, whatever the row
+/// contains.
 public final class OutboxEventRouter {
     private final ChangeEventReader events = new ChangeEventReader();
     private final Predicate<OutboxRow> isSent;
 
-    /// @param isSent whether a row that a snapshot has read is in its topic already
+    /// @param isSent tests whether a row from a snapshot is already in its topic
     public OutboxEventRouter(Predicate<OutboxRow> isSent) {
         this.isSent = isSent;
     }
 
-    /// Decides what becomes of one change event.
     public RoutingResult route(SourceRecord event) {
         var mapping = events.insertedRow(event).map(OutboxEventRouter::route).orElseGet(RoutingResult.Skip::new);
         return mapping instanceof RoutingResult.Forward(var row, var _)
@@ -29,9 +28,9 @@ public final class OutboxEventRouter {
                 : mapping;
     }
 
-    /// Decides whether a row can be sent: the answer is never [RoutingResult.Skip].
+    /// Decides whether a row can be sent. Never returns [RoutingResult.Skip].
     ///
-    /// @param columns those that hold text, by name
+    /// @param columns the row's text columns by name
     public static RoutingResult route(Map<String, String> columns) {
         return route(RawRow.of(columns));
     }

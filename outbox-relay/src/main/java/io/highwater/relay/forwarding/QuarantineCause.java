@@ -8,30 +8,30 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 
-/// Why a row cannot be sent, now or ever.
+/// The reason why a row is quarantined instead of sent.
 ///
-/// @param detail  for the operator, to decide what happens to the row
-/// @param columns the row's columns as far as they could be read, by column name
+/// @param detail an explanation that helps the operator decide about the row
+/// @param columns the row's readable columns by name
 public record QuarantineCause(Reason reason, String detail, Map<String, String> columns) {
     public QuarantineCause {
         columns = Map.copyOf(columns);
     }
 
-    /// The reasons, as they stand in the quarantine record's header and in the metric's tag.
+    /// The reason codes, as used in the quarantine record's header and in the metric's tag.
     public enum Reason {
-        /// A column is missing, empty or not of the agreed shape.
+        /// A column is missing, empty or in the wrong format.
         MALFORMED_ROW,
-        /// Not a legal topic name, or one of the broker's internal topics.
+        /// The topic name is illegal, or is that of an internal topic.
         INVALID_TOPIC,
-        /// The broker is there and the topic was missing for longer than `highwater.relay.topic-patience`.
+        /// The broker is reachable, but the topic was missing for longer than `highwater.relay.topic-patience`.
         UNKNOWN_TOPIC,
-        /// Larger than the producer or the topic allows.
+        /// The record is larger than the producer or the topic allows.
         TOO_LARGE,
-        /// The broker refused the record with an error that is not retriable.
+        /// The broker rejected the record with a non-retriable error.
         REFUSED_BY_BROKER
     }
 
-    /// The reason if `failure` is about the record itself; empty if the same record may succeed later.
+    /// Returns the reason if the record itself caused `failure`, or empty if the same record may succeed later.
     public static Optional<Reason> reasonOf(Throwable failure) {
         return switch (failure) {
             case RecordTooLargeException _, RecordBatchTooLargeException _ -> Optional.of(Reason.TOO_LARGE);

@@ -12,12 +12,12 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/// The records of the quarantine topic: the row as far as it could be read, and why it was refused.
+/// Builds and parses the records of the quarantine topic, which hold a row's readable columns and why it was rejected.
 ///
 /// Headers: `hw_reason`, `hw_detail`, `hw_relay_source`, `hw_payload_bytes`, `hw_payload_truncated` and
-/// `hw_columns_truncated` (only when cut), and every other column as `hw_column_<name>`. The value is the payload. That
-/// of a binary row is decoded, so that the largest fits, and `hw_payload_decoded` says so. The row itself stays in its
-/// table until its partition is dropped.
+/// `hw_columns_truncated` (only when truncated), and every other column as `hw_column_<name>`. The value is the
+/// payload. A binary payload is Base64-decoded so that the largest one fits, and is marked by `hw_payload_decoded`. The
+/// row itself stays in its table until its partition is dropped.
 public final class QuarantineRecords {
     public static final String REASON = "hw_reason";
     public static final String DETAIL = "hw_detail";
@@ -28,16 +28,16 @@ public final class QuarantineRecords {
     private static final String PAYLOAD_TRUNCATED = "hw_payload_truncated";
     private static final String COLUMNS_TRUNCATED = "hw_columns_truncated";
 
-    /// What the outbox table allows. With the headers it stays below the default `max.request.size`, so that a row that
-    /// was too large is not too large once more.
+    /// The outbox table's payload limit. With the headers it stays below the default `max.request.size`, so an
+    /// oversized row still fits into the quarantine.
     private static final int MAX_PAYLOAD_BYTES = 900_000;
 
-    /// With the headers, this fits into any topic that takes 16 KiB.
+    /// With the headers, an excerpt fits into any topic that accepts 16 KiB.
     private static final int EXCERPT_BYTES = 1024;
 
     private static final int MAX_HEADER_BYTES = 1024;
 
-    /// What the outbox library allows in the column `headers`.
+    /// The outbox library's limit for the `headers` column.
     private static final int MAX_OWN_HEADERS_BYTES = 32_768;
 
     private final String topic;
@@ -49,13 +49,13 @@ public final class QuarantineRecords {
         this.source = source;
     }
 
-    /// The record that tells of `refusal`, keyed by the row's id.
+    /// Returns the quarantine record for `refusal`, keyed by the row's id.
     public ProducerRecord<byte[], byte[]> record(QuarantineCause refusal) {
         return record(refusal, MAX_PAYLOAD_BYTES);
     }
 
-    /// What takes the place of a record that the quarantine has refused: the same with only the start of the payload
-    /// and of the headers. Empty if that is no smaller.
+    /// Returns a replacement with truncated payload and headers for a record that the quarantine topic rejected, or
+    /// empty if it would be no smaller.
     Optional<ProducerRecord<byte[], byte[]>> excerpt(QuarantineCause refusal, ProducerRecord<byte[], byte[]> refused) {
         var own = refused.headers().lastHeader(COLUMN + "headers");
         var longest = Math.max(refused.value().length, own == null ? 0 : own.value().length);
@@ -84,7 +84,7 @@ public final class QuarantineRecords {
         return record;
     }
 
-    /// The columns of the row in a record of the quarantine; empty if one of them was cut.
+    /// Returns the row's columns from a quarantine record, or empty if any was truncated.
     public static Optional<Map<String, String>> wholeColumns(ConsumerRecord<byte[], byte[]> record) {
         var headers = record.headers();
         return headers.lastHeader(PAYLOAD_TRUNCATED) == null && headers.lastHeader(COLUMNS_TRUNCATED) == null
@@ -92,7 +92,7 @@ public final class QuarantineRecords {
                 : Optional.empty();
     }
 
-    /// The columns of the row in a record of the quarantine, as far as it has them.
+    /// Returns the row's columns from a quarantine record, possibly truncated.
     public static Map<String, String> columns(ConsumerRecord<byte[], byte[]> record) {
         var columns = new HashMap<String, String>();
         for (var header : record.headers()) {
@@ -120,7 +120,7 @@ public final class QuarantineRecords {
         record.headers().add(name, cut(value.getBytes(UTF_8), MAX_HEADER_BYTES));
     }
 
-    /// The first bytes, ending with a whole character, so that what is left is still UTF-8.
+    /// Truncates at a character boundary, so that the result is still valid UTF-8.
     private static byte[] cut(byte[] text, int maxBytes) {
         if (text.length <= maxBytes) {
             return text;

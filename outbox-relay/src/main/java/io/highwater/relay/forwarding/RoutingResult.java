@@ -3,15 +3,15 @@ package io.highwater.relay.forwarding;
 import io.highwater.router.internal.OutboxRow;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/// What becomes of one change event.
+/// The routing decision for one change event.
 public sealed interface RoutingResult {
-    /// An outbox row that can be sent as it is.
+    /// An outbox row that can be sent.
     record Forward(OutboxRow row, ProducerRecord<byte[], byte[]> record) implements RoutingResult {}
 
-    /// An outbox row that can never be sent as it is.
+    /// An invalid outbox row, which must be quarantined.
     record Refuse(QuarantineCause refusal) implements RoutingResult {}
 
-    /// Not an inserted row: a heartbeat, a logical message, an update or delete by hand. Or a row that
-    /// a backfill has found in its topic.
+    /// An event to ignore: a heartbeat, a logical message, a manual update or delete, or a backfilled row that is
+    /// already in its topic.
     record Skip() implements RoutingResult {}
 }

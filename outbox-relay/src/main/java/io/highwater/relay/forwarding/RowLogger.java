@@ -6,7 +6,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs what becomes of a single row.
+/// Logs the outcome for individual rows.
 final class RowLogger {
     private static final Logger LOG = LoggerFactory.getLogger(RowLogger.class);
 
@@ -39,7 +39,7 @@ final class RowLogger {
                         refusal.detail());
     }
 
-    /// One row must not hold up all others.
+    /// Logs a row that is skipped because it cannot be quarantined either. One row must not block all others.
     static void left(QuarantineCause refusal, String cause) {
         LOG.atError()
                 .addKeyValue("id", refusal.columns().get("id"))

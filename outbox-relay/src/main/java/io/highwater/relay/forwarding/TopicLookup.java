@@ -1,21 +1,21 @@
 package io.highwater.relay.forwarding;
 
-/// Asks the broker whether a topic exists, when a producer cannot tell "no such topic" from "no broker".
+/// Checks whether a topic exists, because a producer cannot distinguish a missing topic from an unreachable broker.
 @FunctionalInterface
 public interface TopicLookup {
-    /// Blocks for a few seconds at most.
+    /// Looks up the topic, blocking for a few seconds at most.
     Presence lookUp(String topic);
 
-    /// Why the last answer was [Presence#UNREACHABLE], for the person on call.
+    /// Returns the operator-facing reason for the last [Presence#UNREACHABLE].
     default String problem() {
         return "the broker does not answer";
     }
 
-    /// What the broker says.
+    /// The result of a lookup.
     enum Presence {
         PRESENT,
         ABSENT,
-        /// No broker answered.
+        /// No broker responded.
         UNREACHABLE
     }
 }

@@ -19,14 +19,14 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/// Sends the batches of one engine run, each in one transaction with the position behind it: exactly once, for
-/// consumers that read committed records.
+/// Forwards the batches of one engine run exactly once, as seen by `read_committed` consumers. Each batch is sent in
+/// one transaction with its offset.
 ///
-/// A row that the cluster refuses spoils its transaction, and the client blames all rows in it. So the batch is halved
-/// until the row is alone, and its quarantine record takes its place. Every other failure ends the run, a fence by
-/// another relay included: the next run learns from the cluster what became of the transaction.
+/// A rejected row aborts its transaction, and the client fails all rows in it. The batch is therefore bisected until
+/// the row is alone, and its quarantine record is sent instead. Any other failure, including being fenced by another
+/// relay, ends the run, and the next run reads the transaction's outcome from the cluster.
 ///
-/// Thread-safety: {@link #handleBatch} runs on the engine's thread, {@link #stop} on any.
+/// Thread-safety: {@link #handleBatch} runs on the engine's thread, {@link #stop} on any thread.
 public final class TransactionalForwarder implements Forwarder {
     private static final int FLUSH_WAIT_SECONDS = 5;
 
@@ -38,7 +38,7 @@ public final class TransactionalForwarder implements Forwarder {
     private final ForwardingTimeouts timeouts;
     private final OutboxEventRouter router;
 
-    /// @param producer its transactions are initialized
+    /// @param producer a producer on which `initTransactions` has been called
     public TransactionalForwarder(
             Producer<byte[], byte[]> producer,
             OffsetRecordFactory positions,
@@ -78,7 +78,7 @@ public final class TransactionalForwarder implements Forwarder {
         listener.settled();
     }
 
-    /// What is sent for one event.
+    /// The record, if any, to send for one event.
     private sealed interface Entry {
         SourceRecord event();
 
@@ -87,11 +87,11 @@ public final class TransactionalForwarder implements Forwarder {
         record Refused(SourceRecord event, QuarantineCause refusal, ProducerRecord<byte[], byte[]> record)
                 implements Entry {}
 
-        /// Only the position moves on.
+        /// An event that only advances the offset.
         record Nothing(SourceRecord event) implements Entry {}
     }
 
-    /// Waits for topics here, while no transaction is open that could time out.
+    /// Routes an event. Waits for its topic here, while no transaction is open that could time out.
     private Entry pack(SourceRecord event) throws InterruptedException {
         return switch (router.route(event)) {
             case RoutingResult.Forward(var row, var record) -> {
@@ -170,13 +170,13 @@ public final class TransactionalForwarder implements Forwarder {
         }
     }
 
-    /// A commit that was not answered is asked for again, which changes nothing if it was done.
+    /// Commits the transaction. A commit that times out is retried, which is idempotent.
     ///
-    /// The flush comes first because the client's sender looks for unsent records before it takes its lock. If it
-    /// is held up there, the commit overtakes the last records, and rows are committed without their position.
+    /// Flushes first, because the client's sender thread checks for unsent records before it acquires its lock. If
+    /// it is delayed there, the commit overtakes the last records, and rows are committed without their offset.
     private void commit(List<Entry> entries) throws InterruptedException {
         var flushed = new CountDownLatch(1);
-        // A flush has no time limit of its own. It ends at the latest when the run closes the producer.
+        // A flush has no timeout. At the latest, it ends when the run closes the producer.
         Thread.startVirtualThread(() -> {
             try {
                 producer.flush();
@@ -213,7 +213,7 @@ public final class TransactionalForwarder implements Forwarder {
         });
     }
 
-    /// What the cluster or the client has against a record of the transaction, somewhere down the chain of causes.
+    /// Returns the first exception in the cause chain by which the cluster or the client rejects a record.
     private static Optional<Throwable> refusalIn(KafkaException failure) {
         return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .filter(cause -> QuarantineCause.reasonOf(cause).isPresent())

@@ -1,4 +1,4 @@
-/// From a change event to an acknowledged record: mapping, sending, quarantine. Knows nothing of how an engine is run.
+/// Routes, sends and quarantines change events, independently of how the engine is run.
 @NullMarked
 package io.highwater.relay.forwarding;
 

@@ -2,8 +2,8 @@ package io.highwater.relay.lease;
 
 import java.time.Instant;
 
-/// The last writer of a position under the name of a source. A name has one transactional id and one position in a
-/// cluster, so two owners would fence each other for ever.
+/// The last writer of an offset under a source name. A name has one transactional id and one offset per cluster, so two
+/// owners would fence each other forever.
 ///
-/// @param at when, by the clock of that relay. One that runs stores a position with every heartbeat
+/// @param at the time of the write, by the writer's clock. A running relay stores an offset with every heartbeat
 public record Claim(SourceIdentity owner, Instant at) {}

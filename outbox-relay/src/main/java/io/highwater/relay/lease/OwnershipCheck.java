@@ -9,34 +9,35 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether a relay may use the name of a source, given the [Claim] in the cluster. Pure.
+/// Decides whether a relay may use a source name, given the [Claim] in the cluster. Performs no I/O.
 ///
-/// A claim for another start of the same data is from before a restart, or from a copy that runs beside this
-/// server. The first falls silent. The second is renewed, and then stands for good: its relay may pause without
+/// A claim for the same database with another server start time either predates a restart or comes from a running copy
+/// of the server. The former expires. The latter is renewed and then becomes permanent, so its relay can pause without
 /// losing the name.
 ///
 /// Thread-safety: none; owned by the source's loop.
 public final class OwnershipCheck {
     private static final Duration LATEST_HEARTBEAT = Duration.ofSeconds(10);
 
-    /// A relay whose server has stopped can still finish a batch.
+    /// Grace period in which a relay whose server has stopped can still finish a batch.
     private static final Duration LAST_BATCH = Duration.ofSeconds(3);
 
     private final Duration silence;
     private @Nullable Doubt doubt;
 
-    /// @param since when a claim first stood in the way, by the later clock. It outlasts a restart of either server
+    /// @param since when the conflict was first seen, by the later clock; kept across a restart of either server
     private record Doubt(SourceIdentity holder, SourceIdentity wanted, Instant since) {}
 
-    /// @param heartbeatInterval how often an idle relay stores its position
+    /// @param heartbeatInterval how often an idle relay stores its offset
     public OwnershipCheck(Duration heartbeatInterval) {
         silence = heartbeatInterval.plus(LATEST_HEARTBEAT);
     }
 
-    /// Empty if the relay may go on.
+    /// Returns the reason to wait, or empty if the relay may use the name.
     ///
-    /// @param wanted   what it holds the lease for
-    /// @param previous what it has read before, by its own file. It may follow its database to another server
+    /// @param wanted the identity for which this relay holds the lease
+    /// @param previous the identity in this relay's offset file, which lets it follow its database to another
+    ///     server
     public Optional<WaitReason> objection(
             Claim claim, SourceIdentity wanted, Optional<SourceIdentity> previous, Instant now) {
         if (claim.owner().equals(wanted) || previous.equals(Optional.of(claim.owner()))) {

@@ -13,16 +13,16 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The right to read one slot, and to drop and create it: an advisory lock of a session. The slot itself is no
-/// lease, because it is free during a snapshot and between two engines.
+/// The exclusive right to read, drop and create one replication slot, held as a session-level advisory lock. The slot
+/// itself cannot serve as the lock, because it is inactive during a snapshot and between two engines.
 ///
 /// Thread-safety: any thread.
 public final class SlotLease implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SlotLease.class);
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(10);
 
-    /// Ends the session of a relay that is frozen or cut off. Before version 14, PostgreSQL notices only the
-    /// latter.
+    /// Timeouts that end the session of a frozen or disconnected relay. Before version 14, PostgreSQL detects only
+    /// a disconnection.
     private static final String EXPIRE = """
         SELECT set_config(name, wanted, false) FROM pg_settings JOIN (VALUES ('idle_session_timeout', '30s'),
             ('tcp_keepalives_idle', '15'), ('tcp_keepalives_interval', '5'), ('tcp_keepalives_count', '3'))
@@ -40,7 +40,7 @@ public final class SlotLease implements AutoCloseable {
                 Thread.ofPlatform().daemon().name("lease-" + owner.slot()).unstarted(this::keepRenewing);
     }
 
-    /// Does not wait for another holder.
+    /// Acquires the lease without waiting.
     ///
     /// @throws SourceNotReadyException if another relay holds it
     public static SlotLease acquire(Source source) throws SQLException, SourceNotReadyException {
@@ -69,17 +69,18 @@ public final class SlotLease implements AutoCloseable {
             """.formatted(slot)));
     }
 
-    /// A statement that succeeds here has run under the lease. It is closed with the lease.
+    /// Returns the lock's session, which is closed with the lease. A statement that succeeds in it ran under the
+    /// lease.
     public Connection session() {
         return session;
     }
 
-    /// What the lease is for.
+    /// Returns the identity of the leased database and slot.
     public SourceIdentity owner() {
         return owner;
     }
 
-    /// False if the lease is lost, which is final. Blocks for a few seconds at most.
+    /// Renews the lease, or returns false if it is permanently lost. Blocks for a few seconds at most.
     public boolean renew() {
         try {
             SourceDatabase.text(session, "SELECT 1");

@@ -1,17 +1,17 @@
 package io.highwater.relay.lease;
 
-/// Identifies what is read under the name of a source.
+/// Identifies the server, database and slot that are read under a source name.
 ///
-/// @param server  PostgreSQL's system identifier, which every physical copy keeps
-/// @param started when that server was started; it tells two copies apart
+/// @param server PostgreSQL's system identifier, which every physical copy retains
+/// @param started the server's start time, which distinguishes two copies
 public record SourceIdentity(String server, String started, String slot, String database) {
-    /// @param text as [#text] gives it
+    /// @param text the format of [#text]
     public static SourceIdentity parse(String text) {
         var parts = text.split(" ", 4);
         return new SourceIdentity(parts[0], parts[1], parts[2], parts[3]);
     }
 
-    /// The stored form.
+    /// Returns the serialized form.
     public String text() {
         return String.join(" ", server, started, slot, database);
     }

@@ -1,5 +1,5 @@
-/// Which relay may read a source. A lock in the database decides among the relays of one database, and a claim in
-/// the cluster among those that give different databases one name.
+/// Decides which relay may read a source. An advisory lock arbitrates between the relays of one database, and a claim
+/// in the cluster between relays that use one source name for different databases.
 @NullMarked
 package io.highwater.relay.lease;
 

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stores the engine's offset in an {@link OffsetFile}. Made by the engine through reflection, hence public with a
-/// constructor without arguments.
+/// Stores the engine's offset in an {@link OffsetFile}. Public and with a no-argument constructor, because the engine
+/// instantiates it by reflection.
 public final class DurableOffsetBackingStore extends MemoryOffsetBackingStore {
     private static final Logger LOG = LoggerFactory.getLogger(DurableOffsetBackingStore.class);
 
-    /// The engine's setting that names the file.
+    /// The engine property that holds the file's path.
     public static final String FILE = "highwater.offsets.file";
 
     private @Nullable OffsetFile file;
@@ -40,8 +40,8 @@ public final class DurableOffsetBackingStore extends MemoryOffsetBackingStore {
         data = file().read().orElseGet(HashMap::new);
     }
 
-    /// Answers before the file is written, so that no row waits for the disk. {@link #get} is answered after it, in
-    /// its turn, with what the file says: the database is never told of a position that a crash could take back.
+    /// Returns before the file is written, so that no row waits for the disk. {@link #get} is queued behind the
+    /// write and returns only persisted offsets, so PostgreSQL never gets a confirmed LSN that a crash could lose.
     @Override
     public Future<Void> set(Map<ByteBuffer, ByteBuffer> values, Callback<Void> callback) {
         var _ = executor.submit(() -> {
@@ -80,7 +80,7 @@ public final class DurableOffsetBackingStore extends MemoryOffsetBackingStore {
         return Objects.requireNonNull(file, "not configured");
     }
 
-    /// Asked only by a Connect worker's REST API, which an embedded engine does not have.
+    /// Returns nothing. Only a Connect worker's REST API calls this, and an embedded engine has none.
     @Override
     public Set<Map<String, Object>> connectorPartitions(String connector) {
         return Set.of();

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The position of one source in one small file, which is either the old one or the new one: written beside, forced to
-/// disk, then renamed. A line is `base64(key) base64(value)`; the engine's are JSON inside.
+/// Stores one source's offset in a small file that is replaced atomically: written to a sibling, synced, then renamed.
+/// Each line is `base64(key) base64(value)`, and the engine's keys and values are JSON.
 ///
 /// Thread-safety: one writer at a time.
 public record OffsetFile(Path path) {
@@ -32,8 +32,8 @@ public record OffsetFile(Path path) {
         return new OffsetFile(settings.dataDirectory().resolve(source.name() + ".position"));
     }
 
-    /// What the file says; empty if there is none. An unreadable file counts as none: the engine then reads the kept
-    /// rows again, which repeats messages and loses none.
+    /// Returns the entries, or empty if the file is missing or unreadable. The engine then rereads the retained
+    /// rows, which duplicates messages but loses none.
     Optional<Map<ByteBuffer, ByteBuffer>> read() {
         var entries = new HashMap<ByteBuffer, ByteBuffer>();
         try {
@@ -60,7 +60,7 @@ public record OffsetFile(Path path) {
         return ByteBuffer.wrap(Base64.getDecoder().decode(base64));
     }
 
-    /// Returns when it is on disk.
+    /// Replaces the entries, and returns once they are on disk.
     void write(Map<ByteBuffer, ByteBuffer> entries) {
         var text = new StringBuilder();
         entries.forEach((key, value) ->

@@ -8,12 +8,12 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.utils.Utils;
 
-/// Finds a partition that shares its leader with a record. A wrong guess, after a new leader or with another
-/// partitioner than the default, costs only requests.
+/// Finds a partition that has the same leader as a record's partition. A wrong result, after a leader change or with a
+/// custom partitioner, only costs extra requests.
 ///
-/// @param partitionsOf the partitions of a topic, as the producer knows them
+/// @param partitionsOf returns a topic's partitions from the producer's metadata
 public record OffsetPartitioner(Function<String, List<PartitionInfo>> partitionsOf) {
-    /// A partition of `topic`; the first one if none has that leader.
+    /// Returns a partition of `topic` with the record's leader, or 0 if there is none.
     public int beside(ProducerRecord<byte[], byte[]> record, String topic) {
         return leaderOf(record)
                 .flatMap(leader -> partitionsOf.apply(topic).stream()

@@ -17,20 +17,19 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.connect.json.JsonConverter;
 
-/// Decides where a source resumes, from its two stored offsets: one in a file beside the relay, and one in the cluster,
-/// in the transactions of its rows. The file is written after the transaction, so after a crash it may lag. But it
-/// travels with the relay from one cluster to another, and the rows that it stands for were copied there. So it also
-/// names the cluster that it lags behind:
+/// Decides where a source resumes, from its two stored offsets: one in a local file, and one in the cluster, committed
+/// with the rows. The file is written after the transaction, so it may lag after a crash. But it moves with the relay
+/// to another cluster, to which the sent rows were copied. The file therefore records the id of its cluster:
 ///
-/// | the file | which one is right |
+/// | the file | authoritative offset |
 /// |---|---|
-/// | names this cluster | the cluster |
-/// | names another one or none | the file, even if it holds no position: then all kept rows are wanted once more |
-/// | is not there | the cluster |
+/// | has this cluster's id | the cluster's |
+/// | has another id or none | the file's; if it has no offset, all retained rows are resent |
+/// | does not exist | the cluster's |
 public final class OffsetResolver {
     private static final ByteBuffer CLUSTER = ByteBuffer.wrap("cluster".getBytes(UTF_8));
 
-    /// Valid JSON, as relays that do not know this key parse it.
+    /// This key is valid JSON, because older relays parse unknown keys.
     private static final ByteBuffer OWNER = ByteBuffer.wrap("\"owner\"".getBytes(UTF_8));
 
     private final OffsetFile file;
@@ -43,7 +42,7 @@ public final class OffsetResolver {
         this.ownership = ownership;
     }
 
-    /// Whether this relay has not had the source's name yet, or has lost it.
+    /// Whether this relay has never owned the source name, or has lost it.
     public boolean isNewcomer() {
         return previousOwner().isEmpty();
     }
@@ -54,9 +53,9 @@ public final class OffsetResolver {
                 .map(text -> SourceIdentity.parse(UTF_8.decode(text).toString()));
     }
 
-    /// No claim stands against an operator's [#forget].
+    /// Checks the claim in the cluster. An operator's [#forget] overrides any claim.
     ///
-    /// @throws SourceNotReadyException if the source's name belongs to another owner
+    /// @throws SourceNotReadyException if the source name belongs to another owner
     public void checkAgainst(Optional<Claim> claim) throws SourceNotReadyException {
         var isForgotten = file.read().filter(Map::isEmpty).isPresent();
         var objection = claim.flatMap(last -> ownership.objection(last, owner, previousOwner(), Instant.now()));
@@ -67,17 +66,17 @@ public final class OffsetResolver {
         }
     }
 
-    /// The position that the cluster holds, and how it is changed.
+    /// Reads and writes the offset that is stored in the cluster.
     public interface InCluster {
         Optional<ByteBuffer> read() throws ExecutionException, InterruptedException;
 
-        /// @param position empty for none
+        /// @param position the offset, or empty to clear it
         void write(Optional<ByteBuffer> position);
     }
 
-    /// Makes both say the same, the cluster first: a crash in between leaves the file right.
+    /// Reconciles both offsets. Writes the cluster's first, so a crash in between leaves the file authoritative.
     ///
-    /// @param key under which the engine looks for its position in the file
+    /// @param key the key of the engine's offset in the file
     public void settle(ByteBuffer key, String clusterId, InCluster cluster)
             throws ExecutionException, InterruptedException {
         var here = ByteBuffer.wrap(clusterId.getBytes(UTF_8));
@@ -95,7 +94,7 @@ public final class OffsetResolver {
         file.write(agreed);
     }
 
-    /// From now on only the file is kept up to date.
+    /// Removes the cluster id from the file, for runs that update only the file.
     public static void leaveCluster(OffsetFile file) {
         remove(file, CLUSTER);
     }
@@ -107,13 +106,13 @@ public final class OffsetResolver {
         });
     }
 
-    /// All kept rows are wanted once more, wherever they are sent.
+    /// Clears the offset, so that all retained rows are resent to whichever cluster is used.
     public static void forget(OffsetFile file) {
         file.write(Map.of());
     }
 
-    /// The position that the engine of `source` will find in the file.
-    @SuppressWarnings("unchecked") // A position is a JSON object.
+    /// Returns the offset that the engine of `source` will find in the file.
+    @SuppressWarnings("unchecked") // An offset is a JSON object.
     public static Optional<SourceOffset> of(Source source, OffsetFile file) {
         var key = List.of(source.slot(), Map.of("server", source.name()));
         return file.read().orElseGet(Map::of).entrySet().stream()
@@ -125,7 +124,7 @@ public final class OffsetResolver {
                 .findAny();
     }
 
-    /// As the engine reads it.
+    /// Parses JSON in the same way as the engine.
     private static Object parse(byte[] json) {
         try (var converter = new JsonConverter()) {
             converter.configure(Map.of("schemas.enable", "false"), false);

@@ -41,33 +41,35 @@ import org.apache.kafka.connect.source.SourceRecord;
 /// Stores the offsets of all sources in a compacted topic, in the transactions of their rows. Keys and values are the
 /// engine's own JSON, as in its {@link OffsetFile}.
 ///
-/// A header names the [SourceIdentity] of a position, so the newest one of a source is the [Claim] to its name.
+/// A header holds the offset's [SourceIdentity], so a source's newest offset is the [Claim] to its name.
 ///
-/// A position goes to a partition on the broker of its rows, so it costs no request of its own. Its number says which
-/// one is the newest. A relay that knows no numbers writes to the first partition: such a position is the newest, and
-/// is written again with a number before any other.
+/// An offset goes to a partition on the same broker as its rows, so it needs no extra request. A sequence number
+/// identifies the newest one. Older relays write to the first partition without a sequence number: such an offset
+/// counts as the newest, and is rewritten with a number before any other is written.
 ///
-/// Thread-safety: {@link #record} belongs to the engine's thread.
+/// Thread-safety: {@link #record} must be called on the engine's thread.
 public final class OffsetTopic {
-    /// With the prefix of internal topics, so that no row can name it and no copy to another cluster contains it.
+    /// The topic's name. Its internal-topic prefix keeps rows from targeting it, and excludes it from cluster
+    /// copies.
     public static final String NAME = "__outbox_positions";
 
     private static final int FIRST_PARTITION = 0;
-    /// A start reads all of them, and fails while one has no leader.
+    /// Limited because a start reads all partitions, and fails while any has no leader.
     private static final int MOST_PARTITIONS = 6;
     private static final byte[] NONE = {};
     private static final String SERVER = "hw_database";
     private static final String OWNER = "hw_owner";
     private static final String SEQUENCE = "hw_sequence";
 
-    /// Without compaction, the position of a quiet source would be deleted one day.
+    /// Without compaction, retention would eventually delete the offset of an idle source.
     private static final Map<String, String> NEEDED = Map.of("cleanup.policy", "compact");
 
-    /// A start reads everything that is not compacted yet, and the last segment never is.
+    /// Uses small segments, because a start reads all uncompacted records and the active segment is never
+    /// compacted.
     private static final Map<String, String> PREFERRED_CONFIG =
             Map.of("cleanup.policy", "compact", "segment.bytes", Integer.toString(8 * 1024 * 1024));
 
-    /// Another source's transaction may be open in the topic, and hides what comes after it until it times out.
+    /// Another source's open transaction blocks reads of later records until it times out.
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final int LOOKS_FOR_NEW_TOPIC = 50;
@@ -77,7 +79,7 @@ public final class OffsetTopic {
     private final SourceIdentity owner;
     private final Map<String, Object> client;
     private final JsonConverter json = new JsonConverter();
-    /// The number of the last position.
+    /// The sequence number of the last offset.
     private long sequence;
 
     public OffsetTopic(Source source, SourceIdentity owner, Map<String, Object> client) {
@@ -87,7 +89,7 @@ public final class OffsetTopic {
         json.configure(Map.of("schemas.enable", "false"), false);
     }
 
-    /// Says that everything up to this row has been sent.
+    /// Returns the offset record that marks everything up to this row as sent.
     public ProducerRecord<byte[], byte[]> record(int partition, SourceRecord last) {
         return record(partition, key(last.sourcePartition()), json.fromConnectData(NAME, null, last.sourceOffset()));
     }
@@ -101,7 +103,7 @@ public final class OffsetTopic {
         return record;
     }
 
-    /// Under which the engine keeps the position of this source.
+    /// Returns the key under which the engine stores this source's offset.
     public byte[] key() {
         return key(Map.of("server", source.name()));
     }
@@ -114,8 +116,8 @@ public final class OffsetTopic {
         return admin.listTopics().names().get().contains(NAME);
     }
 
-    /// Managed clusters refuse settings of a topic that they reserve for themselves, or values that are too small for
-    /// them. Then the topic does without.
+    /// Creates the topic unless it exists. Falls back to a minimal configuration, because managed clusters reject
+    /// reserved settings and values below their minimum.
     public void create(Admin admin) throws ExecutionException, InterruptedException {
         if (exists(admin)) {
             return;
@@ -131,14 +133,14 @@ public final class OffsetTopic {
         }
     }
 
-    /// What the topic holds for the source.
+    /// The source's state in the topic.
     ///
-    /// @param position   may be another owner's
-    /// @param sequence   the highest number of a position
-    /// @param isNumbered false if the newest position has no number
+    /// @param position the newest offset, which may be another owner's
+    /// @param sequence the highest sequence number
+    /// @param isNumbered false if the newest offset has no sequence number
     public record Stored(Optional<Claim> claim, Optional<ByteBuffer> position, long sequence, boolean isNumbered) {}
 
-    /// @param isolation a committed reading waits for open transactions
+    /// @param isolation `READ_COMMITTED` waits for open transactions
     public Stored read(Admin admin, IsolationLevel isolation) throws ExecutionException, InterruptedException {
         var records = lastRecords(admin, isolation);
         var newest = records.stream()
@@ -156,9 +158,9 @@ public final class OffsetTopic {
                 newest.stream().allMatch(record -> sequenceOf(record).isPresent()));
     }
 
-    /// Takes over the claim. Only then may positions be written, as their numbers go on from those that are there.
+    /// Takes over the claim. Must precede any offset write, because sequence numbers continue from the stored ones.
     ///
-    /// @param stored committed, and read after `producer` has fenced the earlier writer for this source
+    /// @param stored the committed state, read after `producer` has fenced the source's previous writer
     public OffsetResolver.InCluster continueFrom(Stored stored, Producer<byte[], byte[]> producer) {
         sequence = stored.sequence();
         var found = stored.position();
@@ -183,7 +185,7 @@ public final class OffsetTopic {
         return cluster;
     }
 
-    /// The client may send a commit ahead of a record that it has only just been given, which the cluster refuses.
+    /// Waits for the record. Otherwise the client may send the commit before it, and the cluster rejects that.
     private static void awaitAcknowledgement(Future<RecordMetadata> sent) {
         try {
             sent.get(5, TimeUnit.SECONDS);
@@ -200,7 +202,7 @@ public final class OffsetTopic {
         return header(record, SEQUENCE).stream().mapToLong(Long::parseLong).findAny();
     }
 
-    /// A position without an owner names only its server.
+    /// Returns the record's owner. A record without an owner header identifies only its server.
     private SourceIdentity ownerOf(ConsumerRecord<byte[], byte[]> record) {
         return header(record, OWNER)
                 .map(SourceIdentity::parse)
@@ -212,13 +214,13 @@ public final class OffsetTopic {
         return Optional.ofNullable(record.headers().lastHeader(name)).map(header -> new String(header.value(), UTF_8));
     }
 
-    /// Whether it claims this source's name, for whichever slot.
+    /// Whether the record claims this source's name, for any slot.
     private boolean claimsName(ConsumerRecord<byte[], byte[]> record) {
         return record.headers().lastHeader(OWNER) != null
                 && new String(record.key(), UTF_8).endsWith(":\"" + source.name() + "\"}]");
     }
 
-    /// This source's last record in each partition that has one.
+    /// Returns this source's last record in each partition that has one.
     private Collection<ConsumerRecord<byte[], byte[]>> lastRecords(Admin admin, IsolationLevel isolation)
             throws ExecutionException, InterruptedException {
         var ends = ends(admin);
@@ -227,7 +229,7 @@ public final class OffsetTopic {
         settings.put(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ByteArrayDeserializer.class);
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation.toString());
         settings.put(ConsumerConfig.CLIENT_ID_CONFIG, "relay-positions-" + source.name());
-        // Closing waits for the fetches at partitions that were read to their end.
+        // Closing the consumer waits for pending fetches on fully read partitions.
         settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 20);
         var deadline = System.nanoTime() + TIMEOUT.toNanos();
         var key = key();
@@ -249,7 +251,7 @@ public final class OffsetTopic {
         return found.values();
     }
 
-    /// The broker that is asked may hear of a new topic a moment later than the one that created it.
+    /// Returns the high watermarks. Retries, because a new topic's metadata may not have reached every broker.
     private static Map<TopicPartition, Long> ends(Admin admin) throws ExecutionException, InterruptedException {
         for (var attempt = 1; ; attempt++) {
             try {

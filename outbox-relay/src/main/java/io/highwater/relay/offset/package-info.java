@@ -1,4 +1,4 @@
-/// How far the rows of a source were sent: kept in a file and, with transactions, in the cluster.
+/// Stores each source's offset in a file and, with transactions, in the cluster.
 @NullMarked
 package io.highwater.relay.offset;
 

@@ -7,7 +7,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 
-/// Problems (RFC 9457) in the form that the services use.
+/// Builds RFC 9457 problem responses in the same format as the services.
 final class Problems {
     private Problems() {}
 
@@ -15,7 +15,7 @@ final class Problems {
         return response(status, Map.of("title", status.getReasonPhrase(), "status", status.value(), "detail", detail));
     }
 
-    /// @param reason continues a sentence that begins with the field's name
+    /// @param reason the rest of a sentence that begins with the field's name
     static WebEndpointResponse<Object> violation(
             HttpStatus status, String field, @Nullable String value, String reason) {
         var violation = Map.of("field", field, "value", value == null ? "" : value, "reason", reason);

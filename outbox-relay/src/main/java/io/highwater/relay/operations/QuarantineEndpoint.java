@@ -16,8 +16,8 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
-/// `GET /actuator/quarantine?limit=N`, and `POST /actuator/quarantine/{id}` with
-/// `{"action": "redrive" | "discard", "reason": "…"}`.
+/// Serves `GET /actuator/quarantine?limit=N`, and `POST /actuator/quarantine/{id}` with `{"action": "redrive" |
+/// "discard", "reason": "…"}`.
 @Component
 @WebEndpoint(id = "quarantine")
 public class QuarantineEndpoint {
@@ -31,7 +31,7 @@ public class QuarantineEndpoint {
         this.quarantine = quarantine;
     }
 
-    /// The number of open rows, and the oldest ones.
+    /// Returns the number of unresolved rows, and the oldest ones.
     @ReadOperation
     public WebEndpointResponse<Object> rows(@Nullable String limit) {
         if (limit == null) {
@@ -42,9 +42,9 @@ public class QuarantineEndpoint {
                 : Problems.violation(BAD_REQUEST, "limit", limit, "must be a number from 0 to " + LARGEST_LIMIT);
     }
 
-    /// Settles one row, and answers with the decision as it was recorded.
+    /// Redrives or discards one row, and returns the recorded decision.
     ///
-    /// @param operator the name that is recorded without tokens; with them it is the token's subject
+    /// @param operator the name to record if tokens are not in use; otherwise the token's subject is recorded
     @WriteOperation
     public WebEndpointResponse<Object> decide(
             @Selector String id, @Nullable String action, @Nullable String reason, @Nullable String operator) {

@@ -5,8 +5,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/// WAITING while quarantined rows wait for an operator. That leaves the status of the process as it is: a restart would
-/// not help, and all other rows flow.
+/// Reports `WAITING` while quarantined rows need an operator. This does not affect the overall status, because a
+/// restart would not help and all other rows are still sent.
 @Component
 public class QuarantineHealthIndicator implements HealthIndicator {
     private final QuarantineService quarantine;

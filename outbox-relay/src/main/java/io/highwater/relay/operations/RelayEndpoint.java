@@ -16,8 +16,8 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
-/// `GET /actuator/relay`, `GET /actuator/relay/{source}`, and `POST /actuator/relay/{source}` with
-/// `{"action": "pause" | "resume" | "resnapshot"}`.
+/// Serves `GET /actuator/relay`, `GET /actuator/relay/{source}`, and `POST /actuator/relay/{source}` with `{"action":
+/// "pause" | "resume" | "resnapshot"}`.
 @Component
 @WebEndpoint(id = "relay")
 public class RelayEndpoint {
@@ -27,13 +27,11 @@ public class RelayEndpoint {
         this.relays = relays;
     }
 
-    /// All sources.
     @ReadOperation
     public Map<String, Map<String, SourceStatus>> sources() {
         return Map.of("sources", relays.statuses());
     }
 
-    /// One source.
     @ReadOperation
     public WebEndpointResponse<Object> source(@Selector String source) {
         return relays.status(source)
@@ -41,7 +39,7 @@ public class RelayEndpoint {
                 .orElseGet(() -> unknown(source));
     }
 
-    /// Begins an action and answers with the status as it is at that moment.
+    /// Starts an action asynchronously, and returns the source's current status.
     @WriteOperation
     public WebEndpointResponse<Object> act(@Selector String source, @Nullable String action) {
         var wanted = Arrays.stream(Action.values())

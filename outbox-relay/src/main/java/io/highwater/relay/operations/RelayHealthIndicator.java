@@ -9,8 +9,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/// Says how often the rows of each source come into the log, beside its state. UP while the rows of every source flow,
-/// here or through another relay; a source that is paused, waits or backs off makes it DOWN and says so.
+/// Reports each source's state and delivery guarantee. The status is `UP` while every source is streamed by this or
+/// another relay, and `DOWN`, with the reason, while one is paused, waiting or backing off.
 @Component
 public class RelayHealthIndicator implements HealthIndicator {
     private final Relays relays;

@@ -1,4 +1,4 @@
-/// What operators see of the relay and do to it: the actuator endpoint and the health indicator.
+/// The relay's actuator endpoints and health indicators.
 @NullMarked
 package io.highwater.relay.operations;
 

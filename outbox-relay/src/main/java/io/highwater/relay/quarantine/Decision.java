@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What an operator did with a quarantined row. Its JSON is a record of the topic of decisions.
+/// An operator's decision about a quarantined row, stored as JSON in the decisions topic.
 ///
-/// @param id            the row's
-/// @param quarantinedAt tells the row from the same one that is quarantined again later
-/// @param source        the row's; null if the decision holds for every row with this id
-/// @param topic         the row's; null likewise
+/// @param id the row's id
+/// @param quarantinedAt distinguishes this occurrence from a later quarantine of the same row
+/// @param source the row's source; null if the decision applies to every row with this id
+/// @param topic the row's topic; null in the same case
 public record Decision(
         String id,
         Action action,
@@ -25,7 +25,7 @@ public record Decision(
         Objects.requireNonNull(quarantinedAt, "quarantinedAt");
     }
 
-    /// A decision for every row with this id.
+    /// Creates a decision for every row with this id.
     public Decision(String id, Action action, String reason, String operator, Instant at, Instant quarantinedAt) {
         this(id, action, reason, operator, at, quarantinedAt, null, null);
     }
@@ -34,17 +34,17 @@ public record Decision(
         return new Decision(row.id(), action, reason, operator, at, row.at(), row.source(), row.topic());
     }
 
-    /// Whether it holds for this row, which has its id. A relay of 1.0.0 has stored an empty topic for a binary row.
+    /// Whether the decision applies to a row with its id. Version 1.0.0 stored an empty topic for binary rows.
     boolean covers(QuarantinedRow row) {
         return topic == null || row.goes(source, topic.isEmpty() ? row.topic() : topic);
     }
 
-    /// What can be done with a row.
+    /// An action on a quarantined row.
     public enum Action {
-        /// Send it to its topic.
+        /// Sends the row to its topic.
         @JsonProperty("redrive")
         REDRIVE,
-        /// Never send it.
+        /// Resolves the row without sending it.
         @JsonProperty("discard")
         DISCARD
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import org.apache.kafka.common.TopicPartition;
 
-/// The quarantined rows without a decision. It holds the oldest ones and only counts the others: a missing topic can
-/// put millions there. Pure.
+/// The unresolved rows of the quarantine. Keeps the oldest in memory and only counts the rest, because a missing topic
+/// can quarantine millions. Performs no I/O.
 ///
 /// Thread-safety: none.
 final class OpenRows {
@@ -19,16 +19,16 @@ final class OpenRows {
     private final Map<String, Decision> lastDecisions = new HashMap<>();
     private long onlyCounted;
 
-    /// A row and where its record is.
+    /// A row and the position of its quarantine record.
     record Entry(QuarantinedRow row, TopicPartition partition, long offset) {}
 
-    /// @param capacity how many rows are held
+    /// @param capacity the maximum number of rows in memory
     OpenRows(int capacity) {
         this.capacity = capacity;
     }
 
-    /// A row that was quarantined more than once is one row. One that has the id of another source's or topic's row
-    /// gets a longer id.
+    /// Adds a row. Repeated quarantines of a row count once. A row whose id is already used by another source or
+    /// topic gets a suffix.
     void add(Entry entry) {
         var row = hasIdOfAnother(entry.row()) ? entry.row().withDistinctId() : entry.row();
         if (isDecided(row)) {
@@ -77,7 +77,7 @@ final class OpenRows {
         return held.values().stream().limit(limit).map(Entry::row).toList();
     }
 
-    /// Whether the topics should be read from their beginning, because there is room for rows that were only counted.
+    /// Whether to reread the topics from the start, because there is capacity for rows that were only counted.
     boolean hasRoomForCounted() {
         return onlyCounted > 0 && held.size() <= capacity / 2;
     }

@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/// Shows the open rows of the quarantine, and carries out an operator's decision about one.
+/// Lists the quarantine's unresolved rows, and executes operators' decisions about them.
 ///
-/// Thread-safety: any thread; callers take turns.
+/// Thread-safety: any thread; a lock serializes the requests.
 @Component
 public class QuarantineService implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(QuarantineService.class);
@@ -39,20 +39,20 @@ public class QuarantineService implements SmartLifecycle {
     private volatile @Nullable String unreadable;
     private volatile @Nullable Thread watcher;
 
-    /// The answer to a request. Each `why` is one sentence.
+    /// The result of a request. Each `why` is one sentence.
     public sealed interface Result {
-        /// @param count all open rows
-        /// @param rows  the oldest ones
+        /// @param count the number of all unresolved rows
+        /// @param rows the oldest of them
         record Listing(long count, List<QuarantinedRow> rows) implements Result {}
 
         record Decided(Decision decision) implements Result {}
 
         record NoSuchRow(String why) implements Result {}
 
-        /// Nothing was changed.
+        /// The request was rejected, and nothing was changed.
         record Impossible(String why) implements Result {}
 
-        /// The cluster failed. A decision may have been carried out in part or as a whole.
+        /// The cluster failed. A decision may have been executed partly or completely.
         record Unavailable(String why) implements Result {}
     }
 
@@ -65,18 +65,19 @@ public class QuarantineService implements SmartLifecycle {
                 .register(meters);
     }
 
-    /// The open rows at the last look that succeeded; empty before the first. There is a look every
-    /// `highwater.relay.lag-interval`. Does not block.
+    /// Returns the number of unresolved rows at the last successful poll, or empty before the first. Polls run
+    /// every `highwater.relay.lag-interval`. Does not block.
     public OptionalLong count() {
         return count;
     }
 
-    /// Why the last look has failed, in one sentence; empty if it has not. Does not block.
+    /// Returns the last poll's error as one sentence, or empty if it succeeded. Does not block.
     public Optional<String> problem() {
         return Optional.ofNullable(unreadable);
     }
 
-    /// The oldest open rows, as of now. After a failed look it answers at once, and leaves the next try to the watcher.
+    /// Reads the oldest unresolved rows. After a failed poll it fails fast, and leaves the retry to the watcher
+    /// thread.
     public Result list(int limit) {
         return problem().<Result>map(Result.Unavailable::new).orElseGet(() -> look(limit));
     }
@@ -85,7 +86,7 @@ public class QuarantineService implements SmartLifecycle {
         return inTurn((_, open) -> new Result.Listing(open.count(), open.oldest(limit)));
     }
 
-    /// Redrives or discards an open row, and records who did it and why.
+    /// Redrives or discards an unresolved row, and records the operator and the reason.
     public Result decide(String id, Decision.Action action, String reason, String operator) {
         return inTurn((topics, open) -> {
             var entry = open.find(id).orElse(null);

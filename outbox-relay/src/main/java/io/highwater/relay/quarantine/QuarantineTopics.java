@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The topic of quarantined rows and the topic of decisions. Every call throws a `KafkaException` or an
-/// `ExecutionException` if the cluster refuses it or is silent for some seconds.
+/// Reads and writes the quarantine topic and the decisions topic. Every call throws a `KafkaException` or an
+/// `ExecutionException` if the cluster rejects it or does not respond within seconds.
 ///
 /// Thread-safety: none.
 final class QuarantineTopics implements AutoCloseable {
@@ -54,7 +54,7 @@ final class QuarantineTopics implements AutoCloseable {
         admin = KafkaClients.admin(settings);
     }
 
-    /// Reads what is new in both topics.
+    /// Reads the new records of both topics, and returns the unresolved rows.
     OpenRows openRows() throws ExecutionException, InterruptedException {
         var topics = new HashMap<String, TopicDescription>();
         var ids = new HashMap<String, Uuid>();
@@ -122,7 +122,7 @@ final class QuarantineTopics implements AutoCloseable {
         }
     }
 
-    /// The whole record of a row; empty if it was deleted from the topic.
+    /// Fetches a row's complete quarantine record, or returns empty if it was deleted from the topic.
     Optional<ConsumerRecord<byte[], byte[]>> recordOf(OpenRows.Entry entry) {
         var found = new HashMap<Long, ConsumerRecord<byte[], byte[]>>();
         KafkaClients.read(consumer, entry.partition(), entry.offset(), entry.offset() + 1, record -> {
@@ -132,7 +132,7 @@ final class QuarantineTopics implements AutoCloseable {
         return Optional.ofNullable(found.get(entry.offset()));
     }
 
-    /// Empty if there is no such topic.
+    /// Describes a topic, or returns empty if it does not exist.
     Optional<TopicDescription> describe(String topic) throws ExecutionException, InterruptedException {
         return ifExists(admin.describeTopics(List.of(topic))
                 .topicNameValues()
@@ -153,7 +153,7 @@ final class QuarantineTopics implements AutoCloseable {
         }
     }
 
-    /// Sends `rows`, and then the decision: a failure in between leaves the row open, and never loses it.
+    /// Sends `rows`, then the decision, so a failure in between leaves the row unresolved and never loses it.
     void write(List<ProducerRecord<byte[], byte[]>> rows, Decision decision)
             throws ExecutionException, InterruptedException {
         if (!topicIds.containsKey(decisionsTopic)) {

@@ -10,15 +10,15 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
-/// What an operator sees of a row in the quarantine. Long texts are shortened; what the row lacks is empty.
+/// The operator's view of a quarantined row. Long values are truncated, and missing ones are empty.
 ///
-/// @param id     the row's id; its place in the quarantine topic if it has no id that fits into a URL. It has a
-///               suffix if a row of another source or topic came first with this id
-/// @param source the relay's name for its database
-/// @param key    in Base64 if it is no text
+/// @param id the row's id, or its position in the quarantine topic if it has no URL-safe id. Has a suffix if a row of
+///     another source or topic used the id first
+/// @param source the relay's name for the row's database
+/// @param key the record key, in Base64 if it is binary
 /// @param reason a [io.highwater.relay.forwarding.QuarantineCause.Reason], a colon and the details
-/// @param at     when it was quarantined
-/// @param payload of a binary row, `tombstone` or its content type and its bytes in Base64
+/// @param at when the row was quarantined
+/// @param payload for a binary row, `tombstone` or the content type and the bytes in Base64
 public record QuarantinedRow(
         String id, String source, String topic, String key, String type, String reason, Instant at, String payload) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,128}");

@@ -1,5 +1,4 @@
-/// The rows that could not be sent, as an operator sees them, and the decisions about them. The topics are the only
-/// store, so all relays of a cluster show the same.
+/// Lists and resolves quarantined rows. All state is in Kafka topics, so all relays of a cluster show the same rows.
 @NullMarked
 package io.highwater.relay.quarantine;
 

@@ -10,12 +10,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/// Looks topics up with the admin client. A client lives only as long as a question: questions are rare.
+/// Looks up topics with a new admin client each time, because lookups are rare.
 final class AdminTopicLookup implements TopicLookup {
     private final RelaySettings settings;
     private volatile String problem = "";
 
-    /// The quarantine topic is the relay's own, and is created when it is missing.
+    /// Creates a lookup that also creates the relay's own quarantine topic if it is missing.
     AdminTopicLookup(RelaySettings settings) {
         this.settings = settings;
     }

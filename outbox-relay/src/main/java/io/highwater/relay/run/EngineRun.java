@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One engine with its {@link KafkaSink} and its {@link GapDetector}, from start to end.
+/// A single run of a Debezium engine, with its {@link KafkaSink} and its {@link GapDetector}.
 public final class EngineRun {
     private static final Logger LOG = LoggerFactory.getLogger(EngineRun.class);
     private static final Duration BETWEEN_CLOSE_ATTEMPTS = Duration.ofMillis(200);
@@ -39,7 +39,7 @@ public final class EngineRun {
     /// How long a stop waits for the acknowledgements of the batch in flight.
     private static final Duration LAST_BATCH = Duration.ofSeconds(5);
 
-    /// How PostgreSQL before version 18 fails at a change that was written while the publication did not exist.
+    /// The error of PostgreSQL before version 18 for a change that was written while the publication did not exist.
     private static final Pattern NO_PUBLICATION = Pattern.compile("publication \".*\" does not exist");
 
     private final Source source;
@@ -48,16 +48,16 @@ public final class EngineRun {
     private final Forwarder forwarder;
     private final DebeziumEngine<RecordChangeEvent<SourceRecord>> engine;
     private final AtomicReference<@Nullable String> error = new AtomicReference<>();
-    /// The batch in flight has it, then the stop: the engine itself would cut the batch off, and the next one repeat
-    /// it.
+    /// Makes a stop wait for the batch in flight. The engine itself would interrupt the batch, and the next run
+    /// would repeat it.
     private final Semaphore turn = new Semaphore(1, true);
 
     private volatile boolean over;
 
-    /// The sink comes first: it fences an earlier relay, and fetches the position that this one has left.
+    /// Opens a run. The sink is opened first, because it fences the previous relay and fetches that relay's offset.
     ///
-    /// @param lastFailure why the run before this one has ended
-    /// @param onPolling   runs when the engine has connected
+    /// @param lastFailure why the previous run ended
+    /// @param onPolling runs when the engine has connected
     public static <L extends ForwardingListener & BackfillListener> EngineRun open(
             Source source,
             RelaySettings settings,
@@ -99,7 +99,7 @@ public final class EngineRun {
                 .build();
     }
 
-    /// What this run promises; never `AUTO`.
+    /// Returns the effective delivery guarantee, which is never `AUTO`.
     public DeliveryGuarantee delivery() {
         return sink.delivery();
     }
@@ -117,8 +117,8 @@ public final class EngineRun {
         }
     }
 
-    /// The first thing that went wrong, down the chain of causes: the outer messages only say that something did. A
-    /// forwarder's failure names the row or the topic besides.
+    /// Describes the root cause, because the outer messages are generic. Stops at a forwarder's failure, which also
+    /// names the row or topic.
     private static @Nullable String describe(boolean success, @Nullable String message, @Nullable Throwable failure) {
         if (success) {
             return null;
@@ -135,7 +135,7 @@ public final class EngineRun {
                 : "%s: %s".formatted(root.getClass().getSimpleName(), root.getMessage());
     }
 
-    /// Blocks until the engine has ended. Returns why; an engine that was stopped ends without a reason.
+    /// Runs the engine until it ends. Returns the error, or `ended` if it was stopped.
     public String run() {
         try {
             engine.run();
@@ -148,8 +148,8 @@ public final class EngineRun {
         return reason == null ? "ended" : reason;
     }
 
-    /// Asks the engine to end, from another thread than the one in {@link #run}. Blocks until it has been told: an
-    /// engine that is just starting or already stopping refuses to be closed.
+    /// Stops the engine, from another thread than the one in {@link #run}. Blocks until the engine accepts the
+    /// request, because an engine that is starting or already stopping rejects `close`.
     public void stop() {
         try {
             var _ = turn.tryAcquire(LAST_BATCH.toMillis(), TimeUnit.MILLISECONDS);

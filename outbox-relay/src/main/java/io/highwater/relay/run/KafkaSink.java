@@ -41,11 +41,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the producer and the forwarder that send the rows of one engine run to the cluster. A run has a producer of
-/// its own, so that nothing of a failed run is sent behind its back.
+/// The producer and forwarder that send the rows of one engine run to the cluster. Each run has its own producer, so
+/// that a failed run's buffered records are not sent later.
 ///
-/// @param delivery what is promised: {@link DeliveryGuarantee#EXACTLY_ONCE} or {@link DeliveryGuarantee#AT_LEAST_ONCE}
-/// @param forwarder makes the run's one forwarder
+/// @param delivery either {@link DeliveryGuarantee#EXACTLY_ONCE} or {@link DeliveryGuarantee#AT_LEAST_ONCE}
+/// @param forwarder creates the run's single forwarder
 record KafkaSink(
         DeliveryGuarantee delivery,
         KafkaProducer<byte[], byte[]> producer,
@@ -54,17 +54,19 @@ record KafkaSink(
     private static final Logger LOG = LoggerFactory.getLogger(KafkaSink.class);
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
 
-    /// Of a relay that died, consumers wait so long for what came after it, unless it is back or replaced before.
+    /// How long a crashed relay's open transaction blocks consumers, unless the relay is restarted or replaced
+    /// first.
     private static final int TRANSACTION_TIMEOUT_MS = 15_000;
-    /// The flush before a commit sends at once. Until then the records wait, so that a broker gets them together.
+    /// Linger time, so that a broker gets a transaction's records together. The flush before the commit ends it
+    /// early.
     private static final int UNTIL_COMMIT_MS = 100;
 
-    /// Asks the cluster what it can do, and makes the position that the engine will find the right one. Blocks for
-    /// some seconds at most.
+    /// Checks the cluster's capabilities, and reconciles the offset that the engine will read. Blocks for some
+    /// seconds at most.
     ///
-    /// @throws KafkaException        if the cluster does not answer
-    /// @throws IllegalStateException if it cannot do what the settings want
-    /// @throws SourceNotReadyException     if the source's name belongs to another owner
+    /// @throws KafkaException if the cluster does not respond
+    /// @throws IllegalStateException if the cluster cannot provide the configured guarantee
+    /// @throws SourceNotReadyException if the source name belongs to another owner
     static KafkaSink open(
             Source source,
             RelaySettings settings,
@@ -110,7 +112,7 @@ record KafkaSink(
                 positions.record(sent.isEmpty() ? 0 : placement.beside(sent.getLast(), OffsetTopic.NAME), event);
     }
 
-    /// A producer whose transactions can begin; empty where the cluster has none, or keeps this user from them.
+    /// Returns an initialized transactional producer, or empty if the cluster lacks or denies transactions.
     private static Optional<KafkaProducer<byte[], byte[]>> transactions(
             Source source,
             RelaySettings settings,
@@ -119,12 +121,12 @@ record KafkaSink(
             OffsetResolver agreed)
             throws SourceNotReadyException {
         try (var admin = KafkaClients.admin(settings)) {
-            // Before the fence, which would end the run of the name's owner.
+            // Check before fencing, which would end the run of the name's owner.
             if (agreed.isNewcomer() && positions.exists(admin)) {
                 agreed.checkAgainst(
                         positions.read(admin, IsolationLevel.READ_UNCOMMITTED).claim());
             }
-            // Only a cluster with transactions can do this; a producer would not say so plainly.
+            // Fencing fails clearly on a cluster without transactions, which a producer would not.
             admin.fenceProducers(List.of(transactionalId(source))).all().get();
             positions.create(admin);
             var producer = transactional(source, client);
@@ -146,7 +148,7 @@ record KafkaSink(
         }
     }
 
-    /// Empty if a retry may succeed.
+    /// Returns why transactions are permanently unavailable, or empty if a retry may succeed.
     private static Optional<String> permanentReason(@Nullable Throwable failure) {
         return switch (failure) {
             case UnsupportedVersionException _ -> Optional.of("the cluster has no transactions");
@@ -198,7 +200,7 @@ record KafkaSink(
         settings.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);
         settings.put(ProducerConfig.ACKS_CONFIG, "all");
         settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-        // Endless: a record given up while later ones of its key go on would break their order.
+        // Unlimited, because expiring a record while later ones of its key are sent would break their order.
         settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, Integer.MAX_VALUE);
         settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 5_000);
         settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
@@ -207,7 +209,7 @@ record KafkaSink(
         return settings;
     }
 
-    /// What is still in the producer belongs to a batch that was not confirmed, and is read again.
+    /// Discards buffered records. They belong to an unconfirmed batch, which the next run rereads.
     @Override
     public void close() {
         producer.close(Duration.ZERO);

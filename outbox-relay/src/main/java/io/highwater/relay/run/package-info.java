@@ -1,4 +1,4 @@
-/// One run of a Debezium engine, put together with its producer and its gap detector.
+/// Assembles one run of a Debezium engine with its producer and its gap detector.
 @NullMarked
 package io.highwater.relay.run;
 

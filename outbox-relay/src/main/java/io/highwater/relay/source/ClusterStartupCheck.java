@@ -9,8 +9,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/// Probes the cluster when the relay starts, until it can be used: without a row to send, a problem would not be
-/// noticed.
+/// Probes the cluster at startup until it is usable. Otherwise a problem would go unnoticed until a row is sent.
 @Component
 class ClusterStartupCheck implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterStartupCheck.class);

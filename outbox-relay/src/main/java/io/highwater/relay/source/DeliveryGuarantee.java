@@ -1,11 +1,11 @@
 package io.highwater.relay.source;
 
-/// How often a row may come into the log; `highwater.relay.delivery`.
+/// The delivery guarantee for outbox rows, set by `highwater.relay.delivery`.
 public enum DeliveryGuarantee {
-    /// Exactly once where the cluster has transactions and allows them, at least once elsewhere.
+    /// Exactly once if the cluster supports and permits transactions, otherwise at least once.
     AUTO,
-    /// Once. Sends nothing, and says why, where the cluster has no transactions.
+    /// Exactly once. If transactions are unavailable, the relay sends nothing and reports why.
     EXACTLY_ONCE,
-    /// Once, or twice after a crash, on every cluster.
+    /// At least once, on any cluster. A crash can cause duplicates.
     AT_LEAST_ONCE
 }

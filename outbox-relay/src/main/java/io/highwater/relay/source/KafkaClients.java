@@ -21,16 +21,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/// Creates the relay's Kafka clients. Their calls fail after some seconds without an answer.
+/// Creates the relay's Kafka clients, whose calls time out after some seconds.
 public final class KafkaClients {
     private static final int ANSWER_WITHIN_MS = 5_000;
 
-    /// Longer than an abandoned transaction of a relay, which hides the records behind it.
+    /// Longer than the timeout of a relay's abandoned transaction, which blocks reads of later records.
     private static final Duration PROGRESS_WITHIN = Duration.ofSeconds(20);
 
     private KafkaClients() {}
 
-    /// How to get into the cluster; a new map.
+    /// Returns a new map with the connection and security settings.
     public static Map<String, Object> settings(RelaySettings settings) {
         var client = new HashMap<String, Object>(settings.producer());
         client.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, settings.bootstrapServers());
@@ -43,14 +43,14 @@ public final class KafkaClients {
         return Admin.create(withTimeouts(settings));
     }
 
-    /// Reads committed records, without a group, and creates no topic.
+    /// Creates a `read_committed` consumer that has no group and does not auto-create topics.
     public static KafkaConsumer<byte[], byte[]> consumer(RelaySettings settings, String clientId) {
         var client = withTimeouts(settings);
         client.put(ConsumerConfig.CLIENT_ID_CONFIG, clientId);
         client.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         client.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         client.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-        // A fetch that waits at the end of one partition delays the next request to that broker.
+        // A fetch that waits at the end of a partition delays the next request to the same broker.
         client.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 20);
         return new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
@@ -62,9 +62,9 @@ public final class KafkaClients {
         return client;
     }
 
-    /// Gives `reader` the records from offset `from` up to `end` at least, or until it returns false.
+    /// Passes `reader` the records from offset `from` to at least `end`, or until it returns false.
     ///
-    /// @throws TimeoutException if the reading makes no progress
+    /// @throws TimeoutException if the consumer makes no progress
     public static void read(
             Consumer<byte[], byte[]> consumer,
             TopicPartition partition,
@@ -90,7 +90,7 @@ public final class KafkaClients {
         }
     }
 
-    /// Of all partitions. Unlike a consumer's end offsets, they lie beyond another source's open transaction.
+    /// Returns all high watermarks. Unlike `read_committed` end offsets, they lie beyond open transactions.
     public static Map<TopicPartition, Long> highWatermarks(Admin admin, String topic)
             throws ExecutionException, InterruptedException {
         var partitions = admin.describeTopics(List.of(topic)).allTopicNames().get().values().stream()
@@ -109,7 +109,7 @@ public final class KafkaClients {
         return offsets;
     }
 
-    /// Why the cluster cannot be used just now; empty if it can. Blocks for some seconds at most.
+    /// Returns why the cluster is currently unusable, or empty if it is usable. Blocks for some seconds at most.
     public static Optional<String> problem(RelaySettings settings) {
         try (var admin = admin(settings)) {
             admin.describeCluster().nodes().get();
@@ -122,7 +122,7 @@ public final class KafkaClients {
         }
     }
 
-    /// What a client's failure means, and the remedy.
+    /// Explains a client's failure and its remedy.
     public static String complaint(RelaySettings settings, Throwable failed) {
         return Complaint.of(
                 failed,

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What a database must have before the relay can read its outbox. Each missing thing is one sentence with its remedy.
+/// Checks a database's prerequisites for relaying its outbox. Reports a missing one as a sentence with its remedy.
 public record Prerequisites(Source source, Connection connection) {
-    /// Columns of the application's own may be left out. A list without `binary_topic` passes too, because binary rows
-    /// are then quarantined. A list with it needs their other columns, or they would be sent wrongly. Through JSON,
-    /// because PostgreSQL 14 has no `prqual` or `prattrs`.
+    /// Finds a row filter or an incomplete column list. Application-specific columns may be omitted. So may
+    /// `binary_topic`, because binary rows are then quarantined, but with it the other binary columns are required,
+    /// or rows would be sent incorrectly. Uses JSON because PostgreSQL 14 has no `prqual` or `prattrs`.
     private static final String LEAVES_OUT = """
         SELECT 1 FROM pg_publication_rel r JOIN pg_publication p ON p.oid = prpubid
         WHERE pubname = ? AND prrelid = ?::oid AND (to_jsonb(r) ->> 'prqual' IS NOT NULL OR EXISTS (
@@ -24,7 +24,7 @@ public record Prerequisites(Source source, Connection connection) {
                     'binary_content_type')))\
         """;
 
-    /// Unless a policy shows this role every row, and none restricts that.
+    /// Matches active row-level security, unless a policy shows this role every row and none is restrictive.
     private static final String MAY_HIDE_ROWS = """
         SELECT 1 FROM pg_class t WHERE oid = ?::oid AND row_security_active(oid) AND (
             SELECT bool_and(polpermissive) AND bool_or(pg_get_expr(polqual, polrelid) = 'true') FROM pg_policy
@@ -32,7 +32,7 @@ public record Prerequisites(Source source, Connection connection) {
                 AND EXISTS (SELECT FROM unnest(polroles) AS id WHERE id = 0 OR pg_has_role(id, 'USAGE'))) IS NOT TRUE\
         """;
 
-    /// @param hasSlot whether the relay can continue in the write-ahead log; otherwise it starts by reading the table
+    /// @param hasSlot whether the relay can resume from the WAL; otherwise it starts by reading the table
     public Optional<String> firstMissing(boolean hasSlot) throws SQLException {
         if (!exists("SELECT 1 WHERE current_setting('wal_level') = 'logical'")) {
             return Optional.of(
@@ -104,7 +104,7 @@ public record Prerequisites(Source source, Connection connection) {
         return Optional.empty();
     }
 
-    /// As a statement needs it.
+    /// Quotes an SQL identifier if necessary.
     String quoted(String name) throws SQLException {
         return texts("SELECT quote_ident(?)", name).getFirst();
     }

@@ -11,26 +11,25 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
-/// Settings of the relay; `highwater.relay.*`.
+/// Settings under `highwater.relay`.
 ///
-/// @param bootstrapServers where the broker is
-/// @param dataDirectory   where the position of each source is kept, one file a source
-/// @param quarantineTopic where rows go that cannot be sent
-/// @param delivery        how often a row may come into the log
-/// @param topicPatience   how long a topic may be missing before its rows are quarantined
-/// @param brokerPatience  how long a record may wait for its acknowledgement before a new producer is
-/// tried
-/// @param heartbeatInterval how often an idle source confirms its position, so that PostgreSQL can drop
-/// its log; twelve times as long while there is little to drop
-/// @param lagInterval     how often the slot is asked how far behind it is
-/// @param engineMemory    rows of one source that may wait in memory, in bytes; less if the heap is too small for that
-/// @param producer        settings handed to every producer and admin client as they are; they win over
-///                        those of `highwater.kafka.*`, which all processes share
-/// @param host            PostgreSQL's host, for the sources that name none
-/// @param port            PostgreSQL's port, for the sources that name none
-/// @param user            the relay's role, for the sources that name none
-/// @param password        its password, for the sources that name none
-/// @param sources         by name; see {@link Source}
+/// @param bootstrapServers the Kafka bootstrap servers
+/// @param dataDirectory the directory with each source's offset file
+/// @param quarantineTopic the topic for rows that cannot be sent
+/// @param delivery the delivery guarantee
+/// @param topicPatience how long a topic may be missing before its rows are quarantined
+/// @param brokerPatience how long a record may remain unacknowledged before the producer is replaced
+/// @param heartbeatInterval how often an idle source confirms its LSN, so that PostgreSQL can remove WAL; twelve times
+///     as long while little WAL is retained
+/// @param lagInterval how often the slot's lag is queried
+/// @param engineMemory the size of the rows that one source may queue in memory; reduced if the heap is too small
+/// @param producer properties that are passed unchanged to every producer and admin client; they override
+///     `highwater.kafka.*`, which all processes share
+/// @param host the default PostgreSQL host for sources
+/// @param port the default PostgreSQL port for sources
+/// @param user the default PostgreSQL role for sources
+/// @param password the default password for sources
+/// @param sources the sources by name; see {@link Source}
 @ConfigurationProperties("highwater.relay")
 public record RelaySettings(
         @DefaultValue("localhost:9092") String bootstrapServers,
@@ -54,12 +53,13 @@ public record RelaySettings(
         var _ = resolve(sources, host, port, user, password);
     }
 
-    /// The settings of one source. What is left out comes from the relay's settings or from the source's name.
+    /// The settings of one source. Omitted values default to the relay's settings or derive from the source's name.
     ///
-    /// @param enabled whether it is read. By default it is, unless it is built in and another source has a `url`
+    /// @param enabled whether the source is read; true by default, unless it is built in and another source has a
+    ///     `url`
     /// @param builtIn marks the sources that come from `services.yml`
-    /// @param url     a JDBC URL with one host. It replaces `host`, `port` and `database`, and its parameters, such
-    ///                as `sslmode`, go to the driver
+    /// @param url a JDBC URL with one host. It replaces `host`, `port` and `database`, and its parameters, such as
+    ///     `sslmode`, are passed to the driver
     public record SourceSettings(
             @Nullable Boolean enabled,
             @DefaultValue("false") boolean builtIn,
@@ -73,16 +73,16 @@ public record RelaySettings(
             @DefaultValue("outbox") String publication,
             @DefaultValue("public.outbox_event") String table) {}
 
-    /// Bytes of rows that may wait in the queue of one source: `engineMemory`, or less if all sources together could
-    /// otherwise fill more than half of the heap. A source holds that much up to six times: fetched by a snapshot,
-    /// queued, in flight as text (two bytes for a character at worst), as records, and in the producer.
+    /// Returns one source's queue limit in bytes: `engineMemory`, or less if all sources together could otherwise
+    /// fill over half the heap. A source holds up to six times that amount: fetched by a snapshot, queued, in
+    /// flight as strings (up to two bytes per character), as records, and in the producer.
     public long queueBytes(long heapBytes) {
         return Math.min(
                 engineMemory.toBytes(),
                 heapBytes / 2 / 6 / Math.max(1, enabledSources().size()));
     }
 
-    /// The sources to read, in the order of their names.
+    /// Returns the sources to read, sorted by name.
     public List<Source> enabledSources() {
         return resolve(sources, host, port, user, password);
     }
@@ -110,8 +110,8 @@ public record RelaySettings(
         return List.copyOf(enabled);
     }
 
-    /// Spring binds the source `loan-service` of a file a second time if a variable spells it `LOANSERVICE`. So it
-    /// does the built-in `gift_cards`, if a file spells it `gift-cards`.
+    /// Whether a source is a duplicate binding. Spring binds a file's `loan-service` again if a variable spells it
+    /// `LOANSERVICE`, and the built-in `gift_cards` again if a file spells it `gift-cards`.
     private static boolean isAlias(String name, Map<String, SourceSettings> sources) {
         return sources.entrySet().stream()
                 .anyMatch(other -> !other.getKey().equals(name)

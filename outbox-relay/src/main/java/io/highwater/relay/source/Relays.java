@@ -27,14 +27,14 @@ public class Relays implements SmartLifecycle {
     private final Map<String, SourceRelay> relays = new LinkedHashMap<>();
     private volatile boolean running;
 
-    /// Without spans.
+    /// Creates the relays without tracing.
     public Relays(RelaySettings settings, MeterRegistry meters) {
         this(settings, meters, Optional.empty());
     }
 
-    /// Without spans, for the test kit.
+    /// Creates the relays without tracing, for the test kit.
     ///
-    /// @param onSent gets the id of each row that the broker has acknowledged, on its source's thread
+    /// @param onSent receives the id of each acknowledged row, on its source's thread
     public Relays(RelaySettings settings, MeterRegistry meters, Consumer<String> onSent) {
         this(settings, meters, OpenTelemetry.noop(), onSent);
     }
@@ -57,7 +57,7 @@ public class Relays implements SmartLifecycle {
         relays.values().forEach(SourceRelay::begin);
     }
 
-    /// Halts all sources at the same time: each waits for its own engine.
+    /// Stops all sources in parallel, because each waits for its own engine.
     @Override
     public void stop() {
         var halts = new ArrayList<Thread>();
@@ -79,34 +79,34 @@ public class Relays implements SmartLifecycle {
         return running;
     }
 
-    /// Every source's status, by name.
+    /// Returns every source's status by name.
     public Map<String, SourceStatus> statuses() {
         var statuses = new TreeMap<String, SourceStatus>();
         relays.forEach((name, relay) -> statuses.put(name, relay.status()));
         return statuses;
     }
 
-    /// One source's status; empty if there is no such source.
+    /// Returns one source's status, or empty if there is no such source.
     public Optional<SourceStatus> status(String source) {
         return Optional.ofNullable(relays.get(source)).map(SourceRelay::status);
     }
 
-    /// The names of all sources.
+    /// Returns the names of all sources.
     public List<String> names() {
         return List.copyOf(relays.keySet());
     }
 
-    /// What an operator may do to a source.
+    /// An operator's action on a source.
     public enum Action {
-        /// Stop reading; the slot keeps what is written meanwhile.
+        /// Stops reading. The slot retains the rows that are written meanwhile.
         PAUSE,
-        /// Go on after a pause.
+        /// Continues after a pause.
         RESUME,
-        /// Send every retained row once more.
+        /// Resends every retained row.
         RESNAPSHOT
     }
 
-    /// Does it, in the background. Returns false if there is no such source.
+    /// Starts the action asynchronously. Returns false if there is no such source.
     public boolean act(String source, Action action) {
         var relay = relays.get(source);
         if (relay == null) {

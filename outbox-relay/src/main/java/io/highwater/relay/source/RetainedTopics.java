@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Topics whose records wait for an operator, and so must not expire.
+/// Creates and configures topics whose records must not expire, because they await an operator.
 public final class RetainedTopics {
     private static final Logger LOG = LoggerFactory.getLogger(RetainedTopics.class);
     private static final String FOR_EVER = "-1";
 
     private RetainedTopics() {}
 
-    /// Creates a topic of one partition, unless it exists. A cluster that refuses the retention gets one without.
+    /// Creates a one-partition topic unless it exists, with unlimited retention if the cluster allows that.
     public static void create(Admin admin, String topic) throws ExecutionException, InterruptedException {
         try {
             create(admin, topic, 1, Map.of(RETENTION_MS_CONFIG, FOR_EVER));
@@ -54,16 +54,16 @@ public final class RetainedTopics {
         }
     }
 
-    /// Whether the cluster refused a topic for its settings.
+    /// Whether the cluster rejected a topic because of its configuration.
     public static boolean isAboutSettings(@Nullable Throwable failure) {
         return failure instanceof PolicyViolationException
                 || failure instanceof InvalidConfigurationException
                 || failure instanceof InvalidRequestException;
     }
 
-    /// Switches off the expiry of a topic that has no retention of its own. A refusal is logged.
+    /// Sets unlimited retention on a topic that has no `retention.ms` override. Only logs a rejection.
     ///
-    /// @throws ExecutionException if it may go well another time
+    /// @throws ExecutionException if the failure is retriable
     public static void keep(Admin admin, String topic) throws ExecutionException, InterruptedException {
         var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         try {

@@ -12,10 +12,10 @@ import org.postgresql.Driver;
 
 /// A database whose outbox is relayed.
 ///
-/// @param name  how the relay calls it: in its endpoint, metrics, logs and in the name of its position file
-/// @param driverProperties further properties of the JDBC driver, such as `sslmode`
-/// @param slot  the replication slot; a second relay for the same slot waits
-/// @param table see [Table#find]; a partitioned table's root
+/// @param name the name used in the endpoint, metrics, logs and the offset file's name
+/// @param driverProperties additional JDBC driver properties, such as `sslmode`
+/// @param slot the replication slot; a second relay for the same slot waits
+/// @param table the outbox table, or its root if partitioned; see [Table#find]
 public record Source(
         String name,
         String host,
@@ -44,14 +44,14 @@ public record Source(
         }
     }
 
-    /// This source with what a JDBC URL says: host, port, database, parameters, and perhaps user and password.
+    /// Returns a copy with the JDBC URL's host, port, database and parameters, and its user and password if given.
     Source at(String url) {
         var login = new Properties();
         login.setProperty("user", user);
         login.setProperty("password", password);
         var parsed = url.matches("jdbc:postgresql://[^/,@]+/[^?]+(\\?.*)?") ? Driver.parseURL(url, login) : null;
         if (parsed == null) {
-            // Without the URL, which may hold a password.
+            // The message omits the URL, which may contain a password.
             throw new IllegalArgumentException(
                     "highwater.relay.sources.%s.url must be jdbc:postgresql://host:port/database, with one host"
                             .formatted(name));
@@ -72,12 +72,12 @@ public record Source(
                 table);
     }
 
-    /// The JDBC URL of the database, without parameters.
+    /// Returns the database's JDBC URL, without parameters.
     public String jdbcUrl() {
         return "jdbc:postgresql://%s:%s/%s".formatted(host, port, URLEncoder.encode(database, UTF_8));
     }
 
-    /// Without the password, which has no business in a log.
+    /// Omits the password, to keep it out of logs.
     @Override
     public String toString() {
         return "%s (%s, slot %s)".formatted(name, jdbcUrl(), slot);

@@ -6,10 +6,10 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Properties;
 
-/// Runs the relay's own statements in a source's database: checks, the slot, and heartbeats. A call that is given no
-/// connection opens one. Each blocks for a few seconds at most.
+/// Runs the relay's own statements in a source's database: checks, slot management and heartbeats. A method without a
+/// connection parameter opens its own. Each call blocks for a few seconds at most.
 public final class SourceDatabase {
-    /// The connection of our own last engine may need a moment to end.
+    /// An active slot is rechecked, because the previous engine's connection may take a moment to close.
     private static final int CHECKS_OF_ACTIVE_SLOT = 10;
 
     private static final String INVALID_PASSWORD = "28P01";
@@ -23,10 +23,10 @@ public final class SourceDatabase {
         this.source = source;
     }
 
-    /// What a probe of the database found.
+    /// The result of probing the database.
     ///
-    /// @param missing what has to be created first; empty if an engine can be started
-    /// @param slot    the state of the source's replication slot
+    /// @param missing the first unmet prerequisite; empty if an engine can start
+    /// @param slot the state of the source's replication slot
     public record Finding(Optional<WaitReason> missing, Slot slot) {
         private static Finding notYet(BlockedComponent link, String missing) {
             return new Finding(Optional.of(new WaitReason(link, missing)), Slot.UNKNOWN);
@@ -38,18 +38,18 @@ public final class SourceDatabase {
         UNKNOWN,
         ABSENT,
         PRESENT,
-        /// Another process reads from it and keeps it until it disconnects.
+        /// Another process reads from the slot, and holds it until it disconnects.
         ACTIVE,
-        /// PostgreSQL has dropped log that the slot needed: it can never be read from again.
+        /// PostgreSQL has removed WAL that the slot needed, so the slot can never be read again.
         LOST
     }
 
-    /// What keeps the relay from reading this source, in one sentence; empty if nothing does.
+    /// Returns why the relay cannot read this source, in one sentence, or empty if it can.
     public Optional<String> waitReason() {
         return probe().missing().map(WaitReason::what);
     }
 
-    /// Checks whether an engine could work here.
+    /// Checks whether an engine can start on this database.
     public Finding probe() {
         try (var connection = connect()) {
             var foreign = text(
@@ -86,7 +86,7 @@ public final class SourceDatabase {
         }
     }
 
-    /// Tried for real, because managed servers give this privilege by roles of their own.
+    /// Opens a real replication connection, because managed servers grant the privilege through their own roles.
     private Optional<String> replicationRefusal(String role) {
         try (var _ = connectForReplication()) {
             return Optional.empty();
@@ -100,10 +100,10 @@ public final class SourceDatabase {
         }
     }
 
-    /// A failure of any call, in one sentence.
+    /// Explains an SQL failure in one sentence.
     public String explain(SQLException failed) {
         return switch (String.valueOf(failed.getSQLState())) {
-            // PostgreSQL does not tell a client which of the two it is.
+            // PostgreSQL does not distinguish an unknown role from a wrong password.
             case INVALID_PASSWORD ->
                 "role %s does not exist in PostgreSQL at %s:%s, or its password is wrong"
                         .formatted(source.user(), source.host(), source.port());
@@ -124,8 +124,8 @@ public final class SourceDatabase {
         };
     }
 
-    /// Has standby servers keep a copy of a slot that was made without one. PostgreSQL can do this from version 17
-    /// on; an older one, and a slot that is as wanted, are left alone. No process may read from the slot.
+    /// Enables `failover` on a slot that lacks it, so that standby servers keep a copy. Does nothing before
+    /// PostgreSQL 17. The slot must be inactive.
     public void keepSlotOnStandbys() throws SQLException {
         var query = ("SELECT count(*) FROM pg_replication_slots slot WHERE slot_name = '%s'"
                         + " AND to_jsonb(slot) ->> 'failover' = 'false' AND NOT pg_is_in_recovery()")
@@ -141,13 +141,13 @@ public final class SourceDatabase {
         }
     }
 
-    /// Drops the slot; PostgreSQL refuses if a process reads from it.
+    /// Drops the slot. PostgreSQL rejects this while the slot is active.
     public void dropSlot(Connection connection) throws SQLException {
         text(connection, "SELECT pg_drop_replication_slot('%s')".formatted(source.slot()));
     }
 
-    /// Writes a message to the log. The engine confirms the position behind it, also where the outbox has no new row.
-    /// It is transactional, as an engine that resumes waits for the end of a transaction before it confirms again.
+    /// Writes a logical message to the WAL, so that the engine confirms a newer LSN even without new rows. The
+    /// message is transactional, because a resumed engine confirms nothing until a transaction ends.
     public static void heartbeat(Connection connection) throws SQLException {
         text(
                 connection,
@@ -155,7 +155,7 @@ public final class SourceDatabase {
                         + " THEN pg_logical_emit_message(true, 'highwater.heartbeat', '') END");
     }
 
-    /// A connection for the caller to keep.
+    /// Opens a connection that the caller must close.
     public Connection connect() throws SQLException {
         return connect(new Properties());
     }

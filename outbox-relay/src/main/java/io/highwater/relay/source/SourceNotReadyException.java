@@ -1,10 +1,10 @@
 package io.highwater.relay.source;
 
-/// No engine can start while there is a [WaitReason].
+/// Signals that an engine cannot start because of a [WaitReason].
 public final class SourceNotReadyException extends Exception {
     private final BlockedComponent link;
 
-    /// @param what one sentence for the person on call
+    /// @param what one sentence for the operator
     public SourceNotReadyException(BlockedComponent link, String what) {
         super(what);
         this.link = link;

@@ -4,21 +4,21 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What an operator sees of one source.
+/// The status of one source, as reported to operators.
 ///
-/// @param state      HALTED, PROBING, WAITING, STARTING, STREAMING, BACKING_OFF or HALTING
-/// @param detail     why it does not stream, in every other state than STREAMING
-/// @param delivery   how often a row comes into the log; null before the cluster was asked
-/// @param lagBytes   write-ahead log not yet confirmed; null while unknown
-/// @param lagSeconds age of the oldest row that was read and is not yet acknowledged; 0 when there is none
-/// @param waiting    why no rows flow in the state STREAMING; null when they do
-/// @param link       where the rows are held up; null while they flow
-/// @param completeUpTo every row that was committed before this time of the database's clock is in its topic or in the
-///                   quarantine; null until that is first proved
-/// @param heals      how often the table was read because the stream may have had a gap
-/// @param lastError  the last failure, however long ago; null if there was none
-/// @param restarts   how many engines ended without being told to
-/// @param missingTopic the topic that is waited for, at the link `TOPIC`
+/// @param state HALTED, PROBING, WAITING, STARTING, STREAMING, BACKING_OFF or HALTING
+/// @param detail why the source is not streaming; null in the state STREAMING
+/// @param delivery the effective delivery guarantee; null until the cluster has been checked
+/// @param lagBytes the size of the unconfirmed WAL; null if unknown
+/// @param lagSeconds the age of the oldest row that was read but not acknowledged; 0 if there is none
+/// @param waiting why no rows are sent in the state STREAMING; otherwise null
+/// @param link the component that blocks the rows; null if none does
+/// @param completeUpTo every row committed before this time, by the database's clock, is in its topic or in the
+///     quarantine; null until first proven
+/// @param heals the number of backfills after possible gaps in the stream
+/// @param lastError the most recent failure, however old; null if there was none
+/// @param restarts the number of engines that ended unexpectedly
+/// @param missingTopic the awaited topic if `link` is `TOPIC`
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SourceStatus(
         String state,
@@ -40,7 +40,7 @@ public record SourceStatus(
         int restarts,
         @Nullable String missingTopic) {
 
-    /// A status that names no missing topic.
+    /// Creates a status without a missing topic.
     public SourceStatus(
             String state,
             @Nullable String detail,
@@ -80,7 +80,7 @@ public record SourceStatus(
                 null);
     }
 
-    /// Whether rows flow.
+    /// Whether the source is streaming and not blocked.
     public boolean isStreaming() {
         return state.equals("STREAMING") && waiting == null;
     }

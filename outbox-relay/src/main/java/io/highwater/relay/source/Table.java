@@ -5,10 +5,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/// An outbox table as PostgreSQL's catalog spells it.
+/// An outbox table, with its names as in PostgreSQL's catalog.
 ///
-/// @param sql schema and name, quoted where a statement needs that
-/// @param hasBinaryRows whether it has the columns for them
+/// @param sql the qualified name, quoted where necessary
+/// @param hasBinaryRows whether the table has the columns for binary rows
 public record Table(long oid, String schema, String name, String sql, boolean hasBinaryRows) {
     private static final String FIND = """
         SELECT c.oid::bigint, nspname, relname, format('%I.%I', nspname, relname),
@@ -22,8 +22,8 @@ public record Table(long oid, String schema, String name, String sql, boolean ha
         ORDER BY prefix || rest <> setting, prefix = '', c.oid LIMIT 1\
         """;
 
-    /// @param setting `schema.table`, or a table of `public`. Each part may be in double quotes. Without any,
-    ///                another case matches if this one does not
+    /// @param setting `schema.table`, or a table in `public`. Each part may be double-quoted. Without quotes, a
+    ///     case-insensitive match is the fallback
     public static Optional<Table> find(Connection connection, String setting) throws SQLException {
         try (var statement = connection.prepareStatement(FIND)) {
             statement.setString(1, setting);
@@ -40,7 +40,8 @@ public record Table(long oid, String schema, String name, String sql, boolean ha
         }
     }
 
-    /// Debezium prints and parses the name for each streamed row, and drops the row if it comes out as another.
+    /// Whether the name survives Debezium's formatting and parsing. If it does not, Debezium drops each streamed
+    /// row.
     boolean isReadableByDebezium() {
         var id = new TableId(null, schema, name);
         try {

@@ -1,10 +1,10 @@
 package io.highwater.relay.source;
 
 import org.jspecify.annotations.Nullable;
-/// Why the rows of a source are not sent.
+/// The reason why a source's rows are not being sent.
 ///
-/// @param what one sentence for the person on call
-/// @param missingTopic set at the link `TOPIC`
+/// @param what one sentence for the operator
+/// @param missingTopic set if `link` is `TOPIC`
 
 public record WaitReason(
         BlockedComponent link, String what, @Nullable String missingTopic) {

@@ -1,5 +1,4 @@
-/// What a program that embeds the relay uses: settings, status, access to database and cluster, and `Relays`, which
-/// starts it all.
+/// The API for embedding the relay: settings, status, database and cluster access, and the entry point `Relays`.
 @NullMarked
 package io.highwater.relay.source;
 

@@ -3,8 +3,8 @@ package io.highwater.relay.supervision;
 import java.time.Duration;
 import java.util.List;
 
-/// Keeps an engine running for one source. An engine runs once, so every failure leads to a new one.
-/// Pure: events in, effects out; no clock, no threads, no database.
+/// The state machine that keeps an engine running for one source. An engine runs only once, so every failure leads to a
+/// new one. Maps events to effects, and uses no clock, threads or database.
 ///
 /// ```
 ///            Begin, Resume                 Ready                 Polling
@@ -17,29 +17,29 @@ import java.util.List;
 ///     └── Halt or Resnapshot while an engine runs (from Starting, Streaming)
 /// ```
 ///
-/// Without an engine, Halt leads straight to Halted and Resnapshot straight to Probing. What is requested while an
-/// engine is stopping is remembered, and the last request wins.
+/// Without an engine, Halt leads straight to Halted and Resnapshot straight to Probing. A request that arrives while an
+/// engine is stopping is deferred, and the last request wins.
 ///
-/// A resnapshot is requested until the position is forgotten. No engine runs before that: it would go on at the old
-/// position as if nothing had been asked. Only Halt cancels it.
+/// A resnapshot stays pending until the offset is cleared. No engine starts before that, because it would resume at the
+/// old offset. Only Halt cancels a resnapshot.
 ///
-/// Timers and engines are numbered, and an event of an older one changes nothing.
+/// Timers and engines are numbered, and events from older ones are ignored.
 ///
 /// Thread-safety: none; owned by the source's loop.
 final class EngineSupervisor {
-    /// Between two probes for a database or a publication that is not there yet.
+    /// The delay between two probes for a missing database or publication.
     static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
 
     static final Duration FIRST_BACKOFF = Duration.ofMillis(500);
     static final Duration LAST_BACKOFF = Duration.ofSeconds(10);
 
-    /// An engine that streamed for this long starts again with the shortest backoff.
+    /// Streaming for this long resets the backoff.
     static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
-    /// The backoff is then longer than a standby's probe takes.
+    /// After this many failures, the backoff is long enough for a standby to probe and acquire the lease.
     private static final int FAILURES_BEFORE_HANDOVER = 4;
 
-    /// Each attempt reads the positions in the cluster.
+    /// The retry delay after a refused start. Each attempt reads the offsets in the cluster.
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(5);
 
     private State state = new State.Halted();
@@ -52,12 +52,12 @@ final class EngineSupervisor {
         return state;
     }
 
-    /// How many engines ended without being told to.
+    /// Returns the number of engines that ended unexpectedly.
     int restarts() {
         return restarts;
     }
 
-    /// The lease is kept from one engine to the next, but not where a standby might do better.
+    /// Whether to hold the lease. It is kept across engine restarts, unless a standby might succeed instead.
     boolean wantsLease() {
         return switch (state) {
             case State.Halted _, State.Missing _ -> false;
@@ -66,7 +66,7 @@ final class EngineSupervisor {
         };
     }
 
-    /// Takes one event and returns what the shell must do, in this order.
+    /// Handles one event, and returns the effects that the caller must execute in order.
     List<Effect> on(Event event, long nowMs) {
         return switch (event) {
             case Event.Begin() -> begin();
@@ -174,7 +174,7 @@ final class EngineSupervisor {
         return List.of(new Effect.Schedule(lastNumber, delay));
     }
 
-    /// Doubles from the first to the last.
+    /// Returns the backoff, which doubles with each failure up to the maximum.
     static Duration backoff(int failuresBefore) {
         var doublings = Math.min(failuresBefore, 10);
         var delay = FIRST_BACKOFF.multipliedBy(1L << doublings);
@@ -217,84 +217,85 @@ final class EngineSupervisor {
         return List.of(new Effect.StopEngine(engine));
     }
 
-    /// Where a source is.
+    /// The state of a source.
     sealed interface State {
-        /// Nothing runs, and nothing will until it is begun.
+        /// No engine runs until the source is started.
         record Halted() implements State {}
 
-        /// The database is asked whether it is there and prepared.
+        /// The database's availability and prerequisites are being checked.
         record Probing() implements State {}
 
-        /// Something that the next engine needs is missing; it is probed again.
+        /// A prerequisite of the next engine is missing. A timer triggers the next probe.
         record Missing(int timer, String what) implements State {}
 
-        /// An engine connects, and reads a snapshot if it must.
+        /// An engine is connecting, and reads a snapshot if necessary.
         record Starting(int engine, long sinceMs) implements State {}
 
-        /// An engine follows the write-ahead log.
+        /// An engine is streaming the WAL.
         record Streaming(int engine, long sinceMs) implements State {}
 
-        /// The last engine failed; the next one waits.
+        /// The last engine failed, and the next one starts after a backoff.
         record BackingOff(int timer, String error) implements State {}
 
-        /// The engine was told to stop and has not ended yet.
+        /// The engine is stopping.
         record Halting(int engine, Next next) implements State {}
     }
 
-    /// What was last requested while an engine was stopping.
+    /// The last request that arrived while an engine was stopping.
     enum Next {
         STAY_HALTED,
         BEGIN
     }
 
-    /// What happens to a source.
+    /// An input to the state machine.
     sealed interface Event {
-        /// Run, if halted.
+        /// Starts a halted source.
         record Begin() implements Event {}
 
-        /// Stop, and stay stopped.
+        /// Stops the source until it is started again.
         record Halt() implements Event {}
 
-        /// Forget the position and begin anew, which sends every kept row once more.
+        /// Clears the offset and restarts, which resends every retained row.
         record Resnapshot() implements Event {}
 
-        /// The position is removed.
+        /// The offset has been cleared.
         record Forgotten() implements Event {}
 
-        /// The database is there and prepared.
+        /// The database is available and meets the prerequisites.
         record Ready() implements Event {}
 
-        /// It is not, or the position cannot be removed; `what` says what is missing.
+        /// A prerequisite is missing, or the offset cannot be cleared; `what` describes the problem.
         record Missing(String what) implements Event {}
 
-        /// The immediate answer to {@link Effect.StartEngine} if no engine may run. It leads to Missing.
+        /// The immediate result of {@link Effect.StartEngine} if no engine may run. Leads to the state Missing.
         record Refused(String why) implements Event {}
 
         /// The engine has begun to poll.
         record Polling(int engine) implements Event {}
 
-        /// The engine's run is over.
+        /// The engine's run has ended.
         record Ended(int engine, String error) implements Event {}
 
-        /// A scheduled time has come.
+        /// A timer has fired.
         record TimeIsUp(int timer) implements Event {}
     }
 
-    /// What the shell does.
+    /// An action that the caller must execute.
     sealed interface Effect {
-        /// Ask the database; answer with {@link Event.Ready} or {@link Event.Missing}.
+        /// Probes the database, and results in {@link Event.Ready} or {@link Event.Missing}.
         record Probe() implements Effect {}
 
-        /// Remove the position; no engine runs. Answer with {@link Event.Forgotten} or {@link Event.Missing}.
+        /// Clears the offset while no engine runs, and results in {@link Event.Forgotten} or {@link
+        /// Event.Missing}.
         record ForgetPosition() implements Effect {}
 
-        /// Make an engine and run it.
+        /// Creates and runs an engine.
         record StartEngine(int engine) implements Effect {}
 
-        /// Stop that engine; answer with {@link Event.Ended} when it has.
+        /// Stops the engine, and results in {@link Event.Ended} once it has stopped.
         record StopEngine(int engine) implements Effect {}
 
-        /// Answer with {@link Event.TimeIsUp} after `delay`.
+        /// Schedules {@link Event.TimeIsUp} after `delay`.
         record Schedule(int timer, Duration delay) implements Effect {}
     }
 }

@@ -10,10 +10,10 @@ import io.opentelemetry.context.Context;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Adds a row's time in the outbox to the trace that wrote it. The record keeps the row's own `traceparent`, so that a
-/// repeated record is equal to the first.
+/// Adds a span for a row's time in the outbox to the trace that wrote the row. The record keeps the row's own
+/// `traceparent`, so that a duplicate is identical to the original.
 ///
-/// Thread-safety: safe.
+/// Thread-safety: any thread.
 final class RowSpans {
 
     private final Tracer tracer;
@@ -22,7 +22,7 @@ final class RowSpans {
         this.tracer = telemetry.getTracer("io.highwater.relay");
     }
 
-    /// Does nothing for a row without a sampled trace.
+    /// Records the span, unless the row has no sampled trace.
     void sent(OutboxRow row, Instant acknowledged) {
         Context writer = W3CTraceContextPropagator.getInstance().extract(Context.root(), row, RowSpans::header);
         if (!Span.fromContext(writer).getSpanContext().isSampled()) {

@@ -11,20 +11,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Watches how much write-ahead log a source's slot keeps. It keeps its connection, as opening one costs both sides
-/// more than all its questions.
+/// Monitors how much WAL a source's slot retains. Keeps its connection open, because connecting costs both sides more
+/// than all its queries.
 ///
 /// Thread-safety: none; owned by the source's loop. Every call blocks for a few seconds at most.
 final class SlotLagMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SlotLagMonitor.class);
 
-    /// Bytes of log that a slot may keep for nothing.
+    /// The bytes of WAL that an idle slot may retain before every heartbeat is written.
     private static final long WORTH_A_HEARTBEAT = 256 * 1024;
 
-    /// The outbox drops its old days only when the slot has confirmed what came after them.
+    /// Skips are limited, because the outbox drops old partitions only after the slot has confirmed a later LSN.
     private static final int MOST_SKIPPED_HEARTBEATS = 12;
 
-    /// Without `pg_read_all_stats`, the begin of another role's transaction is hidden. It is older than our own wait.
+    /// Without `pg_read_all_stats`, another role's transaction start is hidden, so our own wait is its minimum age.
     private static final String BLOCKER = """
         SELECT (SELECT CASE WHEN blocker.pid = 0 THEN 'a prepared transaction; see pg_prepared_xacts'
                 ELSE format('the open transaction of pid %s, user %s, in database %s, which is %s s old',
@@ -60,8 +60,8 @@ final class SlotLagMonitor implements AutoCloseable {
         }
     }
 
-    /// A source without new rows confirms nothing by itself, and the slot would keep what all databases of the server
-    /// write. Each message is more log for every other source, so a little log is released only now and then.
+    /// Writes a heartbeat, because an idle source confirms no LSN and its slot would retain the WAL of all
+    /// databases. Each heartbeat adds WAL for every other source, so most are skipped while the lag is small.
     void advanceIdleSlot() {
         var lag = report.status().lagBytes();
         if (!(report.state() instanceof State.Streaming) || lag == null || lag == 0) {
@@ -79,7 +79,7 @@ final class SlotLagMonitor implements AutoCloseable {
         }
     }
 
-    /// Bytes of write-ahead log between the server's end and what the slot has confirmed; empty if there is no slot.
+    /// Returns the bytes between the current WAL position and the slot's confirmed LSN, or empty without a slot.
     private OptionalLong lagBytes() throws SQLException {
         var lag = Long.parseLong(ask("SELECT coalesce((SELECT pg_wal_lsn_diff(pg_current_wal_lsn(),"
                 + " confirmed_flush_lsn)::bigint FROM pg_replication_slots WHERE slot_name = '%s'), -1)"
@@ -87,7 +87,7 @@ final class SlotLagMonitor implements AutoCloseable {
         return lag < 0 ? OptionalLong.empty() : OptionalLong.of(lag);
     }
 
-    /// The transaction that keeps the slot from being created, in one sentence. It can be in any database.
+    /// Describes the transaction that blocks the slot's creation, which can be in any database.
     private Optional<String> blocker() throws SQLException {
         return Optional.of(ask(BLOCKER.replace(":slot", source.slot())))
                 .filter(blocker -> !blocker.isEmpty())
@@ -105,7 +105,7 @@ final class SlotLagMonitor implements AutoCloseable {
         return connection;
     }
 
-    /// The next question opens a new connection.
+    /// Closes the connection. The next query opens a new one.
     @Override
     public void close() {
         try (var _ = connection) {

@@ -138,7 +138,7 @@ final class SourceMetrics implements ForwardingListener, BackfillListener {
         }
     }
 
-    /// The engine is gone, and with it its batch in flight.
+    /// Resets the state of the batch in flight, which ended with its engine.
     void engineEnded() {
         oldestPending = null;
         waiting = null;
@@ -188,7 +188,7 @@ final class SourceMetrics implements ForwardingListener, BackfillListener {
         return waiting;
     }
 
-    /// Age of the oldest unacknowledged row, 0 when there is none.
+    /// Returns the age of the oldest unacknowledged row, or 0 if there is none.
     long lagSeconds() {
         var oldest = oldestPending;
         return oldest == null

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds out whether an engine could work for a source, and then takes its lease and prepares its slot.
+/// Checks whether an engine can start for a source, then acquires its lease and prepares its slot.
 ///
 /// Thread-safety: none; owned by the source's loop.
 final class SourceReadinessCheck {
@@ -32,7 +32,7 @@ final class SourceReadinessCheck {
         this.database = new SourceDatabase(source);
     }
 
-    /// Empty if an engine can start. Blocks for some seconds.
+    /// Returns the reason to wait, or empty if an engine can start. Blocks for some seconds.
     Optional<WaitReason> prepare() {
         var finding = database.probe();
         return finding.missing()
@@ -55,7 +55,7 @@ final class SourceReadinessCheck {
         }
     }
 
-    /// After a [#prepare()] without an obstacle.
+    /// Returns the lease. Valid only after a successful [#prepare()].
     SlotLease lease() {
         return Objects.requireNonNull(lease, "not prepared");
     }

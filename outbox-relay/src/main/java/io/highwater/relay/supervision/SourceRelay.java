@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the {@link EngineSupervisor} of one source: a loop that feeds it events and executes its effects.
+/// Runs the {@link EngineSupervisor} of one source in an event loop, which feeds it events and executes its effects.
 ///
-/// Thread-safety: the supervisor and the run belong to the loop's thread; any thread may call the public methods.
+/// Thread-safety: the loop's thread owns the supervisor and the run; any thread may call the public methods.
 public final class SourceRelay {
     private static final Logger LOG = LoggerFactory.getLogger(SourceRelay.class);
 
@@ -48,12 +48,12 @@ public final class SourceRelay {
     private final EngineSupervisor supervisor = new EngineSupervisor();
     private @Nullable EngineRun run;
 
-    /// Without spans.
+    /// Creates a relay without tracing.
     public SourceRelay(Source source, RelaySettings settings, Clock clock, MeterRegistry meters) {
         this(source, settings, clock, meters, OpenTelemetry.noop(), _ -> {});
     }
 
-    /// @param onSent gets the id of each row that the broker has acknowledged, on the engine's thread
+    /// @param onSent receives the id of each acknowledged row, on the engine's thread
     public SourceRelay(
             Source source,
             RelaySettings settings,
@@ -72,7 +72,7 @@ public final class SourceRelay {
         this.loop = new Loop();
     }
 
-    /// Begins to relay; what is missing is waited for.
+    /// Starts relaying asynchronously, as soon as all prerequisites are met.
     public void begin() {
         submit(new Event.Begin());
         var interval = settings.lagInterval().toMillis();
@@ -89,12 +89,12 @@ public final class SourceRelay {
         submit(new Event.Begin());
     }
 
-    /// Sends every retained row once more.
+    /// Resends every retained row.
     public void resnapshot() {
         submit(new Event.Resnapshot());
     }
 
-    /// Stops for good; waits for the engine, but no longer than `timeout`.
+    /// Stops permanently, waiting at most `timeout` for the engine.
     public void shutDown(Duration timeout) {
         submit(new Event.Halt());
         var beganNs = System.nanoTime();
@@ -118,7 +118,7 @@ public final class SourceRelay {
         }
     }
 
-    /// The loop's last line of defence: a source must not die of a bug in its own event loop.
+    /// Handles one event. Catches unexpected exceptions, so that a bug cannot kill the source's event loop.
     @SuppressWarnings("PMD.AvoidCatchingGenericException")
     private void take(Event event) {
         try {
@@ -214,11 +214,11 @@ public final class SourceRelay {
         }
     }
 
-    /// Closes the connections after its last task, which could open them again.
+    /// The event loop. Closes the connections only after its last task, which could otherwise reopen them.
     private final class Loop extends ScheduledThreadPoolExecutor {
         Loop() {
-            // Not virtual, like the relay's other loops: virtual threads that load classes from the executable jar at
-            // the same time can block all their carriers for good (spring-projects/spring-boot#51463).
+            // A platform thread, as in the relay's other loops: virtual threads that concurrently load classes from the
+            // executable jar can block all carrier threads forever (spring-projects/spring-boot#51463).
             super(1, Thread.ofPlatform().daemon().name("relay-" + source.name()).factory());
             setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         }

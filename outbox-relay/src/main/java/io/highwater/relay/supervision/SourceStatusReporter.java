@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reports one source to operators: its status, its gauges and the log of its states.
+/// Reports one source to operators through its status, its gauges and a log of its state changes.
 ///
-/// Thread-safety: written by the source's loop, read by any thread.
+/// Thread-safety: written by the source's loop, and readable from any thread.
 final class SourceStatusReporter {
     private static final Logger LOG = LoggerFactory.getLogger(SourceStatusReporter.class);
 
@@ -40,10 +40,10 @@ final class SourceStatusReporter {
 
     private volatile State state = new State.Halted();
 
-    /// Why the last attempt to stream has not succeeded. It outlasts the states that the next attempt goes through.
+    /// Why the last attempt to stream failed. Retained through the states of the next attempt.
     private volatile WaitReason lastWaitReason = UNCHECKED;
 
-    /// What the periodic look at the database has found; an engine that waits for the database tells nothing.
+    /// The problem that the periodic database poll found. An engine that waits for the database reports nothing.
     private volatile @Nullable WaitReason inDatabase;
 
     private volatile @Nullable DeliveryGuarantee delivery;
@@ -122,7 +122,7 @@ final class SourceStatusReporter {
             case State.Halted _ -> PAUSED;
             case State.Halting(int _, var next) -> next == EngineSupervisor.Next.STAY_HALTED ? PAUSED : RESTARTING;
             case State.Streaming _ -> seen == null ? progress.waiting() : seen;
-            // A slot that is still being created, perhaps for an engine that gave up, counts as another relay's.
+            // A slot still being created, possibly for an abandoned engine, looks like another relay's.
             case State.Missing _ -> seen != null && last.link() == BlockedComponent.STANDBY ? seen : last;
             case State.Probing _, State.Starting _, State.BackingOff _ ->
                 seen != null && (last.link() == BlockedComponent.ENGINE || last.link() == BlockedComponent.STANDBY)
@@ -143,7 +143,7 @@ final class SourceStatusReporter {
         lastWaitReason = waitReason;
     }
 
-    /// What is a failure, and no usual wait, gets one warning.
+    /// Records the reason. A failure, unlike an ordinary wait, is logged once as a warning.
     void waitsFor(WaitReason waitReason) {
         lastWaitReason = waitReason;
         var isFailure = waitReason.link() == BlockedComponent.ENGINE || waitReason.link() == BlockedComponent.CONFLICT;
@@ -160,7 +160,7 @@ final class SourceStatusReporter {
         inDatabase = null;
     }
 
-    /// @param blocker what keeps the slot from being created
+    /// @param blocker the transaction that blocks the slot's creation
     void databaseAnswers(OptionalLong lag, Optional<String> blocker) {
         lagBytes = lag.isPresent() ? lag.getAsLong() : null;
         if (inDatabase == null) {
@@ -170,7 +170,7 @@ final class SourceStatusReporter {
                 .orElse(null);
     }
 
-    /// The first failure may be only that of a connection which the database has closed meanwhile.
+    /// Records a failed poll. The first failure is not reported, because it may only be a stale connection.
     void databaseFails(String why) {
         inDatabase = lagBytes == null ? new WaitReason(BlockedComponent.DATABASE, why) : null;
         lagBytes = null;

@@ -1,4 +1,4 @@
-/// Keeps an engine running for each source, and reports what it waits for.
+/// Keeps an engine running for each source, and reports why a source is waiting.
 @NullMarked
 package io.highwater.relay.supervision;
 

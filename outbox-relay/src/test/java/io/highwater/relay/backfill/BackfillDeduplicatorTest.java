@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Heals of topics in memory. A row's number is its id and its time.
+/// Tests backfills against in-memory topics. A row's number is both its id and its time.
 class BackfillDeduplicatorTest {
     private final List<List<OutboxRow>> partitions = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     private final Set<String> warned = new HashSet<>();

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/// What is too rare for a real database; `GapIT` has the rest.
+/// Tests the cases that are too rare for a real database. `GapIT` covers the rest.
 class StartModeTest {
     private static final OptionalLong SLOT = OptionalLong.of(100);
     private static final OptionalLong NO_SLOT = OptionalLong.empty();
@@ -62,7 +62,7 @@ class StartModeTest {
         }
     }
 
-    /// As after a virtual machine is put back with its memory.
+    /// Simulates a virtual machine that is restored from a snapshot including its memory.
     @Test
     void aForkedLogIsHealedThoughTheServerSeemsToHaveRunOn() {
         var start = StartMode.decide(stored(BEFORE, Map.of()), NOW, OptionalLong.of(50), WalHistory.FORKED, true);

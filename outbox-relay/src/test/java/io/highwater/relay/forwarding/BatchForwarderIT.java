@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a real producer makes of rows that a broker does not take.
+/// Tests a real producer with rows that the broker rejects.
 @Tag("full")
 class BatchForwarderIT {
     @TempDir
@@ -57,7 +57,7 @@ class BatchForwarderIT {
         broker.close();
     }
 
-    /// A producer keeps records for a deleted topic until there is one again, and no later row is confirmed meanwhile.
+    /// A producer retries records for a deleted topic until it is recreated, which blocks all later rows.
     @Test
     void aTopicThatIsDeletedUnderItsRowsEndsTheRunAndIsNamed() throws Exception {
         create("deleted", Map.of());
@@ -89,7 +89,7 @@ class BatchForwarderIT {
         assertThat(end.get().offset()).isOne();
     }
 
-    /// The broker refuses the producer's whole batch for one such record.
+    /// The broker rejects the producer's whole batch for one record without a key.
     @Test
     void aRowWithoutAKeyForACompactedTopicIsQuarantinedAlone() throws Exception {
         create("compacted", Map.of("cleanup.policy", "compact"));

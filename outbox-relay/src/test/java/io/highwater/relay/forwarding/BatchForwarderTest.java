@@ -96,7 +96,7 @@ class BatchForwarderTest {
         assertThat(confirmed.marks()).isEmpty();
     }
 
-    /// @param presences the broker's answers about a row's topic, one after the other; the last one stays
+    /// @param presences the successive lookup results for a row's topic; the last one repeats
     private BatchForwarder forwarder(TopicLookup.Presence... presences) {
         var left = new ArrayDeque<>(List.of(presences));
         return new BatchForwarder(
@@ -123,7 +123,7 @@ class BatchForwarderTest {
         return new String(record.key(), UTF_8);
     }
 
-    /// A producer that answers as told, and at once otherwise.
+    /// A producer with scripted results, which otherwise acknowledges immediately.
     private static final class Wire extends MockProducer<byte[], byte[]> {
         private final List<ProducerRecord<byte[], byte[]>> sent = new ArrayList<>();
         private Function<ProducerRecord<byte[], byte[]>, Future<RecordMetadata>> answer = _ -> null;

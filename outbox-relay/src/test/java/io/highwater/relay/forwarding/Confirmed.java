@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/// Writes down what a forwarder tells the engine.
+/// Records a forwarder's calls to the engine's committer.
 final class Confirmed implements DebeziumEngine.RecordCommitter<RecordChangeEvent<SourceRecord>> {
     private final List<String> marks = new ArrayList<>();
 

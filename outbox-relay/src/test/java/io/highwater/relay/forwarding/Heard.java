@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Writes down what a forwarder tells of its rows.
+/// Records a forwarder's listener callbacks.
 final class Heard implements ForwardingListener {
     private final List<String> events = new ArrayList<>();
     private boolean waiting;

@@ -47,7 +47,7 @@ class KnownTopicsTest {
         assertThat(topics.contains("idle")).isFalse();
     }
 
-    /// On a clock that nobody sets.
+    /// The timeout is measured on a monotonic clock.
     @Test
     @Timeout(10)
     void aMissingTopicIsWaitedForOnceAndFoundWhenItAppears() throws InterruptedException {

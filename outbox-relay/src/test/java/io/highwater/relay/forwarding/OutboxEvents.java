@@ -7,7 +7,7 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.source.SourceRecord;
 
-/// Builds change events as Debezium would hand them over, columns by name.
+/// Builds Debezium change events from columns by name.
 final class OutboxEvents {
     private OutboxEvents() {}
 
@@ -34,7 +34,7 @@ final class OutboxEvents {
         return row;
     }
 
-    /// The bytes 0, 255 and 254, without a key.
+    /// Returns a row with the payload bytes 0, 255 and 254, and no key.
     static Map<String, Object> binaryRow(String topic) {
         var row = row();
         row.put("topic", null);

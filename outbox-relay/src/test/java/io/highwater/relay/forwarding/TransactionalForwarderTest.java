@@ -125,7 +125,7 @@ class TransactionalForwarderTest {
         return events;
     }
 
-    /// Refuses records as the real producer does: the whole transaction is spoiled.
+    /// Rejects records like the real producer, by failing the whole transaction.
     private static final class Wire extends MockProducer<byte[], byte[]> {
         private final Set<String> tooLarge = new HashSet<>();
         private Runnable onCommit = () -> {};

@@ -38,7 +38,7 @@ class DurableOffsetBackingStoreTest {
         }
     }
 
-    /// PostgreSQL is told what is read here, and lets go of the log before it.
+    /// The offset read here is confirmed to PostgreSQL, which then removes the earlier WAL.
     @Test
     void whatCouldNotBeWrittenIsNotRead() throws Exception {
         var offsets = open();

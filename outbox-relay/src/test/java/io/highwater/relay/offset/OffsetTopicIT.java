@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Which position a start finds, when they are spread over partitions.
+/// Tests which offset a starting relay finds when offsets are spread over partitions.
 @Tag("full")
 class OffsetTopicIT {
     private static final Source SOURCE = new Source("spread", "db", 1, "d", "u", "p", Map.of(), "s", "pub", "x.y");

@@ -178,7 +178,7 @@ class RelaySettingsTest {
         assertThat(source.toString()).doesNotContain("secret");
     }
 
-    /// On top of the relay's own `application.yml`.
+    /// Binds the properties on top of the relay's own `application.yml`.
     private static List<Source> withDefaults(Map<String, String> properties) throws IOException {
         var environment = new MockEnvironment();
         properties.forEach(environment::setProperty);

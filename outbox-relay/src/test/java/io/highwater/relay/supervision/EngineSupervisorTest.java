@@ -223,8 +223,8 @@ class EngineSupervisorTest {
         assertThat(EngineSupervisor.backoff(failures)).isEqualTo(Duration.ofMillis(ms));
     }
 
-    /// Every event in every state: at most one engine is running at any time, one that ended unasked is always followed
-    /// by a timer, and only a halt leads to a source that is never started again.
+    /// Applies random events in every state. At most one engine runs at a time, an unexpected end always schedules
+    /// a timer, and only a halt leaves the source stopped.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void neverRunsTwoEnginesAndNeverGivesUp(long seed) {
@@ -259,7 +259,7 @@ class EngineSupervisorTest {
         tell(new Event.Polling(1));
     }
 
-    /// What the effects lead to, and the events that could come of it; impossible ones among them.
+    /// Tracks the effects, and generates the events that could follow, including impossible ones.
     private static final class Shell {
         private final List<Integer> running = new ArrayList<>();
         private final List<Integer> timers = new ArrayList<>();

@@ -17,9 +17,9 @@ final class Arrivals {
     private int doubled;
     private int reordered;
 
-    /// @param events    first arrivals, of which the latencies are
-    /// @param reordered first arrivals after a later event of the same account
-    /// @param lastNs    when the last of them came
+    /// @param events the number of first deliveries, which the latencies refer to
+    /// @param reordered first deliveries that followed a later event of the same account
+    /// @param lastNs the time of the last first delivery
     record Summary(int events, int doubled, int reordered, double p50Ms, double p99Ms, long lastNs) {}
 
     synchronized void add(Deposited event, long nowNs) {
@@ -35,12 +35,12 @@ final class Arrivals {
         distinct++;
     }
 
-    /// Since the start.
+    /// Returns the number of distinct events since the start.
     synchronized long distinct() {
         return distinct;
     }
 
-    /// Since the last call.
+    /// Returns the statistics since the previous call, and resets them.
     synchronized Summary take() {
         double[] ms = latenciesMs.build().sorted().toArray();
         if (ms.length == 0) {

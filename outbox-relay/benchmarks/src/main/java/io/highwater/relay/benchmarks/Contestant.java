@@ -2,19 +2,19 @@ package io.highwater.relay.benchmarks;
 
 import java.util.Map;
 
-/// An outbox with its settings.
+/// An outbox implementation and its settings.
 enum Contestant {
     HIGHWATER(Library.HIGHWATER, Map.of()),
     HIGHWATER_AT_LEAST_ONCE(Library.HIGHWATER, Map.of("highwater.relay.delivery", "at-least-once")),
     MODULITH(Library.MODULITH, Map.of()),
-    /// What its manual offers against events that overtake each other.
+    /// Uses the setting that Spring Modulith's manual recommends against reordered events.
     MODULITH_SERIALIZED(
             Library.MODULITH, Map.of("spring.modulith.events.externalization.serialize-externalization", "true")),
     DEBEZIUM_DEFAULTS(Library.DEBEZIUM, Map.of()),
     DEBEZIUM(Library.DEBEZIUM, tunedConnector("requested")),
     DEBEZIUM_EXACTLY_ONCE(Library.DEBEZIUM, tunedConnector("required"));
 
-    /// In lower case, a profile of the application.
+    /// The outbox library. Its name in lower case is a Spring profile of the application.
     enum Library {
         HIGHWATER,
         MODULITH,
@@ -23,7 +23,7 @@ enum Contestant {
 
     final Library library;
 
-    /// Of the part that sends: the relay, the application or the connector.
+    /// Settings of the sending process: the relay, the application or the connector.
     @SuppressWarnings("ImmutableEnumChecker") // Map.of is immutable.
     final Map<String, String> settings;
 
@@ -32,7 +32,8 @@ enum Contestant {
         this.settings = settings;
     }
 
-    /// By default the connector waits up to 500 ms for the log, and again for a full batch.
+    /// Returns low-latency settings. By default the connector waits up to 500 ms for the WAL, and again for a
+    /// batch.
     private static Map<String, String> tunedConnector(String exactlyOnce) {
         return Map.of(
                 "poll.interval.ms",

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/// A new PostgreSQL server with logical decoding. Its commits wait for the disk.
+/// A fresh PostgreSQL server with logical decoding and durable commits.
 public final class Database implements AutoCloseable {
     private final int port = ReservedPorts.take();
     private final SingleConnectionDataSource connection = new SingleConnectionDataSource(url(), "postgres", "", true);
@@ -22,14 +22,14 @@ public final class Database implements AutoCloseable {
         this(Optional.empty());
     }
 
-    /// @param installation the folder above PostgreSQL's `bin`, in place of the binaries on the class path
+    /// @param installation the parent of PostgreSQL's `bin`, to use instead of the binaries on the class path
     public Database(Optional<Path> installation) throws IOException {
         Path directory = ScratchFolder.create("postgres");
         if (installation.isPresent()) {
             Files.createSymbolicLink(
                     directory.resolve("binaries"), installation.get().toRealPath());
         }
-        // A checkpoint would fall into one round and not into the next.
+        // Avoid checkpoints, which would affect some rounds and not others.
         var settings = Map.of("wal_level", "logical", "max_wal_size", "8GB", "checkpoint_timeout", "1h");
         server = new ProcessBuilder(new LocalPostgres(directory, port).prepare(settings))
                 .redirectError(JavaProcess.log("postgres"))
@@ -61,7 +61,7 @@ public final class Database implements AutoCloseable {
                 .single();
     }
 
-    /// Signals the process that streams the log. `STOP` and `CONT` make a backlog, and leave its reader's JVM warm.
+    /// Signals the WAL sender. `STOP` and `CONT` build a backlog while the reader's JVM stays warm.
     void signalWalSender(String signal) throws IOException, InterruptedException {
         signal(
                 signal,

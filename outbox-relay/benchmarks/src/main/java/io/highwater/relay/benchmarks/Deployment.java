@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The processes of one contestant.
 ///
-/// @param relay the outbox relay or Kafka Connect; empty where the application sends
+/// @param relay the outbox relay or Kafka Connect; empty if the application sends the events itself
 record Deployment(Database database, Cluster broker, JavaProcess application, Optional<JavaProcess> relay)
         implements AutoCloseable {
     private static final int PARTITIONS = 6;
@@ -98,7 +98,7 @@ record Deployment(Database database, Cluster broker, JavaProcess application, Op
         }
     }
 
-    /// By part, since its start.
+    /// Returns each process's CPU time since its start.
     Map<String, Double> cpuSeconds() {
         var parts = new LinkedHashMap<String, Double>();
         parts.put("application", ProcessUsage.cpuSecondsOfTree(application.pid()));

@@ -7,16 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A JVM that can be killed and started again. All have the same options, and log to `target/logs`.
+/// A JVM that can be killed and restarted. All use the same options, and log to `target/logs`.
 public final class JavaProcess implements AutoCloseable {
-    /// As in the platform, the quick compiler alone. On two cores, the optimizing one competes with the load for
-    /// minutes.
+    /// Defaults to C1 only, as in the platform. On two cores, C2 competes with the load for minutes.
     private static final String COMPILER = "-XX:TieredStopAtLevel=" + Integer.getInteger("compiler.tier", 1);
 
     private final ProcessBuilder command;
     private Process process;
 
-    /// @param answers whether its standard output is read here
+    /// @param answers whether standard output is piped to this process instead of the log
     public JavaProcess(String name, boolean answers, List<String> arguments) throws IOException {
         command = new ProcessBuilder(PublishedJars.java(), "-XX:+UseSerialGC", "-Xms512m", "-Xmx512m", COMPILER);
         command.command().addAll(arguments);
@@ -38,7 +37,7 @@ public final class JavaProcess implements AutoCloseable {
         return process.pid();
     }
 
-    /// Does not wait until it works again.
+    /// Kills and restarts the JVM, without waiting until it is ready.
     public void killAndStart() throws IOException {
         close();
         process = command.start();

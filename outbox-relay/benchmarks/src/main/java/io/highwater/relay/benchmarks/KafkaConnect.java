@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
-/// One distributed worker with Debezium's PostgreSQL connector and outbox event router. Of `connect-worker.jar` it uses
-/// only the libraries.
+/// One distributed Kafka Connect worker with Debezium's PostgreSQL connector and outbox event router. Uses
+/// `connect-worker.jar` only for its libraries.
 final class KafkaConnect {
-    /// It stores its position as often as the relay does; the default is once a minute.
+    /// The worker flushes offsets about as often as the relay. The default is once a minute.
     private static final String WORKER = """
         group.id=connect
         key.converter=org.apache.kafka.connect.storage.StringConverter
@@ -48,7 +48,7 @@ final class KafkaConnect {
 
     private KafkaConnect() {}
 
-    /// @param settings further ones of the connector
+    /// @param settings additional connector settings
     static JavaProcess start(Database database, String bootstrapServers, Map<String, String> settings)
             throws IOException {
         String address = "http://127.0.0.1:" + ReservedPorts.take();

@@ -9,8 +9,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// Measures each [Contestant] alone on the machine: a warm-up, rounds of loads, then kills. Prints one line a figure,
-/// medians last. Linux only.
+/// Measures each [Contestant] alone on the machine: a warm-up, rounds of loads, then kills. Prints one line per figure,
+/// with the medians last. Linux only.
 ///
 /// Usage: `OutboxComparison ROUNDS [CONTESTANT...]`
 public final class OutboxComparison {
@@ -19,7 +19,7 @@ public final class OutboxComparison {
     private static final Load DURING_KILL = new Load(4, 500, 1);
     private static final Duration WARM_UP = Duration.ofSeconds(Integer.getInteger("warm-up.seconds", 45));
 
-    /// Events that have not come after so long a silence count as lost.
+    /// Outstanding events count as lost when nothing has arrived for this long.
     private static final Duration SILENCE = Duration.ofSeconds(90);
 
     private final Contestant contestant;
@@ -27,7 +27,7 @@ public final class OutboxComparison {
     private final Figures figures;
     private final Arrivals arrivals = new Arrivals();
 
-    /// From 1; the figures of the warm-up are dropped.
+    /// The current round, from 1. Round 0 is the warm-up, whose figures are dropped.
     private int round;
 
     private interface Step {
@@ -88,9 +88,9 @@ public final class OutboxComparison {
         add(label, "p99 ms", arrived.p99Ms());
     }
 
-    /// From the beginning of the step until the consumer has the last event.
+    /// Measures from the start of the step until the consumer has received the last event.
     private Arrivals.Summary measure(String label, Step step) throws IOException, InterruptedException {
-        // What earlier loads have left in the page cache would delay the commits of this one.
+        // Dirty pages from earlier loads would delay this load's commits.
         new ProcessBuilder("sync").start().waitFor();
         var cpuBefore = deployment.cpuSeconds();
         long beginNs = System.nanoTime();
@@ -141,7 +141,7 @@ public final class OutboxComparison {
         add("kill " + part, "reordered", arrived.reordered());
     }
 
-    /// Returns how many of the committed events have not come.
+    /// Waits for the committed events, and returns how many did not arrive.
     private long awaitEvents() throws InterruptedException {
         long committed = deployment.database().committedEvents();
         long progressNs = System.nanoTime();

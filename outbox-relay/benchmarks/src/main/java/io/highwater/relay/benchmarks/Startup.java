@@ -14,7 +14,7 @@ public final class Startup {
 
     private Startup() {}
 
-    /// Repeats the first request until it succeeds.
+    /// Retries the first request until it succeeds.
     public static void await(String server, Retryable<?> firstRequest) throws IOException {
         try {
             RETRY.execute(firstRequest);

@@ -10,7 +10,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A consumer of committed records, on a thread of its own.
+/// A `read_committed` consumer that runs on its own thread.
 final class TopicReader implements AutoCloseable {
     private final FutureTask<?> reading;
     private volatile boolean isClosed;

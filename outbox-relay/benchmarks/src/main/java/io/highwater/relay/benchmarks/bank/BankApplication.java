@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The three ways to publish an event in a transaction. All other code is the same.
+/// Defines three ways to publish an event in a transaction. All other code is shared by the contestants.
 @SpringBootApplication
 public class BankApplication {
     public static void main(String[] arguments) {

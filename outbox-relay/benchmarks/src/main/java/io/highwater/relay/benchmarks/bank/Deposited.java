@@ -3,10 +3,10 @@ package io.highwater.relay.benchmarks.bank;
 import io.highwater.contracts.MessageType;
 import org.springframework.modulith.events.Externalized;
 
-/// About 300 bytes as JSON.
+/// The benchmark's event, about 300 bytes as JSON.
 ///
-/// @param version   of the account, from 1 without gaps, in the order of the commits
-/// @param createdNs by [System#nanoTime], which on Linux is the same clock in all processes
+/// @param version the account's version, from 1 without gaps, in commit order
+/// @param createdNs from [System#nanoTime], which on Linux is the same clock in all processes
 @MessageType("Deposited.v1")
 @Externalized(Deposited.TOPIC + "::#{#this.account().toString()}")
 public record Deposited(int account, int version, long createdNs, String reference) {

@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reads a [Load] as JSON from each line of standard input, writes it, and answers with a line.
+/// Reads a [Load] as JSON from each line of standard input, runs it, and prints `done`.
 @Component
 class Deposits implements CommandLineRunner {
     private static final int WRITERS = 8;

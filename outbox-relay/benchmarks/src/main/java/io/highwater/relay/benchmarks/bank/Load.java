@@ -1,7 +1,7 @@
 package io.highwater.relay.benchmarks.bank;
 
-/// What the application is to write.
+/// A workload for the application.
 ///
-/// @param perSecond transactions that are due each second; 0 for as many as it can
-/// @param events    of each transaction
+/// @param perSecond the target transactions per second; 0 for no limit
+/// @param events the number of events per transaction
 public record Load(int seconds, int perSecond, int events) {}
