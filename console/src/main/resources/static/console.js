@@ -11,7 +11,7 @@ const live = document.querySelector('#live');
 const count = document.querySelector('#count');
 const toast = document.querySelector('#toast');
 const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-// Swedish writes 2026-01-31 08:00:00, as the server does.
+// The Swedish locale has the same format as the server: 2026-01-31 08:00:00.
 const clock = new Intl.DateTimeFormat('sv', {dateStyle: 'short', timeStyle: 'medium'});
 const submitting = new Set();
 let toastTimer;
@@ -31,7 +31,7 @@ function say(text) {
   toastTimer = setTimeout(() => toast.replaceChildren(), TOAST_MS);
 }
 
-// Shows the answer in place. After a failure the page keeps what it has.
+// Fetches a page and patches it into the current one. After a failure, the current content stays.
 async function load(url, options) {
   const number = ++loads;
   try {
@@ -39,7 +39,7 @@ async function load(url, options) {
     if (response.status === 401) return location.reload();
     const page = parse(await response.text());
     if (!response.ok) return say((page.querySelector('.problem') ?? page.body).textContent);
-    if (number !== loads) return; // A slow answer must not undo a newer one.
+    if (number !== loads) return; // A slow response must not overwrite a newer one.
     if (page.querySelector(LATE)) say('A source is slow to answer. Some of this page may be out of date.');
     localize(page);
     morph(main, page.querySelector('main'));
@@ -88,7 +88,7 @@ function labelLive() {
   live.textContent = live.ariaPressed === 'true' ? whenOn : 'Paused';
 }
 
-// A double click acts once. Forms marked with data-stay keep the scroll position and the focus.
+// Prevents double submission. Forms marked with data-stay keep the scroll position and the focus.
 async function submit(event) {
   const {target: form, submitter} = event;
   if (form.method !== 'post') return;

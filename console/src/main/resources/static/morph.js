@@ -1,9 +1,9 @@
-// Changes a part of the page to look like its newer version. Nodes that stay are not replaced, so focus, selection,
-// typed text and opened details stay, too.
+// Patches a DOM subtree to match its newer version. Existing nodes are reused, which preserves focus, selection,
+// typed text and open details.
 
-// A list does not move while the reader aims at an entry or reads one.
+// Lists that are not updated while an entry is hovered, focused or expanded.
 export const HELD = '[data-steady]:has(a:hover, :focus-visible, details[open])';
-// One slow answer does not empty a card.
+// Cards whose data timed out. They keep their previous content.
 export const LATE = ':is(.card, [data-whole]):has([data-late])';
 
 export function morph(shown, fresh) {
@@ -47,7 +47,7 @@ function morphChildren(shown, fresh) {
   removeUpTo(null);
 }
 
-// Only an id justifies dropping the elements before it.
+// Finds the existing node to reuse. Only a match by id may skip, and thus remove, preceding elements.
 function findTwin(first, wanted) {
   for (let node = first; node; node = node.nextSibling) {
     if (node.nodeName === wanted.nodeName && node.id === wanted.id) return node;

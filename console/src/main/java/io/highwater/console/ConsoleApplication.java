@@ -6,7 +6,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 
-/// Starts the console. It has its own rules of access: a browser sends a cookie, and needs a page as an answer.
+/// Starts the console. The services' access rules are excluded, because a browser sends a cookie and expects HTML.
 @SpringBootApplication(proxyBeanMethods = false, exclude = RestAccessAutoConfiguration.class)
 @EnableConfigurationProperties(ConsoleSettings.class)
 public final class ConsoleApplication {

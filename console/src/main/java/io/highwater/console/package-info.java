@@ -1,4 +1,4 @@
-/// Web pages over the services, their sagas and messages, and the cluster. The console has no data of its own.
+/// A web interface for the services, their sagas and messages, and the cluster. The console has no database.
 @NullMarked
 package io.highwater.console;
 

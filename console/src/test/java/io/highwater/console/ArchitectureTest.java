@@ -47,7 +47,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("..console.shop..");
 
-    /// Constants are inlined, and templates are no classes, so the names are looked for in the sources.
+    /// Searches the sources, because bytecode analysis misses inlined constants and templates.
     @Test
     void nothingElseNamesTheShop() throws IOException {
         try (var files = Files.walk(Path.of("src/main"))) {

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/// The console with tokens, over HTTP. One small server stands in for the issuer, two services and the relay.
+/// Tests the console with tokens, over HTTP. One stub server acts as the issuer, two services and the relay.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SignInIT {
     private final HttpClient http = HttpClient.newHttpClient();

@@ -10,8 +10,8 @@ import org.springframework.security.web.servlet.util.matcher.PathPatternRequestM
 import org.springframework.security.web.util.matcher.RequestMatcher;
 import org.springframework.web.util.WebUtils;
 
-/// Where a request has its token: in the form to sign in, then behind the id in a cookie.
-/// A gateway or a script sends the header.
+/// Resolves a request's bearer token from the sign-in form, from the `Authorization` header that gateways and scripts
+/// send, or through the sign-in id in the cookie.
 final class BrowserTokenResolver {
     static final String COOKIE = "highwater_token";
     static final RequestMatcher SIGN_IN = PathPatternRequestMatcher.pathPattern(HttpMethod.POST, "/sign-in");
@@ -20,24 +20,24 @@ final class BrowserTokenResolver {
 
     private BrowserTokenResolver() {}
 
-    /// Null when there is none.
+    /// Returns the request's token, or null if it has none.
     static @Nullable String of(HttpServletRequest request, SignIns signIns) {
         String token = SIGN_IN.matches(request) ? pasted(request) : kept(request, signIns);
         return token.isEmpty() ? null : token;
     }
 
-    /// A terminal breaks a token into lines.
+    /// Returns the form's token without whitespace, because a terminal wraps long tokens.
     private static String pasted(HttpServletRequest request) {
         return Objects.toString(request.getParameter("token"), "").replaceAll("\\s", "");
     }
 
-    /// "" when there is none.
+    /// Returns the value of the sign-in cookie, or an empty string.
     static String cookie(HttpServletRequest request) {
         var cookie = WebUtils.getCookie(request, COOKIE);
         return cookie == null ? "" : cookie.getValue();
     }
 
-    /// A cookie that is no known id is checked as a token, like any other text that a client sends.
+    /// Returns the header's or the cookie's token. A cookie that is not a known sign-in id is validated as a token.
     private static String kept(HttpServletRequest request, SignIns signIns) {
         String cookie = cookie(request);
         return Objects.toString(HEADER.resolve(request), signIns.tokenOf(cookie).orElse(cookie));

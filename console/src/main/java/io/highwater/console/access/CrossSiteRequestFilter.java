@@ -16,10 +16,10 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/// Refuses the requests of other sites. Its bean name switches the services' filter off: a browser sends the console's
-/// cookie by itself, so the [BrowserRules] apply with tokens too.
+/// Rejects cross-site requests. The bean name disables the services' filter: a browser sends the console's cookie
+/// automatically, so the [BrowserRules] must apply even when tokens are required.
 ///
-/// It stands before Spring Security, which a platform without tokens leaves out.
+/// Runs before Spring Security, which is absent on a platform without tokens.
 @Component("browserGuard")
 @Order(SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1)
 final class CrossSiteRequestFilter extends OncePerRequestFilter {
@@ -28,14 +28,14 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter {
 
     private final BrowserRules rules;
 
-    /// With tokens any name will do, because a foreign name does not get the cookie.
+    /// Accepts any host name when tokens are required, because a browser does not send the cookie to another host.
     CrossSiteRequestFilter(Optional<JwtDecoder> tokens, ConsoleSettings settings) {
         rules = new BrowserRules(tokens.isPresent() ? Set.of(BrowserRules.ANY) : settings.hosts(), Set.of());
     }
 
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
-        // Probes call a container by its address.
+        // Health probes call a container by its IP address.
         return request.getRequestURI().equals("/actuator/health");
     }
 
@@ -45,7 +45,7 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter {
         response.setHeader("Content-Security-Policy", POLICY);
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader("Referrer-Policy", "same-origin");
-        // Only its name can be held against a request that reads.
+        // A GET is rejected only for its host name, so this checks the host alone.
         if (rules.refusal("GET", request::getHeader).isPresent()) {
             refuse(
                     response,

@@ -5,13 +5,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
 
-/// The person at the browser. A controller gets it as a parameter.
+/// The console's current user, available to controllers as a method parameter.
 ///
-/// @param token passed on to the services; empty on a platform without tokens
+/// @param token the bearer token that is forwarded to the services; empty on a platform without tokens
 public record Operator(String name, String token) {
     private static final Operator ANYBODY = new Operator("operator", "");
 
-    /// @param login of a request; null on a platform without tokens, and before the sign-in
+    /// @param login the request's principal; null on a platform without tokens, and before sign-in
     public static Operator of(@Nullable Principal login) {
         return login instanceof JwtAuthenticationToken jwt
                 ? new Operator(

@@ -10,7 +10,7 @@ import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/// Gives controllers their [Operator]. `@AuthenticationPrincipal` would work only on a platform with tokens.
+/// Resolves [Operator] parameters. `@AuthenticationPrincipal` would work only on a platform with tokens.
 @Component
 final class OperatorArgumentResolver implements HandlerMethodArgumentResolver, WebMvcConfigurer {
     @Override

@@ -20,12 +20,12 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
 import org.springframework.web.servlet.ViewResolver;
 
-/// On a platform with tokens, every page needs one with the scope `operator`. The console is a resource server with
-/// the settings of the services. The token of each request is checked anew.
+/// Requires a token with the scope `operator` for every page, on a platform with tokens. The console is an OAuth2
+/// resource server with the same settings as the services, and validates the token on every request.
 @Configuration(proxyBeanMethods = false)
 @Conditional(OnlyWithTokens.class)
 class SecurityConfiguration {
-    /// Outside the chain of [#pages], so that an expired cookie does not take the style from the form.
+    /// Serves assets outside the [#pages] chain, so that an expired cookie does not block the sign-in form's CSS.
     @Bean
     @Order(1)
     SecurityFilterChain open(HttpSecurity http) {
@@ -56,12 +56,12 @@ class SecurityConfiguration {
                         .logoutSuccessHandler(
                                 (_, response, _) -> response.sendRedirect("/", HttpStatus.SEE_OTHER.value())))
                 .sessionManagement(sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
-                // CrossSiteRequestFilter refuses the forms of other sites, also where there is no login.
+                // CrossSiteRequestFilter rejects cross-site forms, also on a platform without tokens.
                 .csrf(AbstractHttpConfigurer::disable)
                 .build();
     }
 
-    /// Spring Security takes an issuer that is down at the first token for a defect.
+    /// Decodes a token. Spring Security would treat an issuer that is down at first use as an internal error.
     private static Jwt decode(JwtDecoder tokens, String token) {
         try {
             return tokens.decode(token);

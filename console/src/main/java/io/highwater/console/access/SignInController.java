@@ -13,11 +13,11 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Keeps an operator's token, which Spring Security has accepted. Its id goes into a cookie that scripts and other
-/// sites cannot use.
+/// Stores an operator's token after Spring Security has accepted it, and sets its sign-in id as an `HttpOnly`,
+/// `SameSite` cookie.
 @Controller
 final class SignInController {
-    /// It must fit into the headers of a call of a service.
+    /// The token must fit into the headers of a request to a service.
     private static final int MAX_TOKEN_CHARS = 4_000;
 
     private static final Pattern OWN_PAGE = Pattern.compile("/\\w[\\w/?&=%.+*:-]*");
@@ -33,7 +33,7 @@ final class SignInController {
         return "redirect:/";
     }
 
-    /// @param target the page that follows
+    /// @param target the page to redirect to after sign-in
     @PostMapping("/sign-in")
     ModelAndView signIn(
             Operator operator,

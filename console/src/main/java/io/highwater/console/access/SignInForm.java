@@ -17,7 +17,7 @@ import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.web.servlet.ViewResolver;
 
-/// Answers a request that Spring Security refuses with the form to sign in, and says what is wrong with its token.
+/// Renders the sign-in form for a request that Spring Security rejects, and explains what is wrong with its token.
 final class SignInForm
         implements AuthenticationEntryPoint, AccessDeniedHandler, ObjectPostProcessor<BearerTokenAuthenticationFilter> {
     private final ViewResolver views;
@@ -26,7 +26,7 @@ final class SignInForm
         this.views = views;
     }
 
-    /// By itself the filter would answer an outage of the issuer with a stack trace.
+    /// Installs this failure handler. The default one responds to an issuer outage with a stack trace.
     @Override
     public <F extends BearerTokenAuthenticationFilter> F postProcess(F filter) {
         filter.setAuthenticationEntryPoint(this);
@@ -66,12 +66,12 @@ final class SignInForm
         try {
             Objects.requireNonNull(views.resolveViewName("sign-in", Locale.ROOT))
                     .render(model, request, response);
-        } catch (Exception e) { // all that a view declares
+        } catch (Exception e) { // View.render declares Exception
             throw new ServletException(e);
         }
     }
 
-    /// The page that follows the sign-in.
+    /// Returns the page to redirect to after sign-in.
     private static String target(HttpServletRequest request) {
         if (BrowserTokenResolver.SIGN_IN.matches(request)) {
             return Objects.toString(request.getParameter("target"), "/");

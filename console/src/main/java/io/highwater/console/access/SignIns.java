@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/// The tokens of those who have signed in. A browser gets only a random id for its token: it sends its cookies to every
-/// port of a host, and the id is of no use at a service.
+/// Stores the tokens of signed-in operators. A browser gets only a random id, which no service accepts, because it
+/// sends its cookies to every port of a host.
 ///
 /// Thread-safety: any thread.
 @Component
@@ -18,7 +18,7 @@ final class SignIns {
     private final SecureRandom random = new SecureRandom();
     private final LinkedHashMap<String, String> tokens = LinkedHashMap.newLinkedHashMap(MAX_SIGN_INS);
 
-    /// Returns the id. When there are too many, the one that was not used for the longest time ends.
+    /// Stores the token and returns its id. Evicts the least recently used sign-in when there are too many.
     synchronized String begin(String token) {
         byte[] bytes = new byte[ID_BYTES];
         random.nextBytes(bytes);

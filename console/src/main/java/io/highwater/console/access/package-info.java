@@ -1,4 +1,4 @@
-/// Who may use the console: operators, from the console's own pages.
+/// Access control: only operators may use the console, and only from its own pages.
 @NullMarked
 package io.highwater.console.access;
 

@@ -36,7 +36,7 @@ public final class AuditLog {
     private static final String TOPIC = "console_audit";
     private static final int ATTEMPTS = 20;
 
-    /// Short, because the action may be the one that brings the cluster back.
+    /// The wait for the audit topic is short, because the action may be the one that restores the cluster.
     private static final long WAIT_FOR_TOPIC_MS = 2_000;
 
     private static final Executor LATER =
@@ -47,13 +47,13 @@ public final class AuditLog {
     private final Records records;
     private final Readings readings;
 
-    /// One action.
+    /// The audit entry of one action.
     ///
     /// @param outcome `STARTED`, then `DONE`, `REFUSED`, `FAILED` or `UNKNOWN`
-    /// @param detail  why it is not done, or ""
+    /// @param detail why the action did not succeed, or empty
     public record Entry(
             String id, Instant at, String who, String action, String reason, String outcome, String detail) {
-        /// It still runs, or the console has ended meanwhile.
+        /// Whether the action has no outcome: it is still running, or the console stopped during it.
         public boolean isOpen() {
             return outcome.equals("STARTED");
         }
@@ -70,7 +70,7 @@ public final class AuditLog {
         this.readings = readings;
     }
 
-    /// Records the action, does the work, and records how that went. What the work throws is passed on.
+    /// Records the action, runs the work and records the outcome. Exceptions from the work are rethrown.
     public <T> T call(Operator operator, String action, Reason reason, Supplier<T> work) {
         var entry = new Entry(
                 UUID.randomUUID().toString(), Instant.now(), operator.name(), action, reason.text(), "STARTED", "");
@@ -91,7 +91,7 @@ public final class AuditLog {
         }
     }
 
-    /// As [#call], for work without a result.
+    /// Works like [#call], for work without a result.
     public void run(Operator operator, String action, Reason reason, Runnable work) {
         call(operator, action, reason, () -> {
             work.run();
@@ -99,7 +99,7 @@ public final class AuditLog {
         });
     }
 
-    /// Newest first. After an outage the topic may have a record late, or twice.
+    /// Returns the latest entries, newest first. Tolerates late and duplicate records, which an outage can cause.
     public List<Entry> latest() {
         return records.read(topics.partitionsOf(List.of(TOPIC)), Start.END).messages().stream()
                 .map(AuditLog::entry)
@@ -117,7 +117,7 @@ public final class AuditLog {
         return problem.status().is4xxClientError() ? "REFUSED" : "FAILED";
     }
 
-    /// The log has the entry on return. The answer says whether the first attempt has reached the topic.
+    /// Logs the entry, then publishes it asynchronously. The result is whether the first attempt succeeded.
     private CompletableFuture<Boolean> write(Entry entry) {
         var note = new TreeMap<>(Map.of(
                 "id", entry.id,
@@ -157,7 +157,7 @@ public final class AuditLog {
         }
     }
 
-    /// A record without an id and an outcome stands for a whole action that was done.
+    /// Parses an audit record. A record without an id and an outcome represents a completed action.
     private static Entry entry(Message message) {
         String who = message.key().text();
         try {

@@ -2,9 +2,9 @@ package io.highwater.console.audit;
 
 import io.highwater.console.reading.ProblemException;
 
-/// Why an operator acts, within the limits of the services.
+/// An operator's reason for an action, with the same limits as in the services.
 ///
-/// @param text a [ProblemException] refuses one that is blank or too long
+/// @param text rejected with a [ProblemException] if blank or too long
 public record Reason(String text) {
     private static final int MAX_CHARS = 1_000;
 

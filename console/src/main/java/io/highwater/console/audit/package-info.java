@@ -1,4 +1,4 @@
-/// Who did what in the console, and why.
+/// The audit log of operators' actions and their reasons.
 @NullMarked
 package io.highwater.console.audit;
 

@@ -12,13 +12,13 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.springframework.util.StringUtils;
 
-/// Says which messages are a chain: those with one of these ids as their own, their trace's, their correlation or
-/// their cause, and all that these have caused.
+/// Selects the messages of a chain: those whose message, trace, correlation or causation id is one of the given ids,
+/// and all messages that they caused.
 ///
-/// @param ids   blank ones are left out
-/// @param since no message is older
+/// @param ids the ids to match; blank ones are dropped
+/// @param since the time at which the search starts
 public record ChainQuery(List<String> ids, Instant since) {
-    /// How far the start of a chain is looked for before a later message of it.
+    /// How far before a later message of a chain the search for its start begins.
     private static final Duration BEFORE_MESSAGE = Duration.ofMinutes(10);
 
     private static final Duration BEFORE_SEARCH = Duration.ofHours(1);
@@ -27,9 +27,9 @@ public record ChainQuery(List<String> ids, Instant since) {
         ids = ids.stream().filter(StringUtils::hasText).distinct().toList();
     }
 
-    /// The chain that a message is part of.
+    /// Returns the query for the chain that contains the message.
     public static ChainQuery of(Message message) {
-        // A dead letter and a redriven record have a later time than their message.
+        // A dead letter or redriven record has a later timestamp than the original message.
         Instant written =
                 timeIn(message.header("ce_id")).filter(message.at()::isAfter).orElse(message.at());
         boolean isFirst = message.header("ce_causationid").isEmpty()
@@ -39,9 +39,9 @@ public record ChainQuery(List<String> ids, Instant since) {
                 isFirst ? written : written.minus(BEFORE_MESSAGE));
     }
 
-    /// From the time in the id if that is a UUID of version 7, and otherwise of the last hour.
+    /// Returns a query that starts at the id's timestamp if it is a UUIDv7, and otherwise an hour ago.
     ///
-    /// @param id may be a whole `traceparent`
+    /// @param id a single id, or a whole `traceparent`
     public static ChainQuery of(String id, Instant now) {
         String trace = Chains.traceId(id);
         return new ChainQuery(
@@ -49,14 +49,14 @@ public record ChainQuery(List<String> ids, Instant since) {
                 timeIn(id).filter(now::isAfter).orElse(now.minus(BEFORE_SEARCH)));
     }
 
-    /// The path of the page that shows it.
+    /// Returns the path of the chain's page.
     public String page() {
         return ids.stream()
                 .map(id -> "&id=" + URLEncoder.encode(id, UTF_8))
                 .collect(Collectors.joining("", "/chain?since=" + since, ""));
     }
 
-    /// The same for the day before it too.
+    /// Returns the path of the chain's page with a search that starts one day earlier.
     public String earlierPage() {
         return new ChainQuery(ids, since.minus(Duration.ofDays(1))).page();
     }

@@ -26,8 +26,8 @@ import org.apache.kafka.common.header.Header;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
 
-/// Finds chains of messages. No index leads to them, so the platform's topics are read from the start of a chain on.
-/// For the chains that are being watched, each read goes on where the last one ended.
+/// Finds chains of messages. There is no index, so the platform's topics are scanned from the chain's start time. For
+/// recently viewed chains, each scan resumes at the offsets where the previous one ended.
 @Component
 public final class Chains {
     private static final List<String> TOPICS = Topology.TOPICS.stream()
@@ -38,10 +38,10 @@ public final class Chains {
     private static final int MAX_EVENTS = 200;
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
-    /// Short, because the page waits for it. Most events of a chain are found in the first step.
+    /// Time limit of one scan. It is short because the page waits, and the first scan finds most events.
     private static final Duration STEP = Duration.ofMillis(600);
 
-    /// A record has the time of its outbox row, and may be behind younger ones of another service.
+    /// Allowance for unordered timestamps: a record has its outbox row's time, and may follow newer records.
     private static final Duration DISORDER = Duration.ofMinutes(1);
 
     private final Topics topics;
@@ -49,7 +49,7 @@ public final class Chains {
     private final ConcurrentLruCache<ChainQuery, Watch> watches = new ConcurrentLruCache<>(WATCHED, Watch::new);
 
     /// @param isIncomplete whether parts of the log have not been read yet
-    /// @param isCut        whether it has as many as are kept
+    /// @param isCut whether the limit on the number of messages was reached
     public record Found(List<Message> messages, boolean isIncomplete, boolean isCut) {
         public static final Found NOTHING = new Found(List.of(), true, false);
     }
@@ -59,12 +59,12 @@ public final class Chains {
         this.records = records;
     }
 
-    /// @param lastActivity later records are not looked at
+    /// @param lastActivity the time at which the scan ends, apart from an allowance for unordered timestamps
     public Found of(ChainQuery query, Instant lastActivity) {
         return watches.get(query).readUntil(lastActivity.plus(DISORDER));
     }
 
-    /// Of the newest messages in the platform's topics, the oldest one of each chain; the newest chain first.
+    /// Returns the oldest message of each chain among the topics' newest messages, newest chain first.
     public List<Message> latest(int limit) {
         var newest = records.read(topics.partitionsOf(Topology.TOPICS), new Start.Before(Long.MAX_VALUE));
         if (newest.messages().isEmpty() && newest.unread() > 0) {
@@ -77,12 +77,12 @@ public final class Chains {
         return byChain.values().stream().limit(limit).toList();
     }
 
-    /// "" for a message without one.
+    /// Returns the message's trace id, or an empty string.
     public static String traceId(Message message) {
         return traceId(message.header("traceparent"));
     }
 
-    /// "" for any other text.
+    /// Returns the trace id in a `traceparent`, or an empty string if the format is different.
     static String traceId(String traceparent) {
         var parts = TRACEPARENT.matcher(traceparent);
         return parts.matches() ? parts.group(1) : "";
@@ -94,15 +94,15 @@ public final class Chains {
     }
 
     private final class Watch {
-        /// Those of the query, and of the messages that were found.
+        /// The query's ids and the ids of the messages found so far.
         private final Set<String> ids;
 
         private final Instant begin;
         private final Map<TopicPartition, Long> positions = new HashMap<>();
         private final Map<String, Message> found = new LinkedHashMap<>();
 
-        /// Partitions are read in any sequence, so an effect may have been passed before its cause was found. That
-        /// matters only where neither a trace nor a correlation id of the query joins the two.
+        /// Whether a rescan is needed. Partitions are read in any order, so a message may be skipped before its
+        /// cause is found. This matters only if no trace or correlation id of the query links the two.
         private boolean mustReadAgain;
 
         Watch(ChainQuery query) {

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What services did, in rows under an axis of time.
+/// The actions of services, as rows under a time axis.
 public record Timeline(List<Duration> ticks, List<Row> rows) {
-    /// So many has the style sheet.
+    /// The number of service colours in the style sheet.
     private static final int COLOURS = 5;
 
-    /// Something that a service did.
+    /// One action of a service.
     ///
-    /// @param key     stays the same while the page is updated
-    /// @param causeId the `ce_id` of the event that led to it, or ""
+    /// @param key identifies the row across page updates
+    /// @param causeId the `ce_id` of the event that caused the action, or empty
     public record Moment(
             String key,
             Instant at,
@@ -28,7 +28,7 @@ public record Timeline(List<Duration> ticks, List<Row> rows) {
             String detail,
             String causeId,
             @Nullable Message message) {
-        /// From 1; 0 for a service that has no database in the list.
+        /// Returns the service's colour number, from 1, or 0 if the catalog has no database for it.
         public int colour() {
             var catalog = ServiceCatalog.current();
             return catalog.find(service)
@@ -37,10 +37,10 @@ public record Timeline(List<Duration> ticks, List<Row> rows) {
         }
     }
 
-    /// A moment with the bar that leads to it from its cause, in percent of the axis.
+    /// A moment and the bar from its cause to it. The bar's ends are percentages of the axis.
     public record Row(Moment moment, Duration elapsed, String barStart, String barEnd) {}
 
-    /// @param others what has left no record
+    /// @param others moments that have no Kafka record
     public static Timeline of(List<Message> records, List<Moment> others) {
         var moments = Stream.concat(records.stream().map(Timeline::moment), others.stream())
                 .sorted(Comparator.comparing(Moment::at))

@@ -1,4 +1,4 @@
-/// The messages that follow from one request.
+/// Finds the chain of messages that one request caused.
 @NullMarked
 package io.highwater.console.chain;
 

@@ -2,7 +2,7 @@ package io.highwater.console.deadletter;
 
 import io.highwater.kafka.redrive.DeadLetter;
 
-/// What an operator can decide about a dead letter.
+/// An operator's action on a dead letter.
 public enum DeadLetterAction {
     REDRIVE("Redrive"),
     DISCARD("Discard");

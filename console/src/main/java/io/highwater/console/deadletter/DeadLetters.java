@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
-/// The records that services could not handle and that have been neither written back nor discarded.
+/// Lists, redrives and discards the pending dead letters, which are records that services could not handle.
 @Component
 public final class DeadLetters {
     private static final int MAX_PER_REDRIVE = 100;
@@ -28,7 +28,7 @@ public final class DeadLetters {
     private final Topics topics;
     private final AuditLog audit;
 
-    /// @param isIncomplete whether the time did not suffice to read all
+    /// @param isIncomplete whether the scan timed out
     public record Waiting(List<TopicDeadLetters> piles, boolean isIncomplete) {
         public int total() {
             return piles.stream().mapToInt(TopicDeadLetters::count).sum();
@@ -45,20 +45,20 @@ public final class DeadLetters {
         return find(DeadLetterTopics.origins(topics.names()), "", DeadLetterAction.REDRIVE, SHOWN_PER_TOPIC);
     }
 
-    /// The dry run.
+    /// Returns the dead letters that the action would affect, as a dry run.
     ///
-    /// @param text only letters with it in their type, id, key or cause
+    /// @param text a filter on the type, id, key or cause
     public Waiting plan(String origin, String text, DeadLetterAction fate) {
         return find(existing(origin), text, fate, MAX_PER_REDRIVE);
     }
 
-    /// Writes back or discards the letters of a dry run that still wait, and returns how many.
+    /// Redrives or discards those dead letters of a dry run that are still pending, and returns their number.
     public int settle(String origin, Set<String> places, DeadLetterAction fate, Operator operator, Reason reason) {
         String action = "%s %s of the dead letters of %s".formatted(fate.label(), places.size(), origin);
         return audit.call(operator, action, reason, () -> settleAll(existing(origin), places, fate, operator, reason));
     }
 
-    /// It has the consumer to itself, so a second operator sees its notes.
+    /// Holds the consumer's lock throughout, so a concurrent operator sees the resulting audit records.
     private int settleAll(
             List<String> origins, Set<String> places, DeadLetterAction fate, Operator operator, Reason reason) {
         clients.createAuditTopic(DeadLetterTopics.AUDIT);
@@ -91,7 +91,7 @@ public final class DeadLetters {
                 return letter;
             });
         } catch (ProblemException e) {
-            // A record without an acknowledgement may be in the log.
+            // An unacknowledged record may still have been written.
             throw e.status().is4xxClientError() ? e : ProblemException.unknownResult(String.valueOf(e.getMessage()));
         }
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/// The dead letters of one topic: all are counted, and the first that an operator can act on are kept.
+/// The dead letters of one topic. Counts all of them, and keeps the first ones that the action applies to.
 public final class TopicDeadLetters {
     private final String origin;
     private final DeadLetterAction fate;
@@ -48,7 +48,7 @@ public final class TopicDeadLetters {
         return count;
     }
 
-    /// Those that came back too often.
+    /// Returns the number of dead letters that were redriven too often to be redriven again.
     int staying() {
         return staying;
     }

@@ -1,4 +1,4 @@
-/// The records that services could not handle.
+/// Dead letters: the records that services could not handle.
 @NullMarked
 package io.highwater.console.deadletter;
 

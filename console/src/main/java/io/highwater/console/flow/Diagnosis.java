@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Which links stop the flow. A link that only waits for a stopped one is not named: without its database, a source of
-/// the relay and a consumer stand still too, and only the database is at fault. Pure: no I/O and no clock.
+/// The root causes of a stalled message flow. A link that only waits for a failed one is not reported: a database
+/// outage also stalls a relay source and a consumer, but only the database is listed. Uses no I/O and no clock.
 ///
 /// @param gaps why the diagnosis may be incomplete
-/// @param refusing why admission control refuses new requests. That is no stop: it keeps the flow going
-/// @param losses which records listeners have missed. They go on, so that is no stop either
+/// @param refusing why admission control rejects new requests; not a stall, because it keeps messages flowing
+/// @param losses the records that listeners have missed; not a stall, because the listeners continue
 public record Diagnosis(List<RootCause> stops, List<String> gaps, List<String> refusing, List<String> losses) {
-    /// @param tooLong the age from which a waiting record counts as stopped
+    /// @param tooLong the age at which a waiting record counts as stalled
     public static Diagnosis of(Observation seen, Duration tooLong) {
         var unseen = seen.sources().entrySet().stream()
                 .filter(source -> source.getValue().isStandby())
@@ -40,12 +40,12 @@ public record Diagnosis(List<RootCause> stops, List<String> gaps, List<String> r
                 .anyMatch(stop -> stop.link() == link && stop.names().contains(name));
     }
 
-    /// The stops on the way of a message from one service to another.
+    /// Returns the root causes on a message's path from one service to another.
     public List<RootCause> between(String sender, String receiver) {
         return on(way(sender, receiver));
     }
 
-    /// The stops on the way of the command that a saga waits for, and of the answer.
+    /// Returns the root causes on the path of a saga's pending command and of its reply.
     public List<RootCause> ofStep(Saga saga) {
         String participant = saga.awaitedService();
         return participant == null ? List.of() : ofCommand(saga.service(), participant);
@@ -59,14 +59,14 @@ public record Diagnosis(List<RootCause> stops, List<String> gaps, List<String> r
         return stops.stream().filter(way).toList();
     }
 
-    /// The sender is not on the way: its message is in its outbox.
+    /// Matches the links on a message's path. The sender is not one, because the message is already in its outbox.
     private static Predicate<RootCause> way(String sender, String receiver) {
         var outbox = Topology.outboxOf(sender);
         return stop -> switch (stop.link()) {
             case RELAY, BROKERS -> true;
             case DATABASE -> namesDatabaseOf(sender, stop) || namesDatabaseOf(receiver, stop);
             case SOURCE -> namesDatabaseOf(sender, stop);
-            // The relay keeps the order of an outbox, so each of its topics can hold up the others.
+            // The relay preserves an outbox's order, so any of its topics can block the others.
             case TOPIC ->
                 outbox.stream().flatMap(known -> known.topics().stream()).anyMatch(stop.names()::contains);
             case SERVICE, CONSUMER -> stop.names().contains(receiver);

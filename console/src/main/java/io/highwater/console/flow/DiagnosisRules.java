@@ -13,8 +13,8 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.springframework.util.StringUtils;
 
-/// The rules of a [Diagnosis], from the links that depend on nothing to those that depend on all others. A link is
-/// blamed for standing still only when all that it needs is known to work.
+/// The rules of a [Diagnosis], ordered from links without dependencies to links that depend on all others. A stalled
+/// link is reported only if all its dependencies are known to work.
 final class DiagnosisRules {
 
     /// Components of a health report that have a rule of their own.
@@ -56,7 +56,7 @@ final class DiagnosisRules {
         });
     }
 
-    /// The cluster answers the console, but not the relay.
+    /// Detects a cluster that responds to the console but not to the relay.
     private Optional<RootCause> brokersOfRelay() {
         return each(
                         seen.sources(),
@@ -98,7 +98,7 @@ final class DiagnosisRules {
                                 "The services run, and get no answer from these databases: %s.".formatted(names)));
     }
 
-    /// No service misses them, but they refuse the relay or make it wait.
+    /// Detects databases that the services can reach, but that reject or block the relay.
     private Optional<RootCause> databasesOfRelay() {
         var waiting = new TreeMap<>(seen.sources());
         waiting.values().removeIf(source -> !source.waitsForDatabase());
@@ -148,7 +148,7 @@ final class DiagnosisRules {
                         "These of its checks fail: %s.".formatted(String.join(", ", failing))));
     }
 
-    /// A topic that the relay misses does not exist, whichever application it belongs to.
+    /// Returns the observed topics, plus those of any application that the relay reports as missing.
     private Map<String, Observation.Log> topics() {
         var topics = new HashMap<>(seen.topics());
         seen.sources()

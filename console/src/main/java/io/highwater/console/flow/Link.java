@@ -1,6 +1,6 @@
 package io.highwater.console.flow;
 
-/// The kinds of things that can stop the flow.
+/// The kinds of component that can stall the message flow.
 public enum Link {
     SERVICE,
     DATABASE,

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the console has seen of the platform. What is absent from a map is not known.
+/// The observed state of the platform. A missing map entry means that the state is unknown.
 ///
-/// @param processes by name
-/// @param sources   of the relay, by name
-/// @param gaps      why something is not known
+/// @param processes health by process name
+/// @param sources the relay's sources by name
+/// @param gaps why parts of the state are unknown
 public record Observation(
         Map<String, Health> processes,
         Map<String, RelayClient.Source> sources,
@@ -19,22 +19,22 @@ public record Observation(
         Map<String, Log> topics,
         Map<Topology.Subscription, Backlog> backlogs,
         List<String> gaps) {
-    /// The brokers that answer, and the ids of the others.
+    /// The number of brokers that respond, and the ids of the others.
     ///
-    /// @param problem why the cluster tells nothing at all, or ""
+    /// @param problem why the cluster could not be described at all, or empty
     public record Quorum(long up, List<Integer> down, String problem) {
         boolean hasMajority() {
             return up > down.size();
         }
     }
 
-    /// A topic.
+    /// The partition counts of a topic.
     ///
-    /// @param partitions 0 when it does not exist
+    /// @param partitions 0 if the topic does not exist
     public record Log(int partitions, long leaderless) {}
 
-    /// What a consumer has left to read of a topic.
+    /// A consumer's lag on a topic.
     ///
-    /// @param age of the first record that is left
+    /// @param age the age of the first unread record
     public record Backlog(long records, Duration age, boolean hasMembers) {}
 }

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/// Looks at the platform when a page asks, and never by itself.
+/// Collects the platform's state when a page requests it. Never polls in the background.
 @Component
 public final class Observer {
     private final HealthChecks checks;
@@ -56,7 +56,7 @@ public final class Observer {
         this.tooLong = settings.attentionAfter();
     }
 
-    /// Waits for three seconds at most.
+    /// Returns the platform's state, waiting at most three seconds.
     public Observation observe(Operator operator) {
         var health = new TreeMap<String, Reading<Health>>();
         checks.processes()
@@ -91,7 +91,7 @@ public final class Observer {
         return Diagnosis.of(seen, tooLong);
     }
 
-    /// Of the relay, by name.
+    /// Returns the relay's sources by name.
     public Reading<Map<String, RelayClient.Source>> sources(Operator operator) {
         return readings.latest(() -> counted(relay.sources(operator).sources()), "sources");
     }
@@ -119,7 +119,7 @@ public final class Observer {
                     .toList();
             return new Observation.Quorum(cluster.brokersUp(), down, "");
         } catch (ProblemException e) {
-            // What the console may not see can work all the same.
+            // A cluster that denies the console access may still be healthy.
             if (e.status().is4xxClientError()) {
                 throw e;
             }
@@ -154,8 +154,9 @@ public final class Observer {
         return backlogs;
     }
 
-    /// A service's listeners and its sagas have a group each, and only the commits tell which of them reads a topic.
-    /// The groups with its prefix are generations of a read model, of which the one that is not behind answers.
+    /// Returns the group whose lag represents the subscription. A service's listeners and sagas have a group each,
+    /// and only committed offsets show which one reads a topic. Groups with the service's prefix are generations of
+    /// a read model, and the one with the least lag serves queries.
     static Optional<Group> slowestReader(Topology.Subscription subscription, List<Group> all) {
         var candidates = all.stream()
                 .filter(group ->
@@ -175,7 +176,7 @@ public final class Observer {
                 subscription,
                 group.positions().stream().mapToLong(Group.Position::committed).sum(),
                 Instant.now());
-        // Where no record waits, the offsets that are left are markers of transactions.
+        // If no record is waiting, the remaining offsets are transaction markers.
         long records = group.positions().stream()
                 .filter(position -> !Duration.ZERO.equals(position.age()))
                 .mapToLong(Group.Position::lag)
@@ -183,7 +184,7 @@ public final class Observer {
         return new Observation.Backlog(records, group.age(), !group.state().equals("EMPTY"));
     }
 
-    /// One sentence for each problem, with all that it hides.
+    /// Returns one message per distinct error, listing the readings that it prevented.
     private static List<String> gaps(Map<String, Reading<?>> readings) {
         var hidden = new LinkedHashMap<String, List<String>>();
         readings.forEach((what, reading) -> hidden.computeIfAbsent(reading.problem(), _ -> new ArrayList<>())

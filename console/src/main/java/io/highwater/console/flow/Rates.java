@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/// How fast counters grow, over the last ten seconds in which a page asked for them.
+/// Computes the rates of counters from the samples that page requests took in the last ten seconds.
 ///
 /// Thread-safety: any thread.
 public final class Rates {
@@ -19,9 +19,9 @@ public final class Rates {
 
     private record Sample(Instant at, long count) {}
 
-    /// Empty until a counter was seen twice.
+    /// Returns the counter's rate, or empty until its samples span a second.
     ///
-    /// @param counter an [Topology.Outbox], the name of a topic, or a [Topology.Subscription]
+    /// @param counter a [Topology.Outbox], a topic name or a [Topology.Subscription]
     public synchronized OptionalDouble perSecond(Object counter, Instant now) {
         var recent = recent(counter, now);
         if (recent.isEmpty()) {
@@ -35,7 +35,7 @@ public final class Rates {
 
     synchronized void note(Object counter, long count, Instant now) {
         var recent = recent(counter, now);
-        // A process that restarts counts from zero.
+        // A restart resets the process's counters.
         if (!recent.isEmpty() && count < recent.getLast().count) {
             recent.clear();
         }

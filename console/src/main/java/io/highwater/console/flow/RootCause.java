@@ -6,27 +6,27 @@ import java.net.URLEncoder;
 import java.util.List;
 import java.util.Locale;
 
-/// A link that stops the flow by its own fault.
+/// A link that stalls the message flow although its dependencies work.
 ///
-/// @param names of the processes, databases, sources, topics, brokers or channels at fault
-/// @param title what is wrong, in a few words
-/// @param cause what was observed, in whole sentences
+/// @param names the failing processes, databases, sources, topics, brokers or channels
+/// @param title a summary of a few words
+/// @param cause the observed symptom, in whole sentences
 public record RootCause(Link link, List<String> names, String title, String cause) {
     RootCause(Link link, String name, String title, String cause) {
         this(link, List.of(name), title, cause);
     }
 
-    /// The link as programs read it: `service`, `database` and so on.
+    /// Returns the link's machine-readable name, such as `service` or `database`.
     public String kind() {
         return link.name().toLowerCase(Locale.ROOT);
     }
 
-    /// The names between spaces. A cluster that tells nothing has none, and is called `cluster`.
+    /// Returns the names separated by spaces, or `cluster` if there are none, as for an unreachable cluster.
     public String name() {
         return names.isEmpty() ? "cluster" : String.join(" ", names);
     }
 
-    /// The page that has the details, or the actions.
+    /// Returns the path of the page with the details or the remedial actions.
     public String page() {
         return switch (link) {
             case SERVICE, DATABASE, RELAY -> "/break";

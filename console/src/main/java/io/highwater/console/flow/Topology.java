@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Which service writes and which reads each topic, from `services.yml`, in the order of the map.
+/// The writers and readers of each topic according to `services.yml`, in the order of the map page.
 public final class Topology {
     public static final String RELAY = ServiceCatalog.RELAY;
 
@@ -35,7 +35,7 @@ public final class Topology {
             .filter(name -> !List.of(RELAY, ServiceCatalog.CONSOLE).contains(name))
             .toList();
 
-    /// @param name of the database, and of its source in the relay
+    /// @param name the name of the database and of its relay source
     public record Outbox(String service, String name, List<String> topics) {}
 
     /// A process and a topic that it reads.
@@ -47,7 +47,7 @@ public final class Topology {
 
     private Topology() {}
 
-    /// Empty for a group of another application.
+    /// Returns the topics that a consumer group reads, or none for a group outside the platform.
     static List<String> topicsOf(String group) {
         return SUBSCRIPTIONS.stream()
                 .filter(subscription -> subscription.isReadBy(group))
@@ -55,7 +55,7 @@ public final class Topology {
                 .toList();
     }
 
-    /// Empty for a process without a database.
+    /// Returns the process's outbox, or empty if it has no database.
     static Optional<Outbox> outboxOf(String process) {
         String database = CATALOG.find(process).map(ServiceDefinition::database).orElse("");
         return OUTBOXES.stream().filter(outbox -> outbox.name.equals(database)).findAny();

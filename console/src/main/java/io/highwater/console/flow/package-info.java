@@ -1,4 +1,4 @@
-/// The way of a message through the platform, what is observed on it, and which link stops it.
+/// Observes the path of messages through the platform, and diagnoses which link stalls them.
 @NullMarked
 package io.highwater.console.flow;
 

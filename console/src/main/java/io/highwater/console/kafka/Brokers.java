@@ -18,7 +18,7 @@ import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Finds out which brokers are there, and what the others are missed for.
+/// Determines which brokers are up, and which partitions lack replicas because of the others.
 @Component
 public final class Brokers {
     private static final int NAMED_TOPICS = 6;
@@ -57,13 +57,14 @@ public final class Brokers {
         });
     }
 
-    /// The node that leads the metadata quorum. What DescribeCluster calls the controller is any broker.
+    /// Returns the leader of the metadata quorum. The controller that DescribeCluster reports is an arbitrary
+    /// broker.
     public String controller() {
         return clients.admin(admin ->
                 "node " + admin.describeMetadataQuorum().quorumInfo().get().leaderId());
     }
 
-    /// A cluster that has lost its quorum goes on listing its dead brokers as leaders, so each one is asked.
+    /// Pings each broker, because a cluster without a quorum keeps listing its dead brokers as leaders.
     private static Map<Integer, Node> answering(Admin admin, Collection<Node> nodes) {
         var pings = nodes.stream().map(node -> ping(admin, node)).toList();
         return pings.stream().flatMap(ping -> ping.join().stream()).collect(Collectors.toMap(Node::id, node -> node));
@@ -78,7 +79,7 @@ public final class Brokers {
                 .handle((_, error) -> error == null ? Optional.of(node) : Optional.empty());
     }
 
-    /// Managed clusters refuse the request, and tenants are not told the sizes. Both leave the disks out.
+    /// Returns the disks of known size. Managed clusters reject the request, and tenants get no sizes.
     private static List<Cluster.Disk> disks(Admin admin, Set<Integer> brokers) {
         var options = new DescribeLogDirsOptions().timeoutMs(PING_TIMEOUT_MS);
         var disks = new ArrayList<Cluster.Disk>();

@@ -31,7 +31,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 
-/// The console's three Kafka clients. They exist only while pages are open. Every failure is a [ProblemException].
+/// The console's Kafka admin client, consumer and producer, closed when idle. Every failure is a [ProblemException].
 @Component
 public final class Clients {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -44,10 +44,9 @@ public final class Clients {
     private final LazyClient<Consumer<byte[], byte[]>> consumer = new LazyClient<>(this::openConsumer, Consumer::close);
     private final LazyClient<Producer<byte[], byte[]>> producer = new LazyClient<>(this::openProducer, Producer::close);
 
-    /// One scan at a time also bounds the memory that large records take.
+    /// Guards the consumer. Running one scan at a time also bounds the memory used by large records.
     private final ReentrantLock scanning = new ReentrantLock(true);
 
-    /// Work with a client.
     public interface Call<C, R> {
         R on(C client) throws InterruptedException, ExecutionException;
     }
@@ -69,13 +68,13 @@ public final class Clients {
         return use(producer, call);
     }
 
-    /// Waits for its turn.
+    /// Runs the call with exclusive use of the consumer, waiting for the lock if necessary.
     public <R> R consumer(Call<Consumer<byte[], byte[]>, R> call) {
         awaitTurn();
         try {
             return use(consumer, call);
         } catch (OutOfMemoryError _) {
-            // The client allocates a whole batch, and no setting limits that. Only this one allocation has failed.
+            // The client allocates a whole batch, which no setting limits. Only that allocation has failed.
             consumer.discard();
             throw ProblemException.unavailable(
                     "A record here is too large for the console's memory. Start at another offset, or raise"
@@ -85,7 +84,7 @@ public final class Clients {
         }
     }
 
-    /// Does nothing when it exists.
+    /// Creates the audit topic unless it exists.
     public void createAuditTopic(String name) {
         admin(client -> {
             AuditTopic.create(client, name);
@@ -142,7 +141,7 @@ public final class Clients {
         return Admin.create(settings());
     }
 
-    /// No page uses the cluster any more. Only a full collection gives back what large topics and records took.
+    /// Closes the idle client. Only a full GC releases the memory that large topics and records used.
     private static void closeAdmin(Admin idle) {
         idle.close(TIMEOUT);
         System.gc();

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The brokers and the state of replication at one moment.
 public record Cluster(String id, List<Broker> brokers, int topicCount, int partitionCount, List<Shortage> shortages) {
-    /// @param address "" for a broker that is down
-    /// @param behind  its replicas that are out of sync
-    /// @param disks   empty if the broker does not tell them
+    /// @param address empty if the broker is down
+    /// @param behind the number of its replicas that are out of sync
+    /// @param disks empty if the broker does not report them
     public record Broker(
             int id, String address, @Nullable String rack, long leads, long replicas, long behind, List<Disk> disks) {}
 
@@ -15,7 +15,7 @@ public record Cluster(String id, List<Broker> brokers, int topicCount, int parti
     public record Disk(int broker, String directory, long freeBytes, long totalBytes) {
         private static final long LOW_BYTES = 5L << 30;
 
-        /// Where the health of the bundled broker begins to warn.
+        /// Whether free space is below the level at which the bundled broker's health check warns.
         public boolean isLow() {
             return freeBytes < Math.min(LOW_BYTES, totalBytes / 4);
         }
@@ -23,7 +23,7 @@ public record Cluster(String id, List<Broker> brokers, int topicCount, int parti
 
     /// The partitions that lack replicas for the same cause.
     ///
-    /// @param topics the first few
+    /// @param topics the first few affected topics
     public record Shortage(String cause, boolean isOffline, int count, List<String> topics, int moreTopics) {}
 
     public long brokersUp() {

@@ -12,7 +12,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// The settings of brokers and topics.
+/// Reads the configuration of brokers and topics.
 @Component
 public final class Configurations {
     private static final Map<String, ChronoUnit> UNITS = Map.of(
@@ -27,15 +27,15 @@ public final class Configurations {
 
     private final Clients clients;
 
-    /// @param source where the value comes from, in Kafka's words: `DYNAMIC_TOPIC_CONFIG`
+    /// @param source Kafka's name for the value's origin, such as `DYNAMIC_TOPIC_CONFIG`
     public record Setting(String name, String text, String source, boolean isDefault) {
-        /// The value if it is a time, or absent.
+        /// Returns the value as a duration, or null if it is not one.
         public @Nullable Duration duration() {
             var unit = UNITS.get(name.substring(name.lastIndexOf('.') + 1));
             return unit != null && isAmount() ? Duration.of(Long.parseLong(text), unit) : null;
         }
 
-        /// The value if it is a number of bytes, or 0.
+        /// Returns the value as a size in bytes, or 0 if it is not one.
         public long size() {
             return name.endsWith("bytes") && isAmount() ? Long.parseLong(text) : 0;
         }
@@ -66,7 +66,7 @@ public final class Configurations {
     }
 
     public List<Setting> ofBroker(int id, String nameContains) {
-        // The client would wait for a broker with this id to appear.
+        // For an unknown id, describeConfigs would wait for the broker to appear.
         if (clients.admin(admin -> admin.describeCluster().nodes().get()).stream()
                 .noneMatch(node -> node.id() == id)) {
             throw ProblemException.missing("Broker %s is not in the cluster now.".formatted(id));
@@ -74,7 +74,7 @@ public final class Configurations {
         return of(new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id)), nameContains);
     }
 
-    /// What was set comes before the defaults.
+    /// Returns the matching settings, with overridden ones before defaults.
     private List<Setting> of(ConfigResource resource, String nameContains) {
         var configs = clients.admin(
                 admin -> admin.describeConfigs(List.of(resource)).all().get());

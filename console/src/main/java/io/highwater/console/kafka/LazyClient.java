@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A client that is opened by its first use, and closed after a minute without one.
+/// Holds a client that is opened on first use and closed after an idle minute.
 ///
-/// Thread-safety: any thread may use it, several at a time if the client allows that.
+/// Thread-safety: any thread. Several threads may use the client concurrently if the client allows it.
 final class LazyClient<C> {
     private static final Executor LATER =
             CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, Thread::startVirtualThread);
@@ -25,7 +25,7 @@ final class LazyClient<C> {
         this.close = close;
     }
 
-    /// To be followed by [#release].
+    /// Returns the client, opening it if necessary. The caller must then call [#release].
     synchronized C acquire() {
         if (client == null) {
             C opened = open.get();
@@ -41,7 +41,7 @@ final class LazyClient<C> {
         wasUsed = true;
     }
 
-    /// The next use gets a new client.
+    /// Closes the client asynchronously. The next use opens a new one.
     synchronized void discard() {
         C old = client;
         client = null;

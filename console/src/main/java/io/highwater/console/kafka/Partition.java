@@ -6,9 +6,9 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/// Where a partition's replicas are, by the ids of their brokers.
+/// A partition's leader and replicas, as broker ids.
 ///
-/// @param leader -1 when there is none
+/// @param leader -1 if there is no leader
 public record Partition(TopicPartition id, int leader, List<Integer> brokers, List<Integer> inSync) {
     /// @param role `leader`, `in-sync` or `out-of-sync`
     public record Replica(int broker, String role) {}
@@ -21,7 +21,7 @@ public record Partition(TopicPartition id, int leader, List<Integer> brokers, Li
                 ids(info.isr()));
     }
 
-    /// As it is when only these brokers answer.
+    /// Returns a copy in which only the given brokers can be leader or in sync.
     Partition among(Set<Integer> up) {
         return up.containsAll(brokers)
                 ? this

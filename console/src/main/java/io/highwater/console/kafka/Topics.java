@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.springframework.stereotype.Component;
 
-/// Topics, and the offsets of their partitions. Partitions without a leader have no offsets: asking would only wait.
+/// Queries topics and offsets. Partitions without a leader get no offsets, because the request would only block.
 @Component
 public final class Topics {
     private final Clients clients;
@@ -30,7 +30,7 @@ public final class Topics {
         this.clients = clients;
     }
 
-    /// Sorted, with the names that begin with `_` last.
+    /// Returns the sorted topic names, with those that begin with `_` last.
     public List<String> names() {
         Set<String> names = clients.admin(admin -> admin.listTopics(new ListTopicsOptions().listInternal(true))
                 .names()
@@ -48,7 +48,7 @@ public final class Topics {
                 .orElseThrow(() -> ProblemException.missing("There is no topic '%s'.".formatted(name)));
     }
 
-    /// In the order of the names, without those that do not exist.
+    /// Describes the topics in the given order, omitting those that do not exist.
     public List<Topic> describe(Collection<String> names) {
         return clients.admin(admin -> {
             var answers = admin.describeTopics(names).topicNameValues();
@@ -72,7 +72,7 @@ public final class Topics {
                 .toList();
     }
 
-    /// From the log start offset to the high watermark, or with `READ_COMMITTED` to the last stable offset.
+    /// Returns the ranges from log start offset to high watermark, or to last stable offset with `READ_COMMITTED`.
     public Map<TopicPartition, Range> ranges(List<Partition> partitions, IsolationLevel isolation) {
         var starts = offsets(partitions, OffsetSpec.earliest(), isolation);
         var ranges = new HashMap<TopicPartition, Range>();
@@ -81,7 +81,7 @@ public final class Topics {
         return ranges;
     }
 
-    /// What the leaders' logs take on disk, in bytes, by topic.
+    /// Returns the disk size of the leader replicas by topic, in bytes.
     public Map<String, Long> bytes(List<Partition> partitions) {
         var leaders = partitions.stream()
                 .filter(Partition::hasLeader)
@@ -99,14 +99,14 @@ public final class Topics {
         return bytes;
     }
 
-    /// The last stable offsets.
+    /// Returns the last stable offsets.
     public Map<TopicPartition, Long> ends(List<Partition> partitions) {
         return offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
     }
 
-    /// The first offset from a time on, or the end where there is none.
+    /// Returns each partition's first offset at or after the time, or its end offset if there is none.
     public Map<TopicPartition, Long> offsetsAt(List<Partition> partitions, Instant time) {
-        // The ends come first, so that a record that arrives in between is not passed over.
+        // Fetch the end offsets first, so that a record that arrives between the two requests is not skipped.
         var found = ends(partitions);
         found.putAll(offsets(
                 partitions, OffsetSpec.forTimestamp(Math.max(0, time.toEpochMilli())), IsolationLevel.READ_COMMITTED));

@@ -1,4 +1,4 @@
-/// The cluster, through Kafka's protocol and Java client only.
+/// Access to the cluster, using only Kafka's protocol and Java client.
 @NullMarked
 package io.highwater.console.kafka;
 

@@ -1,4 +1,4 @@
-/// One package for each entry of the navigation. They do not know each other.
+/// One package per navigation entry. These packages do not depend on each other.
 @NullMarked
 package io.highwater.console.page;
 

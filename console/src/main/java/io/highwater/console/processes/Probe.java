@@ -8,13 +8,13 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 
-/// Asks a process on this machine whether it works.
+/// Checks the health of a local process.
 final class Probe {
     private static final int TIMEOUT_MS = 1_500;
 
     private Probe() {}
 
-    /// @param address `http://…` must answer 200; any other must accept a connection
+    /// @param address an `http://…` URL must respond with 200; any other address must accept a TCP connection
     static boolean succeeds(URI address) {
         try {
             return "http".equals(address.getScheme()) ? answers(address) : accepts(address);

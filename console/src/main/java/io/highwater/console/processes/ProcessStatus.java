@@ -1,21 +1,20 @@
 package io.highwater.console.processes;
 
-/// One process of the platform.
+/// The status of one process of the platform.
 ///
-/// @param pid 0 while it does not run
-/// @param hasConsole whether the console itself runs in it, and so could not start it again
+/// @param pid 0 if the process is not running
+/// @param hasConsole whether the console runs in this process, and therefore could not restart it
 public record ProcessStatus(String name, State state, long pid, boolean hasConsole) {
-    /// Of a process beside the console.
+    /// Creates the status of a process that does not host the console.
     public ProcessStatus(String name, State state, long pid) {
         this(name, state, pid, false);
     }
 
-    /// How it is.
     public enum State {
         HEALTHY,
-        /// It runs, but is starting or misses another process.
+        /// The process is running, but is still starting or lacks a dependency.
         NOT_READY,
-        /// The runner is about to start it.
+        /// The runner is about to start the process.
         RESTARTING,
         KEPT_DOWN
     }

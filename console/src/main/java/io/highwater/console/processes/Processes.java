@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 import org.springframework.stereotype.Component;
 
-/// Kills and starts processes through the runner's folder `run`. There `NAME.pid` names a process, `NAME.probe` says
-/// where it answers, and the runner does not restart a process while `NAME.hold` exists.
+/// Kills and starts processes through files in the runner's `run` directory. `NAME.pid` holds the process id,
+/// `NAME.probe` its health check addresses, and `NAME.hold` keeps the runner from restarting it.
 @Component
 public final class Processes {
     private static final String PROBE = ".probe";
@@ -32,16 +32,16 @@ public final class Processes {
         this.folder = settings.runDirectory();
     }
 
-    /// By name; empty when no runner supervises the platform.
+    /// Returns the processes sorted by name, or none if no runner supervises the platform.
     public List<ProcessStatus> all() {
         return names().stream()
                 .gather(Gatherers.mapConcurrent(PROBES_AT_ONCE, this::describe))
                 .toList();
     }
 
-    /// Like `kill -9`.
+    /// Kills the process, like `kill -9`.
     ///
-    /// @param pid that the operator saw, so that a second click does not hit the successor
+    /// @param pid the process id that the operator saw, so that a second click does not kill the restarted process
     public synchronized void kill(String name, long pid, boolean keepDown) {
         ProcessHandle handle = handle(known(name))
                 .filter(running -> running.pid() == pid)
@@ -64,7 +64,7 @@ public final class Processes {
         return handle.equals(ProcessHandle.current());
     }
 
-    /// Java refuses to signal its own process. A halt runs no shutdown hook either.
+    /// Halts this JVM, because Java cannot signal its own process. Like a kill, a halt runs no shutdown hooks.
     private static void endOwn(String name, boolean keepDown) {
         if (keepDown) {
             throw ProblemException.conflict("The console runs in %s, and could not start it again.".formatted(name));
@@ -91,7 +91,7 @@ public final class Processes {
         return name;
     }
 
-    /// Without the console: it could not start itself again.
+    /// Returns the process names except the console's, which could not restart itself.
     private List<String> names() {
         if (folder.isEmpty() || named("runner").isEmpty()) {
             return List.of();
@@ -125,7 +125,8 @@ public final class Processes {
                 : ProcessStatus.State.NOT_READY;
     }
 
-    /// Only a child of the runner: the number in an old file may belong to another program by now.
+    /// Returns the process only if it is a child of the runner, because the id in a stale file may have been
+    /// reused.
     private Optional<ProcessHandle> handle(String name) {
         return named("runner")
                 .flatMap(runner -> named(name).filter(handle -> handle.parent().equals(Optional.of(runner))));

@@ -3,7 +3,7 @@ package io.highwater.console.reading;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 
-/// Something cannot be shown or done. The message is a sentence for the operator.
+/// Signals that a read or an action failed. The message is a sentence for the operator.
 public final class ProblemException extends RuntimeException {
     private final HttpStatusCode status;
 
@@ -28,7 +28,7 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(HttpStatus.CONFLICT, message);
     }
 
-    /// An action was sent, and no answer tells whether it has happened.
+    /// Creates the exception for an action that was sent but whose outcome is unknown.
     public static ProblemException unknownResult(String cause) {
         return new ProblemException(
                 HttpStatus.GATEWAY_TIMEOUT,

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// The content of one section of a page, or the reason why there is none. Every method waits until that is decided.
+/// The asynchronously read content of a page section, or its error. Every method blocks until one is available.
 public final class Reading<T> {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -19,7 +19,7 @@ public final class Reading<T> {
         answer = shared.copy().orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /// Null when there is a [#problem], which is how templates test for it.
+    /// Returns the content, or null if there is a [#problem]. Templates test for that null.
     public @Nullable T content() {
         return failure().isEmpty() ? answer.join() : null;
     }
@@ -28,7 +28,7 @@ public final class Reading<T> {
         return Objects.requireNonNullElse(content(), other);
     }
 
-    /// Empty when there is [#content].
+    /// Returns the error message, or an empty string if there is [#content].
     public String problem() {
         return failure()
                 .map(cause -> switch (cause) {
@@ -39,14 +39,14 @@ public final class Reading<T> {
                 .orElse("");
     }
 
-    /// Whether the source may still answer. An open page keeps what it shows meanwhile.
+    /// Whether the read timed out and may still complete. An open page keeps its current content meanwhile.
     public boolean isLate() {
         return failure().orElse(null) instanceof TimeoutException;
     }
 
-    /// For the subject of a page.
+    /// Checks the reading of a page's main resource.
     ///
-    /// @throws ProblemException when it does not exist or the request is wrong, so that asking again is useless
+    /// @throws ProblemException if the resource does not exist or the request is invalid, so a retry is pointless
     public Reading<T> required() {
         if (failure().orElse(null) instanceof ProblemException known
                 && known.status().is4xxClientError()) {

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Runs the reads of a page side by side. Pages that ask the same at the same time share one read.
+/// Runs the reads of a page in parallel. Concurrent requests with the same key share one read.
 @Component
 public final class Readings {
     private static final Logger LOG = LoggerFactory.getLogger(Readings.class);
@@ -19,15 +19,15 @@ public final class Readings {
     private static final long LONGEST_LIFE_MS = 4_000;
     private static final long WAIT_FOR_NEWER_MS = 1_000;
 
-    /// The life of a result, the pause of a page and the longest time-out of the next read.
+    /// Covers a result's cache time, a page's polling interval and the longest timeout of the next read.
     private static final long LAST_RESULT_LIFE_MS = 20_000;
 
     private final Map<List<Object>, CompletableFuture<?>> reads = new ConcurrentHashMap<>();
 
     private final Map<List<Object>, CompletableFuture<?>> lastResults = new ConcurrentHashMap<>();
 
-    /// @param key a name for the kind of read, and all that its result depends on
-    @SuppressWarnings("unchecked") // Equal keys stand for the same read, and so for the same type.
+    /// @param key a name for the kind of read, followed by every value that its result depends on
+    @SuppressWarnings("unchecked") // Equal keys identify the same read, and thus the same type.
     public <T> Reading<T> start(Supplier<T> read, Object... key) {
         if (reads.size() >= MAX_READS) {
             return new Reading<>(CompletableFuture.failedFuture(ProblemException.unavailable("The console is busy.")));
@@ -35,9 +35,9 @@ public final class Readings {
         return new Reading<>((CompletableFuture<T>) reads.computeIfAbsent(List.of(key), name -> begin(name, read)));
     }
 
-    /// As [#start], but a read that takes more than a second is answered with the result of the one before it. So
-    /// a source that fails only after a long time-out is shown as failed all the time. For a fixed set of keys.
-    @SuppressWarnings("unchecked") // As above.
+    /// Works like [#start], but returns the previous result if the read takes over a second. A source that fails
+    /// only after a long timeout is thus shown as failed continuously. Use only with a fixed set of keys.
+    @SuppressWarnings("unchecked") // Equal keys identify the same read, and thus the same type.
     public <T> Reading<T> latest(Supplier<T> read, Object... key) {
         var name = List.of(key);
         var last = (CompletableFuture<T>) lastResults.get(name);
@@ -49,7 +49,7 @@ public final class Readings {
         return new Reading<>(current.applyToEither(CompletableFuture.supplyAsync(last::join, later), result -> result));
     }
 
-    /// After an action, whose effect the next page must show.
+    /// Clears the shared reads, so that the next page shows the effect of an action.
     public void forget() {
         reads.clear();
     }
@@ -70,7 +70,7 @@ public final class Readings {
             if (error != null && !(error.getCause() instanceof ProblemException)) {
                 LOG.atError().setCause(error).log("cannot read {}", key.getFirst());
             }
-            // A result is kept for as long as it took: costly reads are repeated less often, and late ones are seen.
+            // Cache a result for as long as its read took: costly reads run less often, and late results are shown.
             long lifeMs = Math.clamp((System.nanoTime() - startNs) / 1_000_000, SHORTEST_LIFE_MS, LONGEST_LIFE_MS);
             CompletableFuture.delayedExecutor(lifeMs, TimeUnit.MILLISECONDS).execute(() -> reads.remove(key, answer));
         });

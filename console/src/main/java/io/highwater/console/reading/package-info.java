@@ -1,5 +1,4 @@
-/// Reads from other processes with limits on time and size, so that a page shows what there is and names what is
-/// missing.
+/// Remote reads with time and size limits, so that a page shows the available data and names the missing parts.
 @NullMarked
 package io.highwater.console.reading;
 

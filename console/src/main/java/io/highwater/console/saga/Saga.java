@@ -10,14 +10,14 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A saga as its service shows it.
+/// A saga as its service reports it.
 ///
-/// @param service  that runs it
-/// @param sagaPage the path of the page that shows it
-/// @param awaiting absent when it has ended
-/// @param wakeAt   when it acts by itself; absent while it only waits for others
-/// @param detail   why it compensates, or ""
-/// @param signals  the types of the messages that its waits take; absent when there are none
+/// @param service the service that runs the saga
+/// @param sagaPage the path of the saga's page
+/// @param awaiting null if the saga has ended
+/// @param wakeAt when the saga's next timer fires; null if it only waits for input
+/// @param detail why the saga compensates, or empty
+/// @param signals the message types that its wait steps accept; null if there are none
 public record Saga(
         UUID sagaId,
         String service,
@@ -36,14 +36,14 @@ public record Saga(
     public static final List<String> STATES =
             List.of("RUNNING", "WAITING", "COMPENSATING", "SUSPENDED", "NEEDS_OPERATOR", "COMPLETED", "REJECTED");
 
-    /// The step that it is at, and how often that was tried.
+    /// The current step and its attempt count.
     public record Awaiting(
             String step, int attempt, @Nullable String topic) {}
 
     /// One step and its progress.
     ///
-    /// @param kind absent when its service lacks the saga's version
-    /// @param elements absent unless it runs for each element of a list, and has begun
+    /// @param kind null if the service lacks the saga's version
+    /// @param elements null unless the step runs for each element of a list and has begun
     public record Step(
             String name,
             @Nullable String kind,
@@ -78,18 +78,18 @@ public record Saga(
     /// @param last inclusive
     public record Elements(int first, int last, String state) {}
 
-    /// How many elements of a step are in a state.
+    /// The number of a step's elements in one state.
     public record ElementCount(int count, String state) {}
 
-    /// One line of its history.
+    /// An entry of the saga's timeline.
     ///
-    /// @param actor `saga`, or an operator
+    /// @param actor `saga`, or an operator's name
     public record Entry(Instant at, String what, String actor, String step, String detail) {}
 
     /// A step as the saga's page shows it.
     ///
-    /// @param state   `NEVER` for one that will not run
-    /// @param attempt 0 unless its answer is awaited
+    /// @param state `NEVER` for a step that will not run
+    /// @param attempt 0 unless the step's reply is pending
     public record Progress(String name, String service, String state, int attempt, List<ElementCount> elements) {
         public boolean isNever() {
             return state.equals("NEVER");
@@ -115,7 +115,7 @@ public record Saga(
                 .toList();
     }
 
-    /// The step that it is at. For an element that is the whole step, so that an action reaches all awaited elements.
+    /// Returns the current step's name without an element index, so that an action applies to all pending elements.
     public String awaitedStep() {
         var awaited = awaiting == null ? "" : awaiting.step;
         return steps.stream()
@@ -125,12 +125,12 @@ public record Saga(
                 .orElse(awaited);
     }
 
-    /// The service that is to reply; absent when it has ended, or is at a wait or a local step.
+    /// Returns the service whose reply is pending, or null if the saga has ended or is at a wait or local step.
     public @Nullable String awaitedService() {
         return awaiting == null || awaiting.topic == null ? null : serviceOf(awaiting.topic);
     }
 
-    /// Until it sends the command again, gives it up or ends its wait; absent if it will not by itself.
+    /// Returns the time until the saga resends or abandons its command or ends its wait, or null if no timer runs.
     public @Nullable Duration untilTimeout() {
         boolean actsByItself = state.equals("RUNNING") || state.equals("WAITING") || state.equals("COMPENSATING");
         return wakeAt == null || !actsByItself
@@ -146,7 +146,7 @@ public record Saga(
         return state.equals("SUSPENDED");
     }
 
-    /// The service that reads the topic of a command. Unless `services.yml` names exactly one, the topic stands for it.
+    /// Returns the service that reads a command topic, or the topic's name unless `services.yml` lists exactly one.
     private static String serviceOf(@Nullable String topic) {
         if (topic == null) {
             return "";

@@ -34,7 +34,7 @@ public final class SagaClient {
             .enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .build();
 
-    /// The texts of a saga that have fixed names. The other one is its business key, which each service names itself.
+    /// A saga's string fields with fixed names. Any other is its business key, which each service names itself.
     private static final Set<String> FIXED_NAMES = Set.of(
             "sagaId",
             "type",
@@ -53,9 +53,9 @@ public final class SagaClient {
     private final List<SagaLinks> links;
     private final ConcurrentLruCache<Target, Api> apis = new ConcurrentLruCache<>(256, this::api);
 
-    /// Newest first.
+    /// A page of sagas, newest first.
     ///
-    /// @param hasMore whether older ones are left out
+    /// @param hasMore whether older sagas exist
     public record Page<T>(List<T> items, boolean hasMore) {}
 
     private record Target(String service, String path) {}
@@ -85,9 +85,10 @@ public final class SagaClient {
         this.links = links;
     }
 
-    /// From the first service that has it, so that one that does not answer holds up no other.
+    /// Queries all services in parallel and returns the first match, so that an unresponsive service delays
+    /// nothing.
     ///
-    /// @throws ProblemException with 404 only if every service has said that it lacks the saga
+    /// @throws ProblemException with 404 only if every service has reported that it lacks the saga
     public Saga get(Operator operator, UUID id) {
         var problems = new ConcurrentLinkedQueue<ProblemException>();
         var questions = endpoints.services().stream()
@@ -121,9 +122,9 @@ public final class SagaClient {
         }
     }
 
-    /// Empty for a service without sagas.
+    /// Lists a service's sagas. The page is empty for a service without sagas.
     ///
-    /// @param filter parameters of the endpoint
+    /// @param filter the endpoint's query parameters
     public Page<SagaSummary> list(Operator operator, String service, Map<String, ?> filter, int limit) {
         JsonNode page;
         try {
@@ -142,7 +143,7 @@ public final class SagaClient {
                 page.hasNonNull("nextCursor"));
     }
 
-    /// The newest ten of [#list], whole.
+    /// Returns the ten newest sagas of [#list], with all details.
     public Page<Saga> find(Operator operator, String service, Map<String, ?> filter) {
         var page = list(operator, service, filter, MOST);
         return new Page<>(
@@ -152,7 +153,7 @@ public final class SagaClient {
                 page.hasMore);
     }
 
-    /// @param step that the operator saw. The action is refused if the saga has moved on meanwhile
+    /// @param step the step that the operator saw; the action is rejected if the saga has advanced since
     public Saga act(Operator operator, UUID id, String action, String step, String reason) {
         return post(operator, id, action, new Decision(operator.name(), reason, step));
     }
@@ -162,7 +163,7 @@ public final class SagaClient {
         return post(operator, id, "signal", new Signal(operator.name(), reason, type, parse(message)));
     }
 
-    /// As indented JSON.
+    /// Returns the saga's data as indented JSON.
     public String data(Operator operator, Saga saga) {
         return EXACT.readTree(apiOf(operator, saga.service()).data(operator, saga.sagaId()))
                 .path("data")

@@ -13,12 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/// Learns from the health of each service whether it has sagas, and where their endpoints are.
+/// Discovers from each service's health report whether it has sagas, and the path of their endpoints.
 ///
 /// Thread-safety: any thread.
 @Component
 final class SagaEndpoints {
-    /// For a service whose health does not tell: it hides the details, has an older library, or is down.
+    /// Fallback for a service that reports no path: it hides health details, has an older library, or is down.
     private static final String USUAL_PATH = "/sagas";
 
     private static final String NO_SAGAS = "";
@@ -34,16 +34,16 @@ final class SagaEndpoints {
         this.health = health;
     }
 
-    /// Those that may have sagas.
+    /// Returns the services that may have sagas.
     List<String> services() {
         return health.processes().stream()
                 .filter(service -> !service.equals(ServiceCatalog.RELAY))
                 .toList();
     }
 
-    /// Empty for a service without sagas. It waits for a service only until that has told once.
+    /// Returns the endpoints' path, or empty for a service without sagas. Blocks only until a path is cached.
     ///
-    /// @throws ProblemException if it has sagas, but no endpoints for them
+    /// @throws ProblemException if the service has sagas but their endpoints are disabled
     Optional<String> pathOf(Operator operator, String service) {
         if (!health.processes().contains(service)) {
             return Optional.empty();

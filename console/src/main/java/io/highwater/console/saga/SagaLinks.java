@@ -2,8 +2,8 @@ package io.highwater.console.saga;
 
 import java.util.Optional;
 
-/// Knows a page that shows some sagas better than their own does.
+/// Links certain sagas to a more specific page than the generic saga page.
 public interface SagaLinks {
-    /// The path of that page.
+    /// Returns the path of the saga's specific page, if it has one.
     Optional<String> pageOf(String service, String type, String businessKey);
 }

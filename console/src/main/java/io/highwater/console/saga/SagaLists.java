@@ -16,18 +16,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Merges the sagas of all services. Each service is a read of its own, so one that is down costs only its sagas.
+/// Merges the sagas of all services. Each service is read separately, so an outage hides only that service's sagas.
 @Component
 public final class SagaLists {
     private final SagaClient sagas;
     private final SagaEndpoints endpoints;
     private final Readings readings;
 
-    /// The methods wait for the reads.
+    /// The combined results of all services. Its methods block until the reads complete.
     ///
-    /// @param parts by service
+    /// @param parts the readings by service name
     public record Merged<T>(Map<String, Reading<Page<T>>> parts, Function<T, UUID> id, int limit) {
-        /// Newest first, as an id begins with its time. Services that share a database have the same sagas.
+        /// Returns the sagas newest first, by their time-ordered ids. Drops duplicates from shared databases.
         public List<T> items() {
             return all().limit(limit).toList();
         }
@@ -36,17 +36,17 @@ public final class SagaLists {
             return pages().anyMatch(Page::hasMore) || all().count() > limit;
         }
 
-        /// Every service goes on after the same id. "" on the last page.
+        /// Returns the id after which every service's next page begins, or an empty string on the last page.
         public String nextCursor() {
             return hasMore() && !items().isEmpty() ? id.apply(items().getLast()).toString() : "";
         }
 
-        /// Whether every service has answered.
+        /// Whether every service has responded.
         public boolean isComplete() {
             return pages().count() == parts.size();
         }
 
-        /// Why the sagas of a service are missing.
+        /// Returns an error for each service whose sagas are missing.
         public List<Problem> problems() {
             return parts.entrySet().stream()
                     .filter(part -> !part.getValue().problem().isEmpty())
@@ -68,7 +68,7 @@ public final class SagaLists {
         }
     }
 
-    /// As a [Reading] has it.
+    /// The error of a [Reading], and whether it is a timeout.
     public record Problem(String problem, boolean isLate) {}
 
     SagaLists(SagaClient sagas, SagaEndpoints endpoints, Readings readings) {
@@ -77,8 +77,8 @@ public final class SagaLists {
         this.readings = readings;
     }
 
-    /// @param state  "" for all
-    /// @param cursor "" for the newest
+    /// @param state the state to filter by, or empty for all
+    /// @param cursor empty for the first page
     public Merged<SagaSummary> page(Operator operator, String state, String cursor, int limit) {
         var filter = new HashMap<>(Map.of("state", state, "cursor", cursor));
         filter.values().removeIf(String::isEmpty);
@@ -89,7 +89,7 @@ public final class SagaLists {
                 limit);
     }
 
-    /// The newest. Unlike a [#page], it does not wait long for a service that has been slow before.
+    /// Returns the newest sagas. Unlike [#page], it falls back to the previous result of a slow service.
     public Merged<SagaSummary> latest(Operator operator, int limit) {
         return new Merged<>(
                 ofEach(service -> readings.latest(
@@ -109,7 +109,7 @@ public final class SagaLists {
                 Integer.MAX_VALUE);
     }
 
-    /// Those that wait for a decision, and those that run for too long.
+    /// Returns the sagas that need an operator's decision or have run for too long.
     public Merged<Saga> stuck(Operator operator, Duration tooLong) {
         return new Merged<>(
                 ofEach(service -> readings.latest(() -> stuck(operator, service, tooLong), "stuck sagas", service)),

@@ -5,9 +5,9 @@ import java.util.UUID;
 
 /// A saga in a list.
 ///
-/// @param service  that runs it
-/// @param sagaPage the path of the page that shows it
-/// @param step     that it waits for
+/// @param service the service that runs the saga
+/// @param sagaPage the path of the saga's page
+/// @param step the saga's pending step
 public record SagaSummary(
         UUID sagaId,
         String service,

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 
-/// All instances of the relay as one. Each source is read by one of them, and they share the quarantine.
+/// Presents all relay instances as one. Each source is read by one instance, and all share the quarantine.
 ///
-/// @param any the first that answers
-/// @param instances never empty
+/// @param any a client that uses the first instance that responds
+/// @param instances supplies a client per instance, at least one
 record CompositeRelayClient(RelayClient any, Supplier<List<RelayClient>> instances) implements RelayClient {
-    /// Which instance speaks for a source: the greatest.
+    /// Ranks the instances' views of a source. The greatest one is reported.
     private static final Comparator<Source> IN_CHARGE = Comparator.comparing(
                     (Source source) -> source.state().equals("STREAMING"))
             .thenComparing(source -> !source.isPaused())
@@ -32,7 +32,7 @@ record CompositeRelayClient(RelayClient any, Supplier<List<RelayClient>> instanc
         return new Sources(sources);
     }
 
-    /// The standbys are paused first, or one would take over. Only one instance takes a snapshot.
+    /// Pauses the standbys first, because one would otherwise take over. A resnapshot goes to only one instance.
     @Override
     public void act(Operator operator, String source, Map<String, String> request) {
         List<RelayClient> all = instances.get();
@@ -70,7 +70,7 @@ record CompositeRelayClient(RelayClient any, Supplier<List<RelayClient>> instanc
         any.decide(operator, id, request);
     }
 
-    /// @throws ProblemException if none answers
+    /// @throws ProblemException if no instance responds
     private static List<Answer> ask(List<RelayClient> all, Operator operator) {
         var answers = new ArrayList<Answer>();
         var problems = new ArrayList<ProblemException>();

@@ -13,8 +13,8 @@ import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.client.support.HttpRequestWrapper;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/// Sends a request to the first instance of a service that answers. An action is passed on only if the connection was
-/// refused, because it may have been carried out otherwise.
+/// Sends a request to the first instance of a service that responds. A request other than GET fails over only if no
+/// connection was established, because it may otherwise have been executed.
 record Failover(Instances instances, String service) implements ClientHttpRequestInterceptor {
     @Override
     public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)

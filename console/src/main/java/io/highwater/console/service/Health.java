@@ -7,15 +7,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// What the instances of a service say of themselves at `/actuator/health`.
+/// The combined `/actuator/health` reports of a service's instances.
 ///
-/// @param failing      its components that are `DOWN`, such as `db`
-/// @param stopped      why its listeners do not run
-/// @param waitingFor   what its listeners wait for: sentences; those about its database begin with `jdbc:`
-/// @param openCircuits the channels whose provider has failed so often that its circuit opened
-/// @param refusing     why its admission control refuses new requests
-/// @param losses       which records its listeners have missed: sentences
-/// @param well         how many of the `instances` answer, and have no failing component
+/// @param failing the components that are `DOWN`, such as `db`
+/// @param stopped why listeners have stopped
+/// @param waitingFor the dependencies that listeners wait for; entries for the database begin with `jdbc:`
+/// @param openCircuits the channels whose provider's circuit breaker has opened
+/// @param refusing why admission control rejects new requests
+/// @param losses descriptions of the records that listeners have missed
+/// @param well how many of the `instances` respond and have no failing component
 public record Health(
         Answer answer,
         List<String> failing,
@@ -26,7 +26,7 @@ public record Health(
         List<String> losses,
         int well,
         int instances) {
-    /// Of one instance that refuses no requests and has missed no records.
+    /// Creates the health of a single instance that rejects no requests and has missed no records.
     public Health(
             Answer answer,
             List<String> failing,
@@ -56,15 +56,15 @@ public record Health(
                 1);
     }
 
-    /// How the question was answered; the best first.
+    /// The outcome of the health request, best first.
     public enum Answer {
         GIVEN,
-        /// The process lives, but its checks do not end.
+        /// The process is alive, but its health checks time out.
         HANGS,
         NONE
     }
 
-    /// Without any finding.
+    /// Returns a health without any findings.
     public static Health of(Answer answer) {
         return new Health(answer, List.of(), List.of(), List.of(), List.of());
     }
@@ -85,7 +85,8 @@ public record Health(
                 texts(components.at("/lostRecords/details/losses")));
     }
 
-    /// The others do the work of an instance that is down. One that runs keeps its partitions, so its findings count.
+    /// Merges two reports. Other instances replace one that is down; a running one keeps its partitions and
+    /// findings.
     Health and(Health other) {
         return new Health(
                 Collections.min(List.of(answer, other.answer)),
@@ -107,14 +108,14 @@ public record Health(
         return answer == Answer.NONE;
     }
 
-    /// The check of the database is the only one that waits for another process.
+    /// Whether the database is down. A hanging health check counts, as no other check waits for another process.
     public boolean missesDatabase() {
         return answer == Answer.HANGS
                 || failing.contains("db")
                 || waitingFor.stream().anyMatch(what -> what.startsWith("jdbc:"));
     }
 
-    /// A circuit that is half open says nothing by itself: it stays so until there is a message to send.
+    /// Whether a provider fails. A half-open circuit alone does not count: it stays so until a message is sent.
     private static boolean isFailing(JsonNode provider) {
         return provider.path("failing").asBoolean(false)
                 || provider.path("circuitBreaker").asString("").matches("(FORCED_)?OPEN");

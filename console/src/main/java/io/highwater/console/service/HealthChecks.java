@@ -15,10 +15,10 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientException;
 import tools.jackson.databind.JsonNode;
 
-/// Asks the processes of the platform for their health. With tokens, they tell the details only to an operator.
+/// Queries the health of the platform's processes. With tokens, they disclose the details only to an operator.
 @Component
 public final class HealthChecks {
-    /// A service waits three seconds for its database before it says that it is down.
+    /// Longer than the three seconds that a service waits for its database before reporting it as down.
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
@@ -33,12 +33,12 @@ public final class HealthChecks {
         this.addresses = addresses;
     }
 
-    /// Without the processes whose address is set to nothing.
+    /// Returns the process names, except those whose address is configured as empty.
     public List<String> processes() {
         return addresses.services();
     }
 
-    /// @throws ProblemException when something answers that is no health report
+    /// @throws ProblemException if a response is not a health report
     public Health of(Operator operator, String process) {
         List<String> all = instances.of(process);
         return all.stream()
@@ -47,14 +47,14 @@ public final class HealthChecks {
                 .orElseThrow();
     }
 
-    /// The components in the report of the first instance that gives one. A missing node if it hides them.
+    /// Returns the health components of the first instance that responds, or a missing node if it hides them.
     public Optional<JsonNode> components(Operator operator, String process) {
         for (String address : instances.of(process)) {
             try {
                 return Optional.of(
                         ask(patient, operator, new Target(process, address), "").path("components"));
             } catch (RestClientException | ProblemException _) {
-                // The next instance may answer.
+                // Try the next instance.
             }
         }
         return Optional.empty();
@@ -71,7 +71,7 @@ public final class HealthChecks {
         }
     }
 
-    /// Whether each instance says that all is well. That needs no token.
+    /// Whether every instance reports `UP`. Needs no token.
     boolean isUp(String process) {
         try {
             return instances.of(process).stream()
@@ -93,7 +93,7 @@ public final class HealthChecks {
         }
     }
 
-    /// A report comes with the status 200 or 503.
+    /// Fetches a health report, which comes with status 200 or 503.
     private JsonNode ask(RestClient client, Operator operator, Target instance, String group) {
         var answer = client.get()
                 .uri(instance.address + "/actuator/health" + group)

@@ -33,7 +33,7 @@ final class Instances {
         this.byDns = byDns;
     }
 
-    /// Their root URLs, whether they answer or not. Never empty.
+    /// Returns the root URLs of all instances, reachable or not. The list is never empty.
     List<String> of(String service) {
         String address = addresses.of(service);
         if (address.isBlank()) {
@@ -66,7 +66,7 @@ final class Instances {
         }
     }
 
-    /// Only IPv4, because a container with both kinds of address is one instance.
+    /// Resolves only IPv4 addresses, so that a dual-stack container counts as one instance.
     private static List<String> resolve(String address) {
         try {
             var found = Stream.of(InetAddress.getAllByName(URI.create(address).getHost()))
@@ -77,7 +77,7 @@ final class Instances {
                     .sorted()
                     .toList();
             return found.size() > 1 ? found : List.of(address);
-        } catch (UnknownHostException _) { // The request to it will say so.
+        } catch (UnknownHostException _) { // The request itself will report the error.
             return List.of(address);
         }
     }

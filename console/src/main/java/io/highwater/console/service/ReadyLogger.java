@@ -9,7 +9,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/// Logs a text as soon as every service has been healthy. `docker compose up` does not say when a start is over.
+/// Logs a greeting once every service has been healthy, because `docker compose up` does not report that.
 @Component
 @ConditionalOnProperty("highwater.console.greeting")
 final class ReadyLogger {

@@ -17,16 +17,16 @@ import org.springframework.web.service.annotation.PostExchange;
 /// The REST client of the outbox relay.
 @HttpExchange(url = "/actuator", accept = "application/json")
 public interface RelayClient {
-    /// By name.
+    /// The relay's sources by name.
     record Sources(Map<String, Source> sources) {}
 
-    /// The outbox of one database.
+    /// The state of the source that reads one database's outbox.
     ///
-    /// @param link       where its rows are held up: `DATABASE`, `TOPIC`, `BROKER`, `STANDBY` and others
-    /// @param completeUpTo every row from before this time is proved to be in its topic or in the quarantine
-    /// @param lagBytes   write-ahead log that is not confirmed; absent while unknown
-    /// @param lagSeconds age of the oldest row that was read and is not acknowledged
-    /// @param sent       rows since the relay started
+    /// @param link the component that blocks its rows, such as `DATABASE`, `TOPIC`, `BROKER` or `STANDBY`
+    /// @param completeUpTo every row before this time is proven to be in its topic or in the quarantine
+    /// @param lagBytes the size of the unconfirmed WAL; null if unknown
+    /// @param lagSeconds the age of the oldest row that was read but not acknowledged
+    /// @param sent the number of rows sent since the relay started
     record Source(
             String state,
             @Nullable String detail,
@@ -54,7 +54,7 @@ public interface RelayClient {
             return "BROKER".equals(link);
         }
 
-        /// Another relay reads the outbox.
+        /// Whether another relay reads the outbox.
         public boolean isStandby() {
             return "STANDBY".equals(link);
         }
@@ -63,7 +63,7 @@ public interface RelayClient {
             return state.startsWith("HALT");
         }
 
-        /// The state as an operator would say it.
+        /// Returns the state to display.
         public String condition() {
             if (isPaused()) {
                 return "PAUSED";
@@ -74,7 +74,7 @@ public interface RelayClient {
             return waiting == null ? state : "WAITING";
         }
 
-        /// Why no rows flow, in the relay's words, or "".
+        /// Returns the relay's explanation of why no rows are sent, or an empty string.
         public String cause() {
             return Objects.toString(waiting, Objects.toString(detail, ""));
         }
@@ -84,16 +84,16 @@ public interface RelayClient {
         }
     }
 
-    /// The rows that the relay could not send, and that have no decision yet.
+    /// The unresolved rows that the relay could not send.
     ///
-    /// @param rows the oldest
+    /// @param rows the oldest rows
     record Quarantine(long count, List<Row> rows) {
         public long more() {
             return count - rows.size();
         }
     }
 
-    /// What a row lacks is "". That can be why it is here.
+    /// A quarantined row. Missing values, which may be why it was quarantined, are empty strings.
     ///
     /// @param reason a code, a colon and the details
     record Row(
@@ -117,14 +117,14 @@ public interface RelayClient {
     @GetExchange("/relay")
     Sources sources(Operator operator);
 
-    /// @param request with the `action`: `pause`, `resume` or `resnapshot`
+    /// @param request holds the `action`: `pause`, `resume` or `resnapshot`
     @PostExchange("/relay/{source}")
     void act(Operator operator, @PathVariable String source, @RequestBody Map<String, String> request);
 
     @GetExchange("/quarantine")
     Quarantine quarantine(Operator operator, @RequestParam int limit);
 
-    /// @param request with the `action`, `redrive` or `discard`, the `reason` and the `operator`
+    /// @param request holds the `action` (`redrive` or `discard`), the `reason` and the `operator`
     @PostExchange("/quarantine/{id}")
     void decide(Operator operator, @PathVariable String id, @RequestBody Map<String, String> request);
 }

@@ -29,8 +29,8 @@ import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Implements the interfaces of the services. A call is made in the name of the [Operator] among its arguments. Every
-/// failure is a [ProblemException] that names the service.
+/// Creates HTTP interface clients for the services. A call forwards the token of its [Operator] argument. Every failure
+/// is a [ProblemException] that names the service.
 @Configuration(proxyBeanMethods = false)
 public class ServiceClients {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
@@ -56,9 +56,9 @@ public class ServiceClients {
                 () -> instances.of(RELAY).stream().map(byAddress::get).toList());
     }
 
-    /// An implementation of an HTTP interface that calls a service. It may be one that the list lacks.
+    /// Creates an HTTP interface client for a service, which need not be in `services.yml`.
     ///
-    /// @param path below which its routes are; "" for the root
+    /// @param path the base path of the interface's routes; empty for the root
     public <T> T client(Class<T> api, String service, String path) {
         String address = addresses.of(service) + path;
         return client(
@@ -110,7 +110,8 @@ public class ServiceClients {
             named(request, () -> super.exchangeForBodilessEntity(request));
         }
 
-        /// An action has surely not happened only if the service has refused it, or was never reached.
+        /// Translates failures. An action's result is unknown unless the service rejected it or was never
+        /// reached.
         private <T> T named(HttpRequestValues request, Supplier<T> call) {
             if (!hasAddress) {
                 throw ProblemException.unavailable(

@@ -1,4 +1,4 @@
-/// Reaches the services of the list over HTTP: their instances, their health, and the relay.
+/// HTTP clients for the services in `services.yml`: instance discovery, health checks and the relay's API.
 @NullMarked
 package io.highwater.console.service;
 

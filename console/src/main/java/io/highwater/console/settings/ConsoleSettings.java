@@ -5,12 +5,12 @@ import java.util.Set;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// What an operator may set; `docs/settings.md` has the table.
+/// Settings under `highwater.console`, documented in `docs/settings.md`.
 ///
-/// @param attentionAfter when a saga counts as stuck, and a group as lagging
-/// @param traceUrl       put before a trace id, it makes a link; empty for no links
-/// @param hosts          further host names to answer to, in lower case
-/// @param runDirectory   the runner's `data/run`; empty when no runner supervises the platform
+/// @param attentionAfter the age at which a saga counts as stuck and a group as lagging
+/// @param traceUrl the URL prefix that turns a trace id into a link; empty for no links
+/// @param hosts additional accepted host names, in lower case
+/// @param runDirectory the runner's `data/run`; empty if no runner supervises the platform
 @ConfigurationProperties("highwater.console")
 public record ConsoleSettings(
         @DefaultValue("10s") Duration attentionAfter,

@@ -8,8 +8,7 @@ import java.util.TreeMap;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/// The root URL of each service of `services.yml`: the setting `highwater.console.NAME`, or else its port on this
-/// machine.
+/// The root URL of each service in `services.yml`: `highwater.console.NAME`, or else the service's port on localhost.
 @Component
 public final class ServiceAddresses {
     private final Map<String, String> byService = new TreeMap<>();
@@ -23,12 +22,12 @@ public final class ServiceAddresses {
         byService.values().removeIf(String::isBlank);
     }
 
-    /// Those that have an address, sorted.
+    /// Returns the sorted names of the services that have an address.
     public List<String> services() {
         return List.copyOf(byService.keySet());
     }
 
-    /// Empty for a service without one.
+    /// Returns the service's root URL, or an empty string if it has none.
     public String of(String service) {
         return byService.getOrDefault(service, "");
     }

@@ -7,21 +7,21 @@ import org.springframework.web.service.annotation.GetExchange;
 
 /// The REST client of order-insights.
 public interface InsightsClient {
-    /// @param minutes     those of the last hour in which something happened
-    /// @param bestSellers of the last hour
+    /// @param minutes the minutes of the last hour that had activity
+    /// @param bestSellers the best-selling articles of the last hour
     record Overview(
             Totals totals, List<Minute> minutes, List<Item> bestSellers, List<Outcome> sagas, List<String> warnings) {}
 
-    /// Of all time.
+    /// All-time totals.
     record Totals(long placed, long shipped, long rejected, long returned, long revenueCents) {}
 
-    /// One minute.
+    /// The orders and revenue of one minute.
     record Minute(Instant minute, long placed, long revenueCents) {}
 
-    /// One article.
+    /// The quantity sold of one article.
     record Item(String sku, long pieces) {}
 
-    /// The times of the sagas that ended alike.
+    /// The count and duration percentiles of the sagas with one outcome.
     record Outcome(String outcome, long count, long p50Ms, long p99Ms) {}
 
     @GetExchange("/insights")

@@ -6,8 +6,8 @@ import java.util.UUID;
 
 /// One message to a customer on one channel.
 ///
-/// @param eventId the event that it tells of
-/// @param address masked by the service
+/// @param eventId the id of the event that triggered it
+/// @param address the recipient's address, masked by the service
 public record Notification(
         UUID deliveryId,
         UUID orderId,
@@ -22,7 +22,7 @@ public record Notification(
     /// One call of the provider.
     public record Attempt(int number, Instant at, String outcome, String cause) {}
 
-    /// Of the last attempt; "" before the first.
+    /// Returns the last attempt's failure cause, or an empty string before the first attempt.
     public String cause() {
         return attempts.isEmpty() ? "" : attempts.getLast().cause;
     }

@@ -18,12 +18,12 @@ import org.springframework.web.service.annotation.PostExchange;
 public final class NotificationClient {
     private final Api api;
 
-    /// Newest first.
+    /// A page of notifications, newest first.
     ///
-    /// @param next absent when there are no more
+    /// @param next null on the last page
     public record Page(List<Notification> items, @Nullable String next) {}
 
-    /// What a redrive did, or would do.
+    /// The result of a redrive or of its dry run.
     public record Redrive(int selected, int ratePerSecond, List<HeldBack> heldBack) {}
 
     /// A notification that is selected but cannot be sent again.
@@ -44,7 +44,7 @@ public final class NotificationClient {
         this.api = api;
     }
 
-    /// Oldest first.
+    /// Returns the order's notifications, oldest first.
     public List<Notification> ofOrder(Operator operator, UUID orderId) {
         return api.ofOrder(operator, orderId).items.reversed();
     }
@@ -53,7 +53,7 @@ public final class NotificationClient {
         return api.parked(operator);
     }
 
-    /// @param orderId "" for the parked notifications of all orders
+    /// @param orderId empty for the parked notifications of all orders
     public Redrive dryRun(Operator operator, String orderId) {
         return send(operator, Map.of("selection", selection(orderId), "dryRun", true));
     }
@@ -74,7 +74,7 @@ public final class NotificationClient {
         }
     }
 
-    /// By status instead of ids, so that the second of two operators finds nothing to send.
+    /// Selects by status instead of ids, so that a concurrent second redrive finds nothing to send.
     private static Map<String, String> selection(String orderId) {
         return orderId.isEmpty() ? Map.of("status", "PARKED") : Map.of("status", "PARKED", "orderId", orderId);
     }

@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// An order as the order service shows it.
+/// An order as the order service reports it.
 ///
-/// @param detail why it, or its return, was rejected
+/// @param detail why the order or its return was rejected
 public record Order(
         UUID orderId,
         String userId,
@@ -23,13 +23,12 @@ public record Order(
     public static final List<String> STATUSES =
             List.of("PENDING", "CONFIRMED", "SHIPPED", "REJECTED", "RETURNING", "RETURNED", "RETURN_REJECTED");
 
-    /// What became of the wish to cancel it.
+    /// The outcome of a cancellation request.
     public record Cancellation(String outcome) {}
 
-    /// One article.
     public record Line(String sku, int quantity) {}
 
-    /// When it reached a status.
+    /// The time at which the order reached a status.
     public record Change(String status, Instant at) {}
 
     public boolean isPending() {
@@ -48,7 +47,7 @@ public record Order(
         return Set.of("PENDING", "CONFIRMED", "RETURNING").contains(status);
     }
 
-    /// The random end of the id, as in the log. Its beginning is a time, which neighbours share.
+    /// Returns the id's random suffix, as in the logs. The prefix is a timestamp that consecutive orders share.
     public String shortId() {
         return orderId.toString().substring(30);
     }

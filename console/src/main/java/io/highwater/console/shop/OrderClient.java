@@ -14,21 +14,21 @@ import org.springframework.web.service.annotation.PostExchange;
 /// The REST client of the order service.
 @HttpExchange("/orders")
 public interface OrderClient {
-    /// Newest first.
+    /// A page of orders, newest first.
     record Page(List<Order> orders, @Nullable String nextCursor) {}
 
-    /// What a customer orders.
+    /// The request body for placing an order.
     record NewOrder(String userId, List<Order.Line> lines) {}
 
     /// Why an order is cancelled or returned, in at most 500 characters.
     record ReasonRequest(String reason) {}
 
-    /// @param userId "" for all users
-    /// @param cursor "" for the newest
+    /// @param userId empty for all users
+    /// @param cursor empty for the first page
     @GetExchange
     Page list(Operator operator, @RequestParam String userId, @RequestParam String cursor, @RequestParam int limit);
 
-    /// Of all users.
+    /// Lists the orders of all users that have the given status.
     @GetExchange
     Page inStatus(Operator operator, @RequestParam String status, @RequestParam String cursor, @RequestParam int limit);
 
@@ -43,7 +43,7 @@ public interface OrderClient {
     @PostExchange
     Order place(Operator operator, @RequestBody NewOrder order);
 
-    /// One piece of an article.
+    /// Places an order for one unit of an article.
     default Order place(Operator operator, String userId, String sku) {
         return place(operator, new NewOrder(userId, List.of(new Order.Line(sku, 1))));
     }

@@ -17,7 +17,7 @@ public final class OrderSagas {
         this.sagas = sagas;
     }
 
-    /// Oldest first: that of the order, then that of its return.
+    /// Returns an order's sagas, oldest first: the order saga, then the return saga.
     public List<Saga> ofOrder(Operator operator, UUID orderId) {
         return sagas.find(operator, Shop.SAGAS, Map.of("orderId", orderId))
                 .items()

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// The names of the shop's services, their clients, and what the shop adds to the other pages.
+/// Defines the shop's service names, their clients and the shop's extensions to the other pages.
 @Configuration(proxyBeanMethods = false)
 public class Shop {
     public static final String ORDERS = "order-service";
@@ -24,7 +24,7 @@ public class Shop {
 
     Shop() {}
 
-    /// Another service may have sagas of the same types.
+    /// Whether a saga belongs to an order. Checks the service too, because another one may use the same saga types.
     public static boolean isAboutOrder(String service, String sagaType) {
         return service.equals(SAGAS)
                 && ServiceCatalog.current().has(ORDERS)

@@ -1,4 +1,4 @@
-/// What the console shows of the shop. No package outside this one refers to it.
+/// The shop's pages and clients. No package outside this one depends on it.
 @NullMarked
 package io.highwater.console.shop;
 

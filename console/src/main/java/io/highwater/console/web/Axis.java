@@ -3,12 +3,12 @@ package io.highwater.console.web;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/// A scale from 0 in four round steps.
+/// A chart axis from 0 in four equal, round steps.
 public record Axis(long step) {
     private static final int STEPS = 4;
     private static final List<Integer> ROUND_TENTHS = List.of(10, 15, 20, 25, 30, 40, 50, 75);
 
-    /// The shortest that reaches a value.
+    /// Returns the shortest axis that includes the value.
     public static Axis upTo(long value) {
         for (long power = 1; ; power *= 10) {
             for (int tenths : ROUND_TENTHS) {
@@ -19,7 +19,7 @@ public record Axis(long step) {
         }
     }
 
-    /// Five values, from 0 up.
+    /// Returns the five tick values, from 0 up.
     public List<Long> ticks() {
         return LongStream.rangeClosed(0, STEPS)
                 .map(index -> index * step)
@@ -27,7 +27,7 @@ public record Axis(long step) {
                 .toList();
     }
 
-    /// Where a value is, as a length in SVG: `37.5%`.
+    /// Returns a value's position as an SVG length, such as `37.5%`.
     public String percent(long value) {
         return Formats.decimal(100.0 * value / (step * STEPS)) + "%";
     }

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Answers every failure with a page that says what is wrong.
+/// Renders every failure as a page that explains the error.
 @ControllerAdvice
 final class ErrorPages implements ErrorViewResolver {
     @ExceptionHandler

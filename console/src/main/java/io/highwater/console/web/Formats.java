@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.springframework.web.util.HtmlUtils;
 
-/// How values are written in templates.
+/// Formats values for templates.
 public final class Formats {
     private static final DateTimeFormatter UTC =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /// Used as in `{{#words}}{{status}}{{/words}}`. They get text that is escaped already.
+    /// Formatting lambdas, used as in `{{#words}}{{status}}{{/words}}`. Their input is already HTML-escaped.
     static final Map<String, Mustache.Lambda> LAMBDAS = Map.of(
             "time", lambda(Formats::time),
             "words", lambda(code -> code.replace('_', ' ').toLowerCase(Locale.ROOT)),
@@ -42,7 +42,7 @@ public final class Formats {
         return "%s %siB".formatted(decimal((double) bytes / (1L << (10 * power))), "KMGTPE".charAt(power - 1));
     }
 
-    /// With one digit after the point, unless that is 0.
+    /// Formats a number with one decimal place, omitting `.0`.
     public static String decimal(double number) {
         return String.format(Locale.ROOT, "%.1f", number).replace(".0", "");
     }
@@ -69,7 +69,7 @@ public final class Formats {
         return large + " " + largeUnit + (small == 0 ? "" : " " + small + " " + smallUnit);
     }
 
-    /// The page's script writes the reader's time in the same width, so nothing moves.
+    /// Renders a UTC time. The page's script replaces it with local time of equal width, so the layout is stable.
     private static String time(String instant) {
         Instant at = Instant.parse(instant).truncatedTo(ChronoUnit.MILLIS);
         return "<time datetime=\"%1$s\" title=\"%1$s\">%2$s</time>".formatted(at, UTC.format(at));

@@ -3,7 +3,7 @@ package io.highwater.console.web;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Answers where the services do. The console is healthy without them: it is needed most when they are down.
+/// Serves the same health URLs as the services. Always `UP`, because the console is needed most when they are down.
 @RestController
 final class HealthController {
     @GetMapping(

@@ -3,9 +3,9 @@ package io.highwater.console.web;
 import io.highwater.console.access.Operator;
 import java.util.Map;
 
-/// Adds to the pages of the console without their knowing it. A template offers a place with `{{>slot/NAME}}`, and
-/// every `templates/FOLDER/slots/NAME.html` is put there.
+/// Extends the console's pages without their depending on the extension. A template declares a slot with
+/// `{{>slot/NAME}}`, and every `templates/FOLDER/slots/NAME.html` is inserted there.
 public interface PageExtension {
-    /// The values that its slots need in the page with this template.
+    /// Returns the model values that this extension's slots need in the given template.
     Map<String, Object> values(String template, Operator operator);
 }

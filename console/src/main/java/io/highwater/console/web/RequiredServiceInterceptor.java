@@ -10,7 +10,7 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/// Carries out [RequiresService].
+/// Enforces [RequiresService].
 @Component
 final class RequiredServiceInterceptor implements HandlerInterceptor, WebMvcConfigurer {
     @Override

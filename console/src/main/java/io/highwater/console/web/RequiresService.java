@@ -5,10 +5,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Marks a controller whose pages answer with 404 and the reason while `services.yml` lacks a service.
+/// Marks a controller whose pages respond with 404 and an explanation if `services.yml` lacks the service.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface RequiresService {
-    /// The name of the service.
     String value();
 }

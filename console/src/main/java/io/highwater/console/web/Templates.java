@@ -80,7 +80,7 @@ final class Templates implements ViewResolver, Ordered {
             values.put("hasRelay", ServiceCatalog.current().has(ServiceCatalog.RELAY));
             extensions.forEach(extension -> values.putAll(extension.values(name, operator)));
             values.put("query", Objects.toString(request.getQueryString(), "").replaceAll("(^|&)page=[^&]*", ""));
-            // For the navigation: "in-cluster" and "in-topics" are true in the template "cluster/topics".
+            // Navigation flags: the template "cluster/topics" gets "in-cluster" and "in-topics".
             Stream.of(name.split("/")).forEach(part -> values.put("in-" + part, true));
             if (model != null) {
                 values.putAll(model);

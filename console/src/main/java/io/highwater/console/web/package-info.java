@@ -1,4 +1,4 @@
-/// What all pages share: templates, formats and the page for errors.
+/// Infrastructure for all pages: templates, formatting and error pages.
 @NullMarked
 package io.highwater.console.web;
 

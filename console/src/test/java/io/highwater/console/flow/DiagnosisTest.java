@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Each test stops one link of a healthy platform, and adds what the links behind it then report.
+/// Each test breaks one link of a healthy platform, and adds the resulting symptoms of the dependent links.
 class DiagnosisTest {
     private static final Health WELL = Health.of(Health.Answer.GIVEN);
     private static final List<String> NONE = List.of();

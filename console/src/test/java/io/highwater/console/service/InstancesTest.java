@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.mock.env.MockEnvironment;
 
-/// Two relays as the runner names them: the first stands by, and the second reads.
+/// Uses two relays that are named as by the runner: the first is a standby, and the second streams.
 class InstancesTest {
     private static final Operator OPERATOR = Operator.of(null);
 

@@ -19,12 +19,12 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.springframework.core.NestedExceptionUtils;
 
-/// What a group has committed. For a share group these are its start offsets.
+/// A group's committed offsets, or a share group's start offsets.
 ///
-/// @param lags    where the broker tells them: a share group finishes records out of order
-/// @param problem why the cluster does not tell, or ""
+/// @param lags the lags that the broker reports for a share group, which completes records out of order
+/// @param problem why the offsets could not be read, or empty
 record Commits(GroupListing group, Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> lags, String problem) {
-    /// Never fails: one group that may not be seen must not hide the others.
+    /// Fetches the offsets. Never completes exceptionally, so that one unauthorized group does not hide the others.
     static CompletableFuture<Commits> of(Admin admin, GroupListing group) {
         String id = group.groupId();
         KafkaFuture<Commits> answer = group.type().equals(Optional.of(GroupType.SHARE))
@@ -53,7 +53,7 @@ record Commits(GroupListing group, Map<TopicPartition, Long> offsets, Map<TopicP
         return offsets.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
     }
 
-    /// With the log start offset for each partition of these topics that has no commit.
+    /// Returns a copy with the log start offset for each partition of these topics that has no committed offset.
     Commits orStarts(List<String> topics, Map<TopicPartition, Range> logs) {
         var all = new HashMap<>(offsets);
         logs.forEach((id, log) -> {

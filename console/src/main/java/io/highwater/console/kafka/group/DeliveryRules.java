@@ -9,9 +9,9 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// How a share group's records are delivered. What the cluster does not have or tell is "".
+/// A share group's delivery settings. A value that is unset or not reported is empty.
 ///
-/// @param pauseMs before a released record comes again for the first time
+/// @param pauseMs the back-off before the first redelivery of a released record
 public record DeliveryRules(String lockMs, String attempts, String pauseMs, String deadLetterTopic) {
     static DeliveryRules of(Admin admin, String group) throws InterruptedException, ExecutionException {
         var resource = new ConfigResource(ConfigResource.Type.GROUP, group);

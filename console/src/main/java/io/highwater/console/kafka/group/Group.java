@@ -12,15 +12,15 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/// A group and how far it has read.
+/// A Kafka group and its committed offsets.
 ///
-/// @param positions by topic and partition
-/// @param problem   why its offsets are unknown, or ""
-/// @param committedTopics in which it has committed an offset
+/// @param positions sorted by topic and partition
+/// @param problem why the offsets are unknown, or empty
+/// @param committedTopics the topics in which the group has committed an offset
 public record Group(GroupListing listing, List<Position> positions, String problem, Set<String> committedTopics) {
-    /// @param end absent for a partition without a leader
-    /// @param lag offsets that are left, counted like Kafka's tools do: with the markers of transactions
-    /// @param age of the first record that is left; absent when it was not looked up
+    /// @param end the end offset; null for a partition without a leader
+    /// @param lag the remaining offsets, including transaction markers as in Kafka's tools
+    /// @param age the age of the first unread record; null if it was not looked up
     public record Position(
             TopicPartition id,
             long committed,
@@ -32,7 +32,7 @@ public record Group(GroupListing listing, List<Position> positions, String probl
         return listing.groupId();
     }
 
-    /// With the protocol where the type does not tell it: `Classic (connect)`.
+    /// Returns the group type, with the protocol for a classic group, such as `Classic (connect)`.
     public String type() {
         GroupType type = listing.type().orElse(GroupType.CLASSIC);
         return type == GroupType.CLASSIC && !listing.protocol().isEmpty()
@@ -48,7 +48,7 @@ public record Group(GroupListing listing, List<Position> positions, String probl
         return listing.groupState().orElse(GroupState.UNKNOWN).name();
     }
 
-    /// With only the positions in one topic.
+    /// Returns a copy with only the positions in the given topic.
     public Group in(String topic) {
         return new Group(
                 listing,
@@ -63,7 +63,7 @@ public record Group(GroupListing listing, List<Position> positions, String probl
         return positions.stream().mapToLong(Position::lag).sum();
     }
 
-    /// The greatest of the ages that are known.
+    /// Returns the greatest known age of an unread record.
     public Duration age() {
         return positions.stream()
                 .flatMap(position -> Stream.ofNullable(position.age))
@@ -71,12 +71,12 @@ public record Group(GroupListing listing, List<Position> positions, String probl
                 .orElse(Duration.ZERO);
     }
 
-    /// Whether the true age may be greater.
+    /// Whether some ages are unknown, so that the group may be further behind than reported.
     public boolean isPartial() {
         return !problem.isEmpty() || positions.stream().anyMatch(position -> position.age == null);
     }
 
-    /// The likely reason for a lag.
+    /// Returns the likely cause of the group's lag.
     public String cause() {
         return switch (listing.groupState().orElse(GroupState.UNKNOWN)) {
             case EMPTY, DEAD -> "It has no member: its service is down.";

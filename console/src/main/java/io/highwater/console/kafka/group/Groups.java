@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 /// Measures the lag of groups. Lag in time is the age of the first record that a group has not committed.
 @Component
 public final class Groups {
-    /// Each age costs a fetch. They are looked up for this many partitions of a group, those with the largest lag.
+    /// Each age costs a fetch, so only this many of a group's partitions, those with the largest lag, get one.
     private static final int MAX_AGES = 100;
     private static final Duration TIME_FOR_AGES = Duration.ofSeconds(3);
     private static final int MAX_CHECKED = 500;
@@ -35,7 +35,7 @@ public final class Groups {
     private final Topics topics;
     private final Records records;
 
-    /// @param unchecked groups of which it is not known whether they lag
+    /// @param unchecked the number of groups whose lag is unknown
     public record Lagging(Slice<Group> groups, long unchecked) {}
 
     Groups(Clients clients, Topics topics, Records records) {
@@ -44,7 +44,7 @@ public final class Groups {
         this.records = records;
     }
 
-    /// By name.
+    /// Returns one page of the matching groups, sorted by name.
     public Slice<Group> list(String nameContains, int page) {
         var slice = Slice.of(
                 listings().stream()
@@ -54,7 +54,7 @@ public final class Groups {
         return slice.with(measure(slice.items()));
     }
 
-    /// The one that is furthest behind comes first.
+    /// Returns the lagging groups, furthest behind first.
     public Lagging lagging(Duration tooLong) {
         var all = listings();
         var measured = measure(all.stream().limit(MAX_CHECKED).toList());
@@ -68,10 +68,10 @@ public final class Groups {
         return new Lagging(Slice.of(behind, 1), all.size() - well - behind.size());
     }
 
-    /// The groups whose topics are known. Their partitions without a commit count from the log start offset, so a
-    /// group that has failed on its very first record lags too.
+    /// Measures the groups with known subscriptions. A partition without a committed offset counts from its log
+    /// start offset, so a group that fails on its very first record also shows lag.
     ///
-    /// @param subscriptions the topics of a group, by its name; none for a group that is not wanted
+    /// @param subscriptions maps a group name to its topics; an empty list skips the group
     public List<Group> subscribedTo(Function<String, List<String>> subscriptions) {
         return measure(
                 listings().stream()
@@ -81,7 +81,7 @@ public final class Groups {
                 subscriptions);
     }
 
-    /// The groups that have committed offsets of a topic, each with only these.
+    /// Returns the groups that have committed offsets in the topic, each with only those offsets.
     public List<Group> readersOf(String topic) {
         return measure(listings().stream().limit(MAX_CHECKED).toList()).stream()
                 .map(group -> group.in(topic))
@@ -165,13 +165,14 @@ public final class Groups {
         return new Group(commits.group(), positions, commits.problem(), committedTopics);
     }
 
-    /// Zero where nothing is left but markers or an open transaction.
+    /// Returns the age of each partition's first unread record, or zero if only markers or an open transaction
+    /// remain.
     private Map<TopicPartition, Duration> ages(Commits commits, Map<TopicPartition, Long> ends, int most) {
         var ages = new HashMap<TopicPartition, Duration>();
         var left = new HashMap<TopicPartition, Range>();
         commits.offsets().forEach((id, offset) -> {
             Long end = ends.get(id);
-            // On Apache Kafka, the start of a share group that has finished everything is before the end.
+            // On Apache Kafka, a share group's start offset stays below the end even when it has caught up.
             if (end != null && offset < end && commits.lags().getOrDefault(id, 1L) > 0) {
                 left.put(id, new Range(offset, end));
             } else if (end != null) {

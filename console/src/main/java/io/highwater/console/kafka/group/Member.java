@@ -20,11 +20,11 @@ import org.apache.kafka.common.TopicPartition;
 
 /// A member of a group of any type.
 ///
-/// @param assigned its partitions, a line for each topic; in a streams group its active tasks
+/// @param assigned the assigned partitions, one line per topic; for a streams group, the active tasks
 public record Member(String id, String clientId, String host, List<String> assigned) {
     private static final int MAX_NAMED = 24;
 
-    /// Each type has its own request.
+    /// Returns the group's members, using the describe request for its type.
     static List<Member> of(Admin admin, GroupListing group) throws InterruptedException, ExecutionException {
         var ids = List.of(group.groupId());
         Stream<Member> members = switch (group.type().orElse(GroupType.CLASSIC)) {

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
-/// A record, decoded and cut to a size that a page can show.
+/// A Kafka record, decoded and truncated for display.
 ///
-/// @param moreHeaders how many headers are left out
+/// @param moreHeaders the number of omitted headers
 public record Message(
         String topic,
         int partition,
@@ -29,7 +29,6 @@ public record Message(
     private static final int PREVIEW_CHARS = 120;
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-    /// A header.
     public record Field(Payload name, Payload content) {
         static Field of(Header header) {
             byte[] content = header.value() == null ? null : readable(header.key(), header.value());
@@ -37,7 +36,7 @@ public record Message(
                     Payload.of(header.key().getBytes(UTF_8), MAX_FIELD_BYTES), Payload.of(content, MAX_FIELD_BYTES));
         }
 
-        /// Spring Kafka writes the origin of a dead letter in binary numbers.
+        /// Decodes the binary numbers in which Spring Kafka stores a dead letter's origin.
         private static byte[] readable(String name, byte[] content) {
             var number = ByteBuffer.wrap(content);
             Object decoded = switch (name) {
@@ -65,12 +64,12 @@ public record Message(
                 all.length - headers.size());
     }
 
-    /// Unique in the cluster: `visits-2@15`.
+    /// Returns the record's cluster-wide unique position, such as `visits-2@15`.
     public String place() {
         return topic + "-" + partition + "@" + offset;
     }
 
-    /// The last header of this name, or "".
+    /// Returns the value of the last header with this name, or an empty string.
     public String header(String name) {
         return headers.reversed().stream()
                 .filter(field -> field.name.text().equals(name))
@@ -83,7 +82,7 @@ public record Message(
         return header("ce_type");
     }
 
-    /// `tombstone`, or the value's format and size. Bytes that are no text go by their content type, if they have one.
+    /// Returns `tombstone`, or the value's format and size. A binary value is named by its content type, if any.
     public String valueSummary() {
         if (payload.format().equals("null")) {
             return "tombstone";
@@ -92,7 +91,7 @@ public record Message(
         return "%s, %s bytes".formatted(contentType.isEmpty() ? payload.format() : contentType, payload.bytes());
     }
 
-    /// The beginning of a text on one line, or the summary of any other value.
+    /// Returns the start of a text value on one line, or the summary of any other value.
     public String preview() {
         if (payload.isOpaque()) {
             return valueSummary();
@@ -102,18 +101,18 @@ public record Message(
                 0, line.offsetByCodePoints(0, Math.min(PREVIEW_CHARS, line.codePointCount(0, line.length()))));
     }
 
-    /// The service that has written it, or "".
+    /// Returns the name of the producing service, or an empty string.
     public String sender() {
         return header("ce_source").replaceFirst("^/", "");
     }
 
-    /// The correlation id if that is a UUID, or "".
+    /// Returns the correlation id if it is a UUID, or else an empty string.
     public String correlationUuid() {
         String id = header("ce_correlationid");
         return UUID.matcher(id).matches() ? id : "";
     }
 
-    /// Why it is a dead letter, or "".
+    /// Returns a dead letter's exception message, or an empty string.
     public String cause() {
         // Spring Kafka joins the messages of an exception and its cause, which are often the same.
         return Stream.of(header("kafka_dlt-exception-message").split("; "))

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A key, value or header as text: JSON indented, UTF-8 as it is, anything else in hexadecimal.
+/// A key, value or header formatted for display: JSON indented, UTF-8 unchanged, anything else in hexadecimal.
 ///
-/// @param format     `JSON`, `text`, `binary` or `null`
-/// @param shownBytes how many of its bytes the text stands for
+/// @param format `JSON`, `text`, `binary` or `null`
+/// @param shownBytes the number of bytes that `text` represents
 public record Payload(String text, String format, int bytes, int shownBytes) {
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t\\r\\n]]");
 
@@ -27,7 +27,7 @@ public record Payload(String text, String format, int bytes, int shownBytes) {
         }
         var in = ByteBuffer.wrap(content, 0, Math.min(content.length, maxBytes));
         var out = CharBuffer.allocate(in.remaining());
-        // A character that the limit cuts in two is no error.
+        // A multi-byte character that is split by the limit is not a decoding error.
         boolean isUtf8 =
                 !UTF_8.newDecoder().decode(in, out, content.length <= maxBytes).isError();
         String text = out.flip().toString();
@@ -46,7 +46,7 @@ public record Payload(String text, String format, int bytes, int shownBytes) {
         return format.equals("binary") || format.equals("null");
     }
 
-    /// Token by token, so that numbers and repeated fields stay as they were written.
+    /// Indents JSON token by token, which preserves number formats and duplicate fields.
     Payload indented() {
         if (isCut() || !(text.startsWith("{") || text.startsWith("["))) {
             return this;

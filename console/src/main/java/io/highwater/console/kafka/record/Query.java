@@ -8,9 +8,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/// A text that a record must contain, with the same upper and lower case.
+/// A case-sensitive search for a substring of a record.
 public record Query(String text, Part part) {
-    /// Where the text is looked for. A header is searched as `name=value`.
+    /// The part of a record to search. A header is searched as `name=value`.
     public enum Part {
         ANYWHERE,
         KEY,
@@ -35,7 +35,7 @@ public record Query(String text, Part part) {
         return chars(header.key().getBytes(UTF_8)) + "=" + chars(header.value());
     }
 
-    /// One character for each byte, so that text is found in binary values too.
+    /// Maps each byte to one character, so that binary values can be searched too.
     private static String chars(byte @Nullable [] bytes) {
         return bytes == null ? "" : new String(bytes, ISO_8859_1);
     }

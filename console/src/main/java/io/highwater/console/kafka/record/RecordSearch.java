@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.stereotype.Component;
 
-/// Searches records forwards. One step ends after a page of hits, two seconds or 32 MiB, and says where to go on.
+/// Searches records forwards, in steps. A step ends after a page of hits, two seconds or 32 MiB, and returns a cursor.
 @Component
 public final class RecordSearch {
     private static final int MAX_HITS = 20;
@@ -24,15 +24,15 @@ public final class RecordSearch {
 
     private final Records records;
 
-    /// @param leftOut partitions that are not searched: without a leader, or too many
-    /// @param cursor  where the next step begins; "" at the end
+    /// @param leftOut the number of skipped partitions, which have no leader or exceed the limit
+    /// @param cursor where the next step begins; empty at the end
     public record Step(List<Message> messages, long searched, long searchedBytes, int leftOut, String cursor) {}
 
     RecordSearch(Records records) {
         this.records = records;
     }
 
-    /// @param cursor of the step before, or ""
+    /// @param cursor the previous step's cursor, or empty
     public Step find(List<Partition> partitions, Start start, Query query, String cursor) {
         var ranges = records.ranges(partitions.stream().limit(MAX_PARTITIONS).toList(), start);
         int leftOut = partitions.size() - ranges.size();

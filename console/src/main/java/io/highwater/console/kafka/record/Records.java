@@ -33,14 +33,14 @@ public final class Records {
     private final Clients clients;
     private final Topics topics;
 
-    /// @param unread partitions that may have further records: without a leader, too slow, or too many
+    /// @param unread the number of partitions not fully read, for lack of a leader, a timeout or the limit
     public record Page(List<Message> messages, int unread) {
-        /// 0 for an empty page.
+        /// Returns the page's lowest offset, or 0 if it is empty.
         public long firstOffset() {
             return messages.stream().mapToLong(Message::offset).min().orElse(0);
         }
 
-        /// 0 for an empty page.
+        /// Returns the offset after the page's highest one, or 0 if it is empty.
         public long nextOffset() {
             return messages.stream().mapToLong(Message::offset).max().orElse(-1) + 1;
         }
@@ -55,7 +55,7 @@ public final class Records {
         this.topics = topics;
     }
 
-    /// The records of one partition are in the order of their offsets, those of several in that of their times.
+    /// Reads one page, ordered by offset for a single partition and by timestamp for several.
     public Page read(List<Partition> partitions, Start start) {
         Map<TopicPartition, Range> all = ranges(partitions, start);
         var filled = all.entrySet().stream()
@@ -75,7 +75,7 @@ public final class Records {
         return new Page(page.messages, page.unread + leaderless + filled.size() - chosen.size());
     }
 
-    /// The whole value of one record; empty when it is null.
+    /// Returns a record's untruncated value, or an empty array for a tombstone.
     public byte[] value(Partition partition, long offset) {
         var ranges = ranges(List.of(partition), new Start.At(offset));
         ranges.replaceAll((_, range) -> new Range(range.start(), Math.min(range.end(), offset + 1)));
@@ -89,7 +89,7 @@ public final class Records {
         return Objects.requireNonNullElse(found.getFirst().value(), new byte[0]);
     }
 
-    /// As [Scan#read], for two seconds at most.
+    /// Calls [Scan#read] with a timeout of two seconds.
     public Map<TopicPartition, Range> scan(
             Map<TopicPartition, Range> ranges, Predicate<ConsumerRecord<byte[], byte[]>> visitor) {
         return scan(ranges, TIMEOUT, visitor);
@@ -123,7 +123,7 @@ public final class Records {
         return new Page(List.copyOf(best.messages), unread);
     }
 
-    /// Markers, aborted records and compaction leave gaps, so it goes back in growing steps until it has enough.
+    /// Reads backwards in doubling steps, because markers, aborted records and compaction leave offset gaps.
     private Page backwards(Map<TopicPartition, Range> ranges, Comparator<Message> order) {
         var best = new Best(order);
         var left = new HashMap<>(ranges);
@@ -141,7 +141,7 @@ public final class Records {
         return new Page(List.copyOf(best.messages), left.size());
     }
 
-    /// The first page of the records that it was offered.
+    /// Keeps the first page of the offered records, in the given order.
     private static final class Best {
         final NavigableSet<Message> messages;
         final Map<TopicPartition, Integer> seen = new HashMap<>();
@@ -150,7 +150,7 @@ public final class Records {
             messages = new TreeSet<>(order);
         }
 
-        /// Returns how many records of this partition it has seen.
+        /// Adds the record, and returns how many records of its partition have been offered.
         int offer(ConsumerRecord<byte[], byte[]> record) {
             messages.add(Message.of(record));
             if (messages.size() > PAGE) {

@@ -2,16 +2,16 @@ package io.highwater.console.kafka.record;
 
 import java.time.Instant;
 
-/// Where reading begins.
+/// The start position and direction of a read.
 public sealed interface Start {
     Start END = new Before(Long.MAX_VALUE);
 
-    /// Backwards, the newest first.
+    /// Reads backwards from before an offset, newest first.
     record Before(long offset) implements Start {}
 
-    /// Forwards from an offset.
+    /// Reads forwards from an offset.
     record At(long offset) implements Start {}
 
-    /// Forwards from a time.
+    /// Reads forwards from a timestamp.
     record Since(Instant time) implements Start {}
 }

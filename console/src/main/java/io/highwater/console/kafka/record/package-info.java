@@ -1,4 +1,4 @@
-/// Records: found by offset or time, and decoded for people.
+/// Reads records by offset or timestamp, and decodes them for display.
 @NullMarked
 package io.highwater.console.kafka.record;
 

@@ -11,10 +11,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The page of all that needs attention, and its count.
+/// Serves the attention page, which lists everything that needs an operator, and its item count.
 @Controller
 final class AttentionController {
-    /// However many pages are open, their counts cost one survey in this time.
+    /// How long a count is cached, so that all open pages share one collection of findings.
     private static final Duration COUNT_LIFE = Duration.ofSeconds(8);
 
     private final FindingsCollector collector;
@@ -29,7 +29,7 @@ final class AttentionController {
         this.tooLong = settings.attentionAfter();
     }
 
-    /// @param redriven and `discarded` are the outcome of the action that has led here
+    /// @param redriven how many items the preceding action redrove; `discarded` is its counterpart
     @GetMapping("/attention")
     ModelAndView show(
             Operator operator,
@@ -48,7 +48,7 @@ final class AttentionController {
                         "discarded", discarded));
     }
 
-    /// For the script of every page.
+    /// Renders the count that the script of every page polls.
     @GetMapping("/attention/count")
     ModelAndView count(Operator operator) {
         long count = collector

@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ModelAttribute;
 
-/// Gives every page the count that is known already, so that it does not flicker from page to page.
+/// Adds the cached attention count to every page, so that the navigation does not flicker between pages.
 @ControllerAdvice
 final class CountInNavigation {
     private static final Duration STILL_TRUE = Duration.ofSeconds(30);

@@ -3,17 +3,16 @@ package io.highwater.console.page.attention;
 import io.highwater.console.access.Operator;
 import io.highwater.console.flow.Diagnosis;
 
-/// Finds further things that need attention.
+/// Contributes additional findings to the attention page.
 public interface FindingSource {
-    /// Starts its reads, and does not wait for them.
+    /// Starts the reads for the finding, and returns without waiting for them.
     Finding find(Operator operator);
 
-    /// What it has found.
+    /// The result of one source.
     interface Finding {
-        /// How many things it lists.
         long count();
 
-        /// The context of the slots `attention-figures` and `attention`.
+        /// Returns the template context for the slots `attention-figures` and `attention`.
         Object explainedBy(Diagnosis diagnosis);
     }
 }

@@ -12,7 +12,7 @@ import io.highwater.console.service.RelayClient;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/// Everything that needs attention, each kind from its own source.
+/// The contents of the attention page. Each kind of finding is read independently.
 record Findings(
         SagaLists.Merged<Saga> sagas,
         List<FindingSource.Finding> further,
@@ -21,7 +21,7 @@ record Findings(
         Reading<Groups.Lagging> lagging,
         Reading<Cluster> cluster,
         Diagnosis diagnosis) {
-    /// A saga with what stops its step.
+    /// A saga and the root causes that stall its step.
     record Stuck(Saga saga, List<RootCause> stops) {}
 
     List<Stuck> stuck() {
@@ -35,7 +35,7 @@ record Findings(
         return further.stream().map(finding -> finding.explainedBy(diagnosis)).toList();
     }
 
-    /// Of the things that the page lists. Partitions that lack replicas count once for each cause.
+    /// Returns the number of listed items. Under-replicated partitions count once per cause.
     long count() {
         return diagnosis.stops().size()
                 + diagnosis.losses().size()

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/// Collects the [Findings], and remembers their number for the navigation of all pages.
+/// Collects the [Findings], and caches their count for the navigation of all pages.
 ///
 /// Thread-safety: any thread.
 @Component
@@ -69,7 +69,7 @@ final class FindingsCollector {
         return findings;
     }
 
-    /// Empty when the last survey is older. It asks no other process.
+    /// Returns the cached count without any remote call, or empty if it is older than the given age.
     Optional<Long> countWithin(Duration age) {
         return Optional.of(last)
                 .filter(tally -> tally.at.plus(age).isAfter(Instant.now()))

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Redrives or discards dead letters. The form that asks for the reason is the dry run.
+/// Redrives or discards dead letters. The form for the reason shows a dry run.
 @Controller
 @RequestMapping("/attention")
 final class RedriveController {

@@ -3,9 +3,9 @@ package io.highwater.console.page.attention;
 import io.highwater.console.reading.ProblemException;
 import java.util.List;
 
-/// What an operator can do with a saga.
+/// An operator's action on a saga.
 ///
-/// @param path the last part of its route, here and at the service
+/// @param path the last segment of the action's URL, in the console and in the service
 record SagaAction(String path, String label, String effect) {
     static final List<SagaAction> ALL = List.of(
             new SagaAction("retry", "Retry", "Sends the command again, with the full timeout."),
@@ -17,7 +17,7 @@ record SagaAction(String path, String label, String effect) {
             new SagaAction("suspend", "Suspend", "Sends no command until the saga is resumed. Answers still count."),
             new SagaAction("resume", "Resume", "Lets a suspended saga go on."));
 
-    /// A skip applies to one element, because it stands for a single command that was done by hand.
+    /// Whether this is `skip-step`, which applies to one element because it replaces a single command.
     boolean isSkip() {
         return path.equals("skip-step");
     }

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Asks for a reason, then acts on a saga. Its service decides whether the action is possible.
+/// Prompts for a reason, then acts on a saga. The saga's service decides whether the action is allowed.
 @Controller
 @RequestMapping("/attention/sagas/{id}")
 final class SagaActionController {
@@ -41,7 +41,7 @@ final class SagaActionController {
         return new ModelAndView("attention/signal", Map.of("saga", sagas.get(operator, id)));
     }
 
-    /// The audit has the type of the message, but not its content, which may be personal data.
+    /// Sends a signal. The audit log records its type but not its content, which may be personal data.
     @PostMapping("/signal")
     String signal(
             Operator operator,

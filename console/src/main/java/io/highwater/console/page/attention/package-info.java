@@ -1,4 +1,4 @@
-/// What waits for an operator, and the actions that end the waiting.
+/// The attention page: problems that need an operator, and the actions that resolve them.
 @NullMarked
 package io.highwater.console.page.attention;
 

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The processes with their buttons, beside the cluster.
+/// Serves the "Break it" page, which has buttons to kill and start processes next to the cluster's state.
 @Controller
 @RequestMapping("/break")
 final class BreakItController {

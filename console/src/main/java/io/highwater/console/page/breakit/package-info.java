@@ -1,4 +1,4 @@
-/// Kills and starts processes, and shows what follows.
+/// The "Break it" page, which kills and starts processes and shows the effects.
 @NullMarked
 package io.highwater.console.page.breakit;
 

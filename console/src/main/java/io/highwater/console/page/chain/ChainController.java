@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The messages and sagas that one request has caused.
+/// Shows the messages and sagas that one request caused.
 @Controller
 @RequestMapping("/chain")
 final class ChainController {
@@ -43,7 +43,7 @@ final class ChainController {
         this.readings = readings;
     }
 
-    /// Redirects to a fixed start, so that each update of the page goes on with the same read.
+    /// Redirects to a URL with a fixed start time, so that each page update resumes the same scan.
     @GetMapping
     String search(@RequestParam String id) {
         if (id.length() > MAX_ID_CHARS) {
@@ -64,7 +64,7 @@ final class ChainController {
         return "redirect:" + ChainQuery.of(message).page();
     }
 
-    /// @param parameters have the ids, which Spring would split at commas
+    /// @param parameters holds the raw ids, which Spring's binding would split at commas
     @GetMapping(params = "since")
     ModelAndView show(
             Operator operator, @RequestParam Instant since, @RequestParam MultiValueMap<String, String> parameters) {

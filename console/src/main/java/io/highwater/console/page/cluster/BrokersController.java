@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The brokers and their settings.
+/// Shows the brokers and their settings.
 @Controller
 final class BrokersController {
     private final Brokers brokers;

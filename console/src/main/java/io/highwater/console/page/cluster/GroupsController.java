@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Groups with their lag and members.
+/// Shows groups with their lag and members.
 @Controller
 final class GroupsController {
     private final Groups groups;
@@ -31,7 +31,7 @@ final class GroupsController {
                 Map.of("q", q, "groups", readings.start(() -> groups.list(q.strip(), page), "groups", q, page)));
     }
 
-    /// The name is no part of the path, because it can be any text, also `..`.
+    /// Shows one group. Its name is a query parameter because it can be any string, even `..`.
     @GetMapping("/cluster/group")
     ModelAndView show(@RequestParam String name, @RequestParam(defaultValue = "1") int page) {
         var members = readings.start(() -> Slice.of(groups.members(name), 1), "members", name);

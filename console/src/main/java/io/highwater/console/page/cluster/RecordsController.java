@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The records of a topic.
+/// Lists and searches the records of a topic.
 @Controller
 @RequestMapping("/cluster/topics/{topic}/records")
 final class RecordsController {
@@ -38,7 +38,7 @@ final class RecordsController {
     private final RecordSearch search;
     private final Readings readings;
 
-    /// The fields as they were filled in.
+    /// The submitted values of the search form.
     record Form(String partition, String offset, String time, String text, Query.Part part) {
         List<Choice> parts() {
             return Choice.among(Stream.of(Query.Part.values()).map(Enum::name).toList(), part.name());
@@ -52,11 +52,11 @@ final class RecordsController {
         this.readings = readings;
     }
 
-    /// Without `offset`, `time` and `before`, it shows the end, or searches from the beginning.
+    /// Lists or searches records. By default, a listing shows the end and a search starts at the beginning.
     ///
-    /// @param q      the text to search for, or ""
-    /// @param cursor where a search goes on
-    /// @param time   on the clock of `zone`: `2026-01-31T08:00`
+    /// @param q the string to search for, or empty
+    /// @param cursor where to resume a search
+    /// @param time a local time in `zone`, such as `2026-01-31T08:00`
     @GetMapping
     ModelAndView list(
             @PathVariable String topic,
@@ -105,7 +105,7 @@ final class RecordsController {
         return page.addObject("records", found.required()).addObject("isBackwards", start instanceof Start.Before);
     }
 
-    /// As a download, so that no browser interprets it.
+    /// Returns a record's value as an attachment, so that no browser interprets it.
     @GetMapping("/{partition}/{offset}")
     ResponseEntity<byte[]> value(@PathVariable String topic, @PathVariable int partition, @PathVariable long offset) {
         return ResponseEntity.ok()

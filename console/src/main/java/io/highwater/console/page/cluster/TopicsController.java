@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Topics with their partitions and settings.
+/// Shows topics with their partitions and settings.
 @Controller
 final class TopicsController {
     private final Topics topics;
@@ -29,10 +29,11 @@ final class TopicsController {
     private final Configurations configurations;
     private final Readings readings;
 
-    /// @param offsets absent without a leader
+    /// @param offsets null if the partition has no leader
     record Row(Partition partition, Scan.@Nullable Range offsets) {}
 
-    /// @param records offsets in its logs; absent, like `bytes`, when the cluster does not tell in time
+    /// @param records the number of offsets in the topic; null, like `bytes`, if the cluster does not respond in
+    ///     time
     record Sized(
             Topic topic, @Nullable Long records, @Nullable Long bytes) {
         String count() {

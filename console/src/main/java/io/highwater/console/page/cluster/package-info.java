@@ -1,4 +1,4 @@
-/// Brokers, topics, records and groups. These pages only read.
+/// Read-only pages for brokers, topics, records and groups.
 @NullMarked
 package io.highwater.console.page.cluster;
 

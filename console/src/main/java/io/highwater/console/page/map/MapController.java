@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The first page: the map of the platform, and the latest of what goes on in it.
+/// Serves the home page: the map of the platform and its latest activity.
 @Controller
 final class MapController {
     private static final int LATEST = 5;
@@ -43,7 +43,7 @@ final class MapController {
         this.callerOfProviders = providers.map(Providers::service).orElse("");
     }
 
-    /// With one of these parameters, the path is that of a search, as it was in earlier releases.
+    /// Shows the map. With `q` or `cursor`, this path is a search instead, for compatibility with earlier releases.
     @GetMapping(
             path = "/",
             params = {"!q", "!cursor"})
@@ -58,7 +58,7 @@ final class MapController {
         return page.addObject("diagnosis", diagnosis).addObject("drawing", MapLayout.of(stations, callerOfProviders));
     }
 
-    /// The diagnosis of the map, for programs.
+    /// Returns the map's diagnosis as JSON.
     @GetMapping(path = "/diagnosis", produces = MediaType.APPLICATION_JSON_VALUE)
     @ResponseBody
     Report report(Operator operator) {

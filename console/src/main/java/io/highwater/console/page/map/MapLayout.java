@@ -11,31 +11,31 @@ import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
-/// Places the nodes in five columns, with the edges between them, in a picture that is 1200 units wide.
+/// Lays out the map's nodes in five columns, with their edges, in an SVG image that is 1200 units wide.
 ///
-/// @param frames around the relay's sources and the brokers' topics
+/// @param frames the frames around the relay's sources and the brokers' topics
 record MapLayout(List<Column> columns, List<Box> frames, List<Edge> edges, int frameHeight) {
     private static final int TOP = 66;
     private static final int ROW = 56;
 
-    /// About the width of a letter of a name.
+    /// Approximate width of one character of a name.
     private static final int LETTER = 8;
 
     private static final int HEIGHT = 42;
     private static final int FRAME_MARGIN = 10;
 
-    /// The straight end of an edge, which has its labels.
+    /// Length of the straight end of an edge, which carries its labels.
     private static final int LABELS = 76;
 
     private static final int SOURCES_X = 387;
     private static final int TOPICS_X = 630;
 
-    /// Stations of one kind.
+    /// The nodes of one kind.
     record Column(String heading, int x, List<Box> boxes) {}
 
-    /// @param note tells it from a box of the same name, where no edge does
+    /// @param note distinguishes the box from others of the same name where no edge does
     record Box(MapNode station, int x, int y, int width, String note) {
-        /// The name, shortened to fit.
+        /// Returns the name, truncated to fit the box.
         String caption() {
             int letters = width / LETTER;
             String name = station.name();
@@ -47,10 +47,10 @@ record MapLayout(List<Column> columns, List<Box> frames, List<Edge> edges, int f
         }
     }
 
-    /// @param path in SVG's notation
+    /// @param path SVG path data
     record Edge(String path, boolean isStopped, boolean isMoving) {}
 
-    /// @param caller the service that calls providers, or ""
+    /// @param caller the service that calls external providers, or empty
     static MapLayout of(MapNodeFactory stations, String caller) {
         // The caller is last, because its providers are drawn below it.
         var owners = Topology.OUTBOXES.stream()
@@ -112,7 +112,7 @@ record MapLayout(List<Column> columns, List<Box> frames, List<Edge> edges, int f
                 TOP + lastRow + HEIGHT + FRAME_MARGIN);
     }
 
-    /// With room for the lines of the frames.
+    /// Returns the image's height, including the frames' borders.
     int height() {
         return frameHeight + 2;
     }
@@ -125,7 +125,7 @@ record MapLayout(List<Column> columns, List<Box> frames, List<Edge> edges, int f
         return new Box(station, x - FRAME_MARGIN, 1, width + 2 * FRAME_MARGIN, "");
     }
 
-    /// @param meter the box whose inflow passes this edge
+    /// @param meter the box whose inflow determines whether the edge shows movement
     private static Edge edge(Box from, Box to, Box meter) {
         int start = from.x + from.width;
         int straight = Math.max(start, to.x - LABELS);

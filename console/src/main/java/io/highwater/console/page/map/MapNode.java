@@ -1,12 +1,12 @@
 package io.highwater.console.page.map;
 
-/// One thing on the map.
+/// A component on the map.
 ///
-/// @param state  in a word or two
-/// @param tone   `good`, `warn` for what waits for another, `bad` for what stops the flow, or "" when it is not known
-/// @param inflow on the edge that leads to it
+/// @param state a label of one or two words
+/// @param tone `good`, `warn` if it waits for another node, `bad` if it stalls the flow, or empty if unknown
+/// @param inflow the figures on the incoming edge
 record MapNode(String id, String name, String state, String tone, String page, Inflow inflow) {
-    /// @param rate and `lag` are "" when they are not known
+    /// @param rate empty if unknown, like `lag`
     record Inflow(String rate, String lag, boolean isMoving) {
         static final Inflow NONE = new Inflow("", "", false);
     }

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Puts what was observed into the words and tones of the map. Only what the diagnosis blames is red.
+/// Creates the map's nodes from an observation. Only the root causes in the diagnosis are red.
 record MapNodeFactory(Observation seen, Diagnosis diagnosis, Rates rates, Instant now) {
     private static final String UNKNOWN = "not known";
 

@@ -1,6 +1,6 @@
 package io.highwater.console.page.map;
 
-/// As a bean, it puts a node for outside providers on the map.
+/// Declare a bean of this type to add a node for external providers to the map.
 ///
-/// @param service calls them, and has their circuit breakers in its health. There is no node if the list lacks it
+/// @param service the caller, whose health reports their circuit breakers; no node if it is not in `services.yml`
 public record Providers(String service) {}

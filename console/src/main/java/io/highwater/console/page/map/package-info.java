@@ -1,4 +1,4 @@
-/// The first page: the platform as a map, with what flows and what stops.
+/// The home page: a map of the platform that shows where messages flow and where they stall.
 @NullMarked
 package io.highwater.console.page.map;
 

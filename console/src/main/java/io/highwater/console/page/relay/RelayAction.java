@@ -3,9 +3,9 @@ package io.highwater.console.page.relay;
 import io.highwater.console.reading.ProblemException;
 import java.util.List;
 
-/// What the relay lets an operator do.
+/// An operator's action on a relay source or a quarantined row.
 ///
-/// @param path its name in routes, here and at the relay
+/// @param path the action's name in the console's URLs and in the relay's API
 record RelayAction(String path, String label, String effect) {
     static final List<RelayAction> ON_SOURCES = List.of(
             new RelayAction(

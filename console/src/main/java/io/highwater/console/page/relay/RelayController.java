@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The sources and the quarantine. Each action asks for a reason first.
+/// Shows the relay's sources and quarantine. Each action first prompts for a reason.
 @Controller
 @RequestMapping("/relay")
 @RequiresService(ServiceCatalog.RELAY)
@@ -31,7 +31,6 @@ final class RelayController {
     private final AuditLog audit;
     private final Readings readings;
 
-    /// A source with its name.
     record Named(String name, RelayClient.Source source) {
         String lagInLog() {
             Long bytes = source.lagBytes();
@@ -73,7 +72,7 @@ final class RelayController {
         return BACK;
     }
 
-    /// The id is no part of the path, because it can be any text.
+    /// Prompts for a reason. The row's id is a query parameter because it can be any string.
     @GetMapping("/quarantine/{path}")
     ModelAndView askAboutRow(@RequestParam String id, @PathVariable String path) {
         return question(RelayAction.among(RelayAction.ON_ROWS, path), "quarantined row", id);

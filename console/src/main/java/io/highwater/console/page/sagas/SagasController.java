@@ -20,12 +20,12 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The sagas of every service and type.
+/// Lists and shows the sagas of all services and types.
 @Controller
 final class SagasController {
     private static final int PAGE = 20;
 
-    /// The request or event that has started a saga is older than the saga.
+    /// The chain search starts this much earlier, because the triggering request or event precedes the saga.
     private static final Duration BEFORE_START = Duration.ofMinutes(1);
 
     private final SagaClient sagas;

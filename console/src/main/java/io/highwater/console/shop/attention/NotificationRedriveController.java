@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Redrives parked notifications. The form that asks for the reason is the dry run.
+/// Redrives parked notifications. The form for the reason shows a dry run.
 @Controller
 @RequestMapping("/attention")
 @RequiresService(Shop.NOTIFICATIONS)

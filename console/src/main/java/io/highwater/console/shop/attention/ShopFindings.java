@@ -31,7 +31,7 @@ final class ShopFindings implements FindingSource {
     private final Readings readings;
     private final Duration tooLong;
 
-    /// A reading is null if the list lacks its services.
+    /// The shop's findings. A reading is null if its services are not in `services.yml`.
     record Found(
             @Nullable Reading<List<Order>> unstarted,
             @Nullable Reading<NotificationClient.Page> parked) implements Finding {

@@ -1,4 +1,4 @@
-/// Orders and notifications that wait for an operator.
+/// Orders and notifications that need an operator.
 @NullMarked
 package io.highwater.console.shop.attention;
 

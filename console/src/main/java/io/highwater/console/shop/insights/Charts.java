@@ -12,16 +12,16 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/// The insights, with the lengths of their bars in percent.
+/// The view model of the insights page, with bar lengths in percent.
 record Charts(InsightsClient.Overview overview, List<Series> series, List<Seller> sellers, List<Time> times) {
     private static final int MINUTES = 60;
-    /// Shown while there is nothing older, so that the first orders fill the chart.
+    /// The shorter time range that is shown until older data exists, so that the first orders fill the chart.
     private static final int FEW_MINUTES = 16;
 
-    /// A value for each of the last minutes.
+    /// A chart with one value per minute.
     ///
-    /// @param ticks from the top down
-    /// @param bars  only those of more than 0
+    /// @param ticks the axis labels, from the top down
+    /// @param bars the bars of the values above 0
     record Series(String id, String title, String sum, int minutes, List<String> ticks, List<Bar> bars) {
         int half() {
             return minutes / 2;
@@ -32,13 +32,13 @@ record Charts(InsightsClient.Overview overview, List<Series> series, List<Seller
         }
     }
 
-    /// One minute.
+    /// The bar of one minute.
     record Bar(String x, String height, String label) {}
 
-    /// One article.
+    /// The bar of one best-selling article.
     record Seller(String sku, long pieces, String width) {}
 
-    /// The sagas of one outcome.
+    /// The durations of the sagas with one outcome.
     record Time(String outcome, long count, Duration median, Duration p99, String medianWidth, String p99Width) {}
 
     static Charts of(InsightsClient.Overview overview, Instant now) {
@@ -60,7 +60,7 @@ record Charts(InsightsClient.Overview overview, List<Series> series, List<Seller
                 times(overview.sagas()));
     }
 
-    /// The oldest first. A minute of a clock that is ahead counts as the present one.
+    /// Returns the values oldest first. A future minute, caused by clock skew, counts as the current one.
     private static long[] perMinute(
             List<InsightsClient.Minute> minutes, Instant now, ToLongFunction<InsightsClient.Minute> value) {
         boolean isYoung =

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The charts.
+/// Serves the page with the charts of order-insights.
 @Controller
 @RequiresService(Shop.INSIGHTS)
 final class InsightsController {

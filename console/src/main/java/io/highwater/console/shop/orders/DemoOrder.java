@@ -2,7 +2,7 @@ package io.highwater.console.shop.orders;
 
 import java.util.List;
 
-/// An order of `./highwater demo`. The services' demo data decides how it goes.
+/// An order of `./highwater demo`. The services' demo data determines its outcome.
 record DemoOrder(String userId, String sku, String outlook) {
     static final List<DemoOrder> ALL = List.of(
             new DemoOrder("alice", "book", "Everything goes well."),

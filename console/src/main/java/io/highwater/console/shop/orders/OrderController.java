@@ -31,14 +31,14 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// One order with all that three services and the log know of it. Any of them may be down.
+/// Shows one order with its data from three services and from Kafka, any of which may be down.
 @Controller
 @RequiresService(Shop.ORDERS)
 final class OrderController {
-    /// Until then, late events and notifications are expected.
+    /// How long after an order's last activity late events and notifications are still expected.
     private static final Duration AFTERMATH = Duration.ofSeconds(10);
 
-    /// An order that moves has no need of a diagnosis.
+    /// The age from which an unfinished order or saga is diagnosed.
     private static final Duration STANDSTILL = Duration.ofSeconds(3);
 
     private final Observer observer;
@@ -121,7 +121,7 @@ final class OrderController {
         return "redirect:/orders/" + id;
     }
 
-    /// What stops this order: only links on the way of the message that it waits for.
+    /// Returns the root causes that stall this order, which are those on the path of its pending message.
     private List<RootCause> stops(Operator operator, @Nullable Order order, List<Saga> itsSagas) {
         for (Saga saga : itsSagas) {
             if (saga.awaiting() != null) {
@@ -135,7 +135,7 @@ final class OrderController {
                 : List.of();
     }
 
-    /// The id is a UUID of version 7, which begins with its time. So this works without the order service.
+    /// Builds the query from the timestamp in the UUIDv7 order id, so it works without the order service.
     private static ChainQuery chain(UUID orderId) {
         return new ChainQuery(
                 List.of(orderId.toString()), Instant.ofEpochMilli(orderId.getMostSignificantBits() >>> 16));

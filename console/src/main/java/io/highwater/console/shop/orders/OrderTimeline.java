@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Merges the records of an order, the decisions of its sagas and the calls of providers into one list.
+/// Merges an order's records, its sagas' decisions and its provider calls into one timeline.
 record OrderTimeline(List<Saga> sagas, List<Notification> notifications) {
-    /// Entries of a saga that say the same as a record.
+    /// Saga timeline entries that duplicate a Kafka record.
     private static final Set<String> ECHOES =
             Set.of("STARTED", "COMMAND_SENT", "STEP_SUCCEEDED", "STEP_REFUSED", "STEP_COMPENSATED");
 

@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// The list of orders, the search, and new orders.
+/// Lists, searches and places orders.
 @Controller
 @RequiresService(Shop.ORDERS)
 final class OrdersController {
@@ -74,7 +74,7 @@ final class OrdersController {
                         .orderId();
     }
 
-    /// For the button on the map and on the page Break it.
+    /// Places a demo order for the button on the map and on the "Break it" page.
     @PostMapping("/break/order")
     String placeAndStay(Operator operator, @RequestParam(defaultValue = "false") boolean fromMap) {
         audit.call(operator, "Order 1 × book for alice", EXPERIMENT, () -> orders.place(operator, "alice", "book"));

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
-/// Finds orders by the id or short id of an order, or the id of a user, a saga or a trace. A user's id can look like
-/// any of the others.
+/// Finds orders by order id, short id, user id, saga id or trace id. A user id can look like any of the others.
 @Component
 final class Search {
     private static final int PAGE = 20;
@@ -31,8 +30,8 @@ final class Search {
     private final OrderClient orders;
     private final SagaClient sagas;
 
-    /// @param otherSagas those that are not about an order
-    /// @param isCut whether there are more orders, to which no cursor leads
+    /// @param otherSagas matching sagas that do not belong to an order
+    /// @param isCut whether more orders match but cannot be paged to
     record Result(
             List<Order> orders,
             List<Saga> otherSagas,
@@ -50,7 +49,7 @@ final class Search {
         this.sagas = sagas;
     }
 
-    /// @param text "" finds all
+    /// @param text the search term; empty for all orders
     Result find(Operator operator, String text, String cursor) {
         Result ofUser = ofUser(operator, text, cursor);
         if (!ofUser.orders.isEmpty()) {
@@ -73,7 +72,7 @@ final class Search {
     }
 
     private Result ofUser(Operator operator, String userId, String cursor) {
-        // The service refuses a text that cannot be a user's id. For a search, that is no error.
+        // The service rejects a string that is not a valid user id. For a search, that is just no match.
         return unless(HttpStatus.BAD_REQUEST, () -> orders.list(operator, userId, cursor, PAGE))
                 .map(page -> new Result(page.orders(), page.nextCursor()))
                 .orElse(Result.NOTHING);

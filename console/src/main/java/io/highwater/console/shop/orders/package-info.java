@@ -1,4 +1,4 @@
-/// Places, finds and follows orders.
+/// Pages to place, find and track orders.
 @NullMarked
 package io.highwater.console.shop.orders;
 
