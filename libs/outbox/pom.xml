@@ -29,7 +29,7 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- Used if the application has them. -->
+    <!-- Optional dependencies, used if the application has them. -->
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
@@ -70,7 +70,7 @@
       <artifactId>spring-test</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Messages to test with. -->
+    <!-- Provides message classes for the tests. -->
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>event-contracts</artifactId>

@@ -6,13 +6,12 @@ import org.slf4j.MDC;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Runs a callback after the current transaction commits, such as a log line or a counter that a rollback would make
-/// untrue.
+/// Runs a callback after the current transaction commits, such as logging or counting that a rollback would falsify.
 public final class AfterCommit {
     private AfterCommit() {}
 
-    /// Runs `tell` when the current transaction is committed, never when it is rolled back; at once without one. Its
-    /// log lines carry the keys (trace, order) of the caller.
+    /// Runs `tell` after the current transaction commits, or immediately if there is none. It does not run after a
+    /// rollback. The callback sees the caller's MDC entries, such as the trace id and the order id.
     public static void run(Runnable tell) {
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {
             tell.run();

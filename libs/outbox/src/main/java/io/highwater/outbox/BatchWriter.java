@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Writes rows that are not read before the commit. Within [#together] they wait for its end, so that a listener writes
-/// them with one statement, however many messages it handles. Anywhere else they are written at once.
+/// Batches writes of rows that are not read before the commit. Within [#together], rows are buffered until it ends, so
+/// a listener writes the rows of many messages with one statement. Elsewhere, rows are written immediately.
 ///
-/// Thread-safety: each transaction has its own rows.
+/// Thread-safety: each transaction has its own buffer.
 ///
-/// @param <T> a row
+/// @param <T> the row type
 public final class BatchWriter<T> {
     private final Consumer<List<T>> statement;
 
@@ -38,7 +38,7 @@ public final class BatchWriter<T> {
         batch.write();
     }
 
-    /// Writes the rows of all writers that wait in the current transaction, if any.
+    /// Writes the buffered rows of all writers in the current transaction.
     public static void flushAll() {
         if (TransactionSynchronizationManager.getResource(Batch.class) instanceof Batch batch) {
             batch.write();
@@ -53,14 +53,14 @@ public final class BatchWriter<T> {
         }
     }
 
-    /// Writes what is waiting now, for a query that needs it.
+    /// Writes this writer's buffered rows, so that a following query sees them.
     public void flush() {
         if (TransactionSynchronizationManager.getResource(Batch.class) instanceof Batch batch) {
             write(batch);
         }
     }
 
-    @SuppressWarnings("unchecked") // A writer's rows are those that it was given.
+    @SuppressWarnings("unchecked") // A writer's buffered rows were all passed to its `add`.
     private void write(Batch batch) {
         var rows = batch.waiting.stream()
                 .filter(each -> each.writer().equals(this))
@@ -78,7 +78,7 @@ public final class BatchWriter<T> {
 
     private record Waiting(BatchWriter<?> writer, Object row) {}
 
-    /// Steps aside for an inner transaction, and follows a rollback to a savepoint.
+    /// The row buffer of one transaction. It is unbound during inner transactions, and honours savepoints.
     private static final class Batch implements TransactionSynchronization {
         private final Map<Object, List<Waiting>> atSavepoints = new HashMap<>();
         private List<Waiting> waiting = new ArrayList<>();

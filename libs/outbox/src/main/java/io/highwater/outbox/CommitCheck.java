@@ -15,8 +15,8 @@ import org.springframework.transaction.TransactionTimedOutException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Checks before the commit that a transaction which has run an application's code can still commit. A statement that
-/// fails aborts its transaction, even if the code catches the exception. PostgreSQL then answers `COMMIT` with a
+/// Checks before the commit that a transaction which has run application code can still commit. A failed statement
+/// aborts its transaction, even if the code catches the exception. PostgreSQL then responds to `COMMIT` with a
 /// rollback, and the driver reports success.
 ///
 /// Thread-safety: any thread.
@@ -26,14 +26,14 @@ public final class CommitCheck {
     private final JdbcClient jdbc;
     private final BooleanSupplier isKnownAlive;
 
-    /// A check that asks PostgreSQL's driver, and so takes no round trip unless the transaction has failed
-    /// or has a timeout.
+    /// Creates a check that reads the driver's state. Only a transaction that has failed or has a timeout costs a
+    /// round trip.
     public CommitCheck(DataSource database) {
         this.jdbc = JdbcClient.create(database);
         this.isKnownAlive = () -> isAlive(database);
     }
 
-    /// A check that takes one round trip.
+    /// Creates a check that always needs one round trip.
     public CommitCheck(JdbcClient jdbc) {
         this.jdbc = jdbc;
         this.isKnownAlive = () -> false;
@@ -42,9 +42,9 @@ public final class CommitCheck {
     /// Makes the commit of the current transaction throw [InvalidDataAccessApiUsageException] if it is aborted, and
     /// [QueryTimeoutException] if it is past its timeout.
     ///
-    /// Call it after the application's code, so that it also follows that code's callbacks.
+    /// Call this after the application's code, so that the check also runs after that code's synchronizations.
     ///
-    /// @throws IllegalStateException without a transaction
+    /// @throws IllegalStateException if no transaction is active
     public void register() {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
@@ -56,25 +56,25 @@ public final class CommitCheck {
         });
     }
 
-    /// PostgreSQL ends each of its answers with the state of the transaction.
+    /// Reads the transaction state from the driver, which receives it with every response from PostgreSQL.
     private static boolean isAlive(DataSource database) {
         if (TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder
                 && holder.hasTimeout()) {
-            return false; // Spring enforces a transaction's timeout at its statements, so this one gets the query.
+            return false; // Forces the query, because Spring enforces a transaction's timeout only at statements.
         }
         var connection = DataSourceUtils.getConnection(database);
         try {
             var driver = connection.unwrap(BaseConnection.class);
             return !driver.isClosed() && driver.getTransactionState() != TransactionState.FAILED;
-        } catch (SQLException e) { // The pool has closed the connection, or hides the driver. The query will tell.
+        } catch (SQLException e) { // The pool closed the connection or hides the driver. Fall back to the query.
             return false;
         } finally {
             DataSourceUtils.releaseConnection(connection, database);
         }
     }
 
-    /// Throws no `TransactionException`: Spring would skip the rollback, so that JDBC would commit when the connection
-    /// is released, and Hibernate would keep the connection.
+    /// Runs a test query. It must not throw a `TransactionException`: Spring would skip the rollback, JDBC would
+    /// commit when the connection is released, and Hibernate would keep the connection.
     private void requireAlive() {
         try {
             jdbc.sql("SELECT 1").query().singleValue();

@@ -3,19 +3,19 @@ package io.highwater.outbox;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The message being handled by this thread. What a handler appends to the [Outbox] belongs to the same
-/// correlation and names this message as its cause.
+/// Holds the message that the current thread is handling. Messages that a handler appends to the [Outbox] inherit its
+/// correlation id, and carry its id as their causation id.
 public final class CurrentMessage {
     private static final ThreadLocal<@Nullable Envelope> CURRENT = new ThreadLocal<>();
 
     private CurrentMessage() {}
 
-    /// The message being handled; empty outside of a listener.
+    /// Returns the message being handled, or empty outside a listener.
     public static Optional<Envelope> get() {
         return Optional.ofNullable(CURRENT.get());
     }
 
-    /// Runs `work` as the handling of `message`.
+    /// Runs `work` with `message` as the current message.
     public static void during(Envelope message, Runnable work) {
         var outer = CURRENT.get();
         CURRENT.set(message);

@@ -2,20 +2,19 @@ package io.highwater.outbox;
 
 import java.time.Instant;
 
-/// A received message before its payload is decoded: CloudEvents attributes from the headers, and where it was
-/// read.
+/// A received message with its undecoded payload, its CloudEvents attributes, and its topic, partition and offset.
 ///
-/// @param id            dedupe key: `ce_id`, or what the listener's `@RecordMapping` names
-/// @param type          name and major version, `OrderPlaced.v1`
-/// @param source        the producer, `/order-service`
-/// @param subject       what it is about; empty when the producer did not say
-/// @param time          when it was produced; the record's timestamp when the producer did not say
-/// @param correlationId the business process it belongs to; its own id when it starts one
-/// @param causationId   id of the message that caused it; empty when none did
-/// @param traceparent   W3C trace context of the producer; empty when it was not traced
-/// @param key           the record's key; empty when it has none
-/// @param payload       as it was received, and empty when there is none; not copied, so treat it as read-only
-@SuppressWarnings("ArrayRecordComponent") // A view of one received record; two are never compared.
+/// @param id the deduplication key: `ce_id`, or the value selected by the listener's `@RecordMapping`
+/// @param type the name and major version, such as `OrderPlaced.v1`
+/// @param source the producer, such as `/order-service`
+/// @param subject the entity that the message is about; empty if the producer set none
+/// @param time when the message was produced; the record's timestamp if the producer set none
+/// @param correlationId the id of the business process; the message's own id if it starts one
+/// @param causationId the id of the message that caused this one; empty if there is none
+/// @param traceparent the producer's W3C trace context; empty if it was not traced
+/// @param key the record key; empty if there is none
+/// @param payload the record value; empty if there is none. It is not copied, so treat it as read-only
+@SuppressWarnings("ArrayRecordComponent") // Envelopes are never compared, so array equality does not matter.
 public record Envelope(
         String id,
         String type,
@@ -31,7 +30,7 @@ public record Envelope(
         int partition,
         long offset) {
 
-    /// Where it was read, for people: `orders_events-3@42`.
+    /// Returns the topic, partition and offset for display, such as `orders_events-3@42`.
     public String position() {
         return topic + "-" + partition + "@" + offset;
     }

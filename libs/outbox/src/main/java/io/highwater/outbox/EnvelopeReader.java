@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads a record's headers as a CloudEvent in binary mode.
 public final class EnvelopeReader {
-    /// Width of `inbox_message.message_id` and of the columns in which the outbox keeps ids.
+    /// Width of `inbox_message.message_id` and of the outbox's id columns.
     private static final int MAX_ID_CHARS = 128;
 
-    /// A valid one has 55. Without it the message only begins a trace of its own.
+    /// A valid `traceparent` has 55 characters. One above this limit is ignored, which starts a new trace.
     private static final int MAX_TRACEPARENT_CHARS = 64;
 
     private EnvelopeReader() {}
 
-    /// @throws UndecodableMessageException without the attributes every message needs: id, type, a key and a value
+    /// @throws UndecodableMessageException if the record lacks an id, a type, a key or a value
     public static Envelope read(ConsumerRecord<byte[], byte[]> message) {
         var id = id(message, "ce_id").orElseThrow(() -> new UndecodableMessageException("header ce_id is missing"));
         return new Envelope(

@@ -8,13 +8,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Headers as the column `headers` has them: a JSON object of strings, and of `{"base64": …}` for bytes. That field is
-/// an array for the values of a serializer, which may repeat a name or have no value.
+/// Encodes and decodes the column `headers`: a JSON object of strings, and of `{"base64": …}` for bytes. The field
+/// `base64` is an array for a serializer's headers, which may repeat a name or have a null value.
 final class HeaderColumn {
     static final String TYPE = "ce_type";
     static final String CONTENT_TYPE = "content-type";
 
-    /// With the largest payload, a record stays below the broker's default limit.
+    /// Keeps a record with the largest payload below the broker's default size limit.
     private static final int MAX_BYTES = 32_768;
 
     private static final String CLASSES = "spring_json_header_types";
@@ -32,15 +32,15 @@ final class HeaderColumn {
             "traceparent",
             "tracestate");
 
-    /// Not the application's, whose settings are for payloads.
+    /// Separate from the application's mapper, whose settings are meant for payloads.
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private HeaderColumn() {}
 
-    /// The application's headers, each as a `String` or a `byte[]`. As with spring-kafka's header mapper, other values
-    /// travel as JSON, and one header names the classes.
+    /// Converts each application header to a `String` or a `byte[]`. As with spring-kafka's header mapper, other
+    /// values are sent as JSON, and an additional header lists their classes.
     ///
-    /// @throws IllegalArgumentException when the outbox sets one of them itself
+    /// @throws IllegalArgumentException if a header name is reserved by the outbox
     static Map<String, Object> valuesOf(Map<String, Object> headers) {
         if (headers.isEmpty()) {
             return headers;
@@ -53,7 +53,7 @@ final class HeaderColumn {
             }
             switch (value) {
                 case MessageOptions notSent -> {}
-                // With its class named, spring-kafka would take it for JSON and remove the quotes.
+                // If its class were listed, spring-kafka would parse this string as JSON and remove the quotes.
                 case String text when text.startsWith("\"") -> values.put(name, text);
                 case byte[] bytes -> values.put(name, bytes);
                 default -> {
@@ -68,9 +68,9 @@ final class HeaderColumn {
         return values;
     }
 
-    /// @param values each a `String`, a `byte[]`, or a [List] of `byte[]` and nulls
-    /// @return null without headers
-    /// @throws IllegalArgumentException when they are too large, or the outbox sets one of them itself
+    /// @param values the header values: each a `String`, a `byte[]`, or a [List] of `byte[]` and nulls
+    /// @return the column value, or null if there are no headers
+    /// @throws IllegalArgumentException if the headers are too large, or a name is reserved by the outbox
     static @Nullable String of(Map<String, ?> values) {
         if (values.isEmpty()) {
             return null;
@@ -95,7 +95,7 @@ final class HeaderColumn {
         return text;
     }
 
-    /// The last value of each name in a column, if that is not null.
+    /// Decodes a column value into the last value of each header, omitting headers whose last value is null.
     static Map<String, byte[]> read(String column) {
         var values = new LinkedHashMap<String, byte[]>();
         JSON.readTree(column).forEachEntry((name, value) -> {

@@ -24,13 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Remembers the messages a consumer has handled, in the transaction that handles them. Source and id together name a
-/// message. The first source of an id is stored under that id, where instances that know no sources find it. Each
-/// further one is stored under a digest of both.
+/// Records the messages that a consumer has handled, in the transaction that handles them. A message is identified by
+/// its source and id. The first message with a given id is stored under that id, where instances that ignore sources
+/// find it. Messages with that id from other sources are stored under a digest of id and source.
 ///
 /// Thread-safety: any thread.
 public final class Inbox {
-    /// Its scripts come with the listeners library. Until the second is applied, only ids tell messages apart.
+    /// The inbox schema. Its scripts ship with the listeners; without the second, deduplication is by id only.
     public static final Schema SCHEMA = new Schema(
             "inbox",
             "inbox_message",
@@ -54,8 +54,8 @@ public final class Inbox {
     private static final int MAX_CONSUMER_CHARS = 64;
     private static final int MAX_SOURCE_CHARS = 256;
 
-    /// In order, so that two transactions with the same messages never wait for each other. `OFFSET 0` keeps the
-    /// look-up from becoming a join, which may read all of the consumer's rows.
+    /// Inserts in sorted order, so that two transactions with the same messages cannot deadlock. `OFFSET 0` keeps
+    /// the planner from turning the subquery into a join, which may read all of the consumer's rows.
     private static final String INSERT = """
         INSERT INTO inbox_message (consumer, message_id, source)
         SELECT :consumer, place, source FROM unnest(:places, :otherPlaces, :sources) AS new (place, other_place, source)
@@ -80,7 +80,7 @@ public final class Inbox {
         this.catalog = new Catalog(jdbc, tables);
     }
 
-    /// What names a message in CloudEvents.
+    /// The source and id that identify a message in CloudEvents.
     public record Identity(String source, String id) {
         public static Identity of(Envelope message) {
             return new Identity(message.source(), message.id());
@@ -95,18 +95,18 @@ public final class Inbox {
         }
     }
 
-    /// Notes that `consumer` handles this message.
+    /// Records that `consumer` handles this message.
     ///
-    /// A second transaction with the same message waits here until the first has ended, so two can never both act.
+    /// A concurrent transaction with the same message blocks here until the first ends, so only one handles it.
     ///
-    /// @return true the first time; false when it was handled before and there is nothing left to do
+    /// @return true the first time; false if the message was already handled and must be skipped
     public boolean accept(String consumer, Envelope message) {
         return !acceptAll(consumer, List.of(Identity.of(message))).isEmpty();
     }
 
-    /// As [#accept(String, Envelope)], for many at once.
+    /// Records several messages at once, like [#accept(String, Envelope)].
     ///
-    /// @return those that were not handled before, to be changed by the caller at will
+    /// @return a mutable set of the messages that were not handled before
     public Set<Identity> acceptAll(String consumer, List<Identity> messages) {
         if (!messages.isEmpty() && !storesSources()) {
             var ids = accept(consumer, messages.stream().map(Identity::id).toList());
@@ -121,7 +121,7 @@ public final class Inbox {
         return accepted;
     }
 
-    /// As [#acceptAll], for ids that are unique whatever their source.
+    /// Records messages like [#acceptAll], for ids that are unique across all sources.
     public Set<String> accept(String consumer, Collection<String> messageIds) {
         if (messageIds.isEmpty()) {
             return new HashSet<>();
@@ -155,7 +155,7 @@ public final class Inbox {
                 .update();
     }
 
-    /// Forgets messages that were handled more than `keep` ago.
+    /// Returns a task that deletes the inbox rows older than `keep`.
     public Expiry expiry(Duration keep, Clock clock) {
         return new Expiry("inbox entries", keep, clock, this::deleteBefore);
     }
@@ -175,7 +175,7 @@ public final class Inbox {
     private enum SourceColumn {
         MISSING,
         OF_THE_LIBRARY,
-        /// Its values would make a repetition look like a message from another source.
+        /// The application's own column, whose values would make a duplicate seem to have another source.
         OF_THE_APPLICATION
     }
 
@@ -195,7 +195,7 @@ public final class Inbox {
         return sourceColumn.get() == SourceColumn.OF_THE_LIBRARY;
     }
 
-    /// Stores the messages whose `place` is free and that are not in their `otherPlace`, and returns them.
+    /// Inserts and returns the messages whose id `place` is unused and that are not stored under `otherPlace`.
     private List<Identity> insert(
             String consumer,
             List<Identity> messages,
@@ -216,7 +216,7 @@ public final class Inbox {
                 .toList();
     }
 
-    /// Kafka allows names that no column holds. A digest of 64 characters stands for those.
+    /// Replaces a name that Kafka allows but the column cannot hold with its 64-character digest.
     private static String fit(String name, int maxChars) {
         return name.codePointCount(0, name.length()) <= maxChars && name.indexOf('\0') < 0 ? name : sha256(name);
     }

@@ -14,19 +14,19 @@ import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The outbox as a table of the service's own database, `outbox_event`.
+/// An [Outbox] backed by the table `outbox_event` in the service's own database.
 public final class JdbcOutbox implements Outbox {
     private final RowFactory factory;
     private final BatchWriter<Row> rows;
     private final MessageScheduler scheduler;
     private final boolean isScheduling;
 
-    /// A refusal fails the transaction when its row would have been written, even if the caller has caught it.
-    /// Otherwise a `catch` that is meant for a duplicate key would commit a change without its message.
+    /// Rejected messages. Each fails the transaction when its row would be written, even if the caller caught the
+    /// exception. Otherwise a `catch` meant for a duplicate key would commit a change without its message.
     private final BatchWriter<DataIntegrityViolationException> refusals;
 
-    /// @param source the producer's name in every message, `/order-service`
-    /// @throws io.highwater.outbox.schema.SetupException if two serializers are for the same topic or class
+    /// @param source the producer's name in every message, such as `/order-service`
+    /// @throws io.highwater.outbox.schema.SetupException if two serializers have the same topic or class
     public JdbcOutbox(
             JdbcClient jdbc,
             Tables tables,
@@ -39,7 +39,7 @@ public final class JdbcOutbox implements Outbox {
         this(jdbc, tables, source, guard::require, new MessageEncoder(payloads, serializers), traces, clock);
     }
 
-    /// Without serializers.
+    /// Creates an outbox without serializers.
     public JdbcOutbox(
             JdbcClient jdbc,
             Tables tables,
@@ -51,8 +51,8 @@ public final class JdbcOutbox implements Outbox {
         this(jdbc, tables, guard, payloads, List.of(), traces, source, clock);
     }
 
-    /// @deprecated Without a [TransactionGuard], a transaction of another data source passes, and so does one that is
-    ///     just committed.
+    /// @deprecated Without a [TransactionGuard], the outbox accepts a transaction of another data source, and one
+    ///     that has just committed.
     @Deprecated
     public JdbcOutbox(JdbcClient jdbc, JsonMapper json, TraceContext traces, String source, Clock clock) {
         this(
@@ -92,8 +92,8 @@ public final class JdbcOutbox implements Outbox {
         this.isScheduling = isScheduling;
     }
 
-    /// A copy that also takes messages with a [Schedule], for an application that builds its outbox itself. It still
-    /// needs `highwater.outbox.scheduling.enabled=true`, which adds their table and sends them.
+    /// Returns a copy that also accepts messages with a [Schedule], for an application that builds its own outbox.
+    /// It still needs `highwater.outbox.scheduling.enabled=true`, which adds their table and sends them.
     public JdbcOutbox withScheduling() {
         return new JdbcOutbox(this, true);
     }

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the key, the payload and the headers of a message: with its serializer, as they are, or as JSON.
+/// Encodes the key, payload and headers of a message: with a matching serializer, as raw bytes, or as JSON.
 ///
 /// Thread-safety: any thread.
 final class MessageEncoder {
@@ -22,7 +22,7 @@ final class MessageEncoder {
     private final PayloadWriter json;
     private final SerializerRegistry serializers;
 
-    /// @param headers the column; null without any
+    /// @param headers the value of the column `headers`; null if there are none
     record Encoded(String type, Content content, @Nullable String headers) {}
 
     MessageEncoder(PayloadWriter json, List<OutboxSerializer> serializers) {
@@ -30,9 +30,9 @@ final class MessageEncoder {
         this.serializers = new SerializerRegistry(serializers);
     }
 
-    /// Its name on the wire, unless its serializer sets one.
+    /// Returns the message type, which the message's serializer may still override.
     ///
-    /// @throws IllegalArgumentException if it would be JSON of a class without a name
+    /// @throws IllegalArgumentException if the payload would be written as JSON but has no message type
     String typeOf(OutboxMessage message) {
         var payload = Objects.requireNonNull(
                 message.payload(), "the payload is null: for a tombstone, use OutboxMessage.tombstone(topic, key)");
@@ -55,7 +55,7 @@ final class MessageEncoder {
         return payload.getClass().getName();
     }
 
-    /// @param type from [#typeOf]
+    /// @param type the result of [#typeOf]
     Encoded encode(OutboxMessage message, String type) {
         var headers = HeaderColumn.valuesOf(message.headers());
         if (message.payload() instanceof MessageOptions.Tombstone) {
@@ -90,7 +90,7 @@ final class MessageEncoder {
         return Optional.ofNullable(values).map(List::getLast).map(value -> new String(value, UTF_8));
     }
 
-    /// @param contentType the default, for a message that names none
+    /// @param contentType the content type to use if the message specifies none
     private static Encoded binary(
             OutboxMessage message, String type, byte @Nullable [] value, String contentType, Map<String, ?> headers) {
         var options = MessageOptions.of(message);

@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What an [OutboxMessage] has besides its components. It travels among the headers and is not sent, as the key of
-/// Spring's `Message` does, because a further component would break the record patterns of existing programs.
+/// Additional options of an [OutboxMessage]. They are held in a header that is not sent, like the key of Spring's
+/// `Message`, because another record component would break the record patterns of existing programs.
 ///
-/// @param hasTextKey whether the message's `key` counts; otherwise `binaryKey` does, which is null for no key
+/// @param hasTextKey whether the message's `key` is used; otherwise `binaryKey` is, which is null for no key
 record MessageOptions(
         boolean hasTextKey,
         @Nullable ByteBuffer binaryKey,
@@ -21,7 +21,7 @@ record MessageOptions(
         TOMBSTONE
     }
 
-    /// A text key that a copy of the message was given replaces the key of the original.
+    /// Returns the message's options. A string key set on a copy overrides the original's binary key.
     static MessageOptions of(OutboxMessage message) {
         if (!(message.headers().get(HEADER) instanceof MessageOptions options)) {
             return DEFAULT;

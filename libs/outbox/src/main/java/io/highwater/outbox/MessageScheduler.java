@@ -13,13 +13,13 @@ import java.util.UUID;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The part of [JdbcOutbox] for messages with a [Schedule]. It works in the caller's transaction.
+/// Schedules and cancels messages for [JdbcOutbox], in the caller's transaction.
 ///
 /// Thread-safety: any thread.
 final class MessageScheduler {
     private static final int MAX_NAME_CHARS = 256;
 
-    /// Ten years. A later time is taken for a mistake, such as milliseconds read as seconds.
+    /// Ten years. A longer delay is treated as a mistake, such as milliseconds read as seconds.
     private static final Duration MAX_DELAY = Duration.ofDays(3_653);
 
     private final ScheduledMessageStore store;
@@ -32,9 +32,9 @@ final class MessageScheduler {
         this.source = source;
     }
 
-    /// The application's `Clock` is not used, because a test may have set it far from the database's.
+    /// Uses the system clock, because a test may set the application's `Clock` far from the database's.
     ///
-    /// @throws DataIntegrityViolationException if the name or the time is beyond its limit
+    /// @throws DataIntegrityViolationException if the name or the due time exceeds its limit
     static void requireWithinLimits(Schedule schedule) {
         if (schedule.name() != null) {
             Limits.requireText("name of the schedule", schedule.name(), MAX_NAME_CHARS);
@@ -47,7 +47,7 @@ final class MessageScheduler {
         }
     }
 
-    /// @param earlierRows the outbox's, which a message that is due at once must not overtake
+    /// @param earlierRows the outbox's buffered rows, which a message that is already due must not overtake
     ScheduleResult schedule(Row row, Schedule schedule, BatchWriter<Row> earlierRows) {
         var saved = store.save(row, source, schedule.name(), schedule.time(), schedule.delay());
         if (saved.isDue()) {

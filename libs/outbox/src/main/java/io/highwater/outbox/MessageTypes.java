@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.springframework.core.annotation.AnnotationUtils;
 
-/// Names of message classes on the wire, `OrderPlaced.v1`: a name and a major version.
+/// Resolves the wire names of message classes: a name and a major version, such as `OrderPlaced.v1`.
 public final class MessageTypes {
-    /// The last segment such as `.v2`, `.v2.1` or `.v2beta1`. A word that begins with a `v` is part of the name.
+    /// Matches the last version segment, such as `.v2`, `.v2.1` or `.v2beta1`, but no word that starts with `v`.
     private static final Pattern VERSION = Pattern.compile("\\.v\\d(?!.*?\\.v\\d)[^.]*(\\.\\d[^.]*){0,2}");
 
     private MessageTypes() {}
 
-    /// The wire name of a message class; empty when it carries none.
+    /// Returns the wire name of a message class, or empty if it declares none.
     public static Optional<String> of(Class<?> message) {
         return Optional.ofNullable(message.getAnnotation(MessageType.class))
                 .map(MessageType::value)
@@ -22,7 +22,7 @@ public final class MessageTypes {
                         : Optional.empty());
     }
 
-    /// The name without its version: what stays the same over breaking changes.
+    /// Returns the type name without its version, which is stable across breaking changes.
     public static String nameOf(String type) {
         return VERSION.matcher(type).replaceFirst("");
     }

@@ -4,41 +4,40 @@ import java.util.UUID;
 
 /// Publishes messages with the caller's transaction: committed together with its changes, or not at all.
 public interface Outbox {
-    /// Appends a message. Correlation, causation and trace default to the message being handled and the current
-    /// span. If the payload's [OutboxSerializer] throws, so does this method, and the message is not stored.
+    /// Appends a message. Correlation, causation and trace context default to the message being handled and the
+    /// current span. If the payload's [OutboxSerializer] throws, so does this method, and nothing is stored.
     ///
-    /// @return the id under which the message travels (`ce_id`)
-    /// @throws IllegalStateException    without a transaction of the outbox's data source, or after its end
-    /// @throws IllegalArgumentException when topic or headers are invalid, or when a listener could not read the
+    /// @return the message id (`ce_id`)
+    /// @throws IllegalStateException without a transaction of the outbox's data source, or after it has ended
+    /// @throws IllegalArgumentException if the topic or headers are invalid, or if a listener could not read the
     ///     payload and `highwater.outbox.read-back` is `true`
-    /// @throws org.springframework.dao.DataIntegrityViolationException beyond a limit of the table,
-    ///     such as 900,000 bytes for the payload. The transaction then fails, even if the exception is caught
-    /// @throws org.springframework.dao.TransientDataAccessResourceException if the serializer's schema registry is
-    ///     down
+    /// @throws org.springframework.dao.DataIntegrityViolationException if a limit of the table is exceeded, such as
+    ///     900,000 bytes for the payload. The transaction then fails, even if the exception is caught
+    /// @throws org.springframework.dao.TransientDataAccessResourceException if the schema registry is down
     UUID append(OutboxMessage message);
 
-    /// Appends `payload`, of any kind that an [OutboxMessage] takes.
+    /// Appends `payload`, which may be of any type that an [OutboxMessage] accepts.
     default UUID append(String topic, String key, Object payload) {
         return append(OutboxMessage.of(topic, key, payload));
     }
 
-    /// Appends a message that is published when it is due, and replaces a waiting message of the same name. Payload,
-    /// headers, trace and cause are fixed now. This needs `highwater.outbox.scheduling.enabled=true`,
-    /// and throws what [#append(OutboxMessage)] throws.
+    /// Appends a message that is published when it is due, and replaces a waiting message of the same name.
+    /// Payload, headers, trace context and causation id are captured by this call. Requires
+    /// `highwater.outbox.scheduling.enabled=true`, and also throws the exceptions of [#append(OutboxMessage)].
     ///
     /// @throws IllegalStateException if scheduling is not enabled
-    /// @throws org.springframework.dao.DataIntegrityViolationException beyond a limit of the [Schedule]. The
-    ///     transaction then fails, even if the exception is caught
-    /// @throws UnsupportedOperationException from an implementation that does not override this method
+    /// @throws org.springframework.dao.DataIntegrityViolationException if a limit of the [Schedule] is exceeded.
+    ///     The transaction then fails, even if the exception is caught
+    /// @throws UnsupportedOperationException if the implementation does not override this method
     default ScheduleResult append(OutboxMessage message, Schedule schedule) {
         throw new UnsupportedOperationException(getClass().getName() + " does not schedule messages");
     }
 
-    /// Cancels the scheduled message of this name, unless it has gone into the outbox. If another transaction is
-    /// sending or changing that message, this method waits for it.
+    /// Cancels the scheduled message with this name, unless it was already moved to the outbox. Blocks while
+    /// another transaction is sending or changing that message.
     ///
     /// @throws IllegalStateException without a transaction of the outbox's data source, or without scheduling
-    /// @throws UnsupportedOperationException from an implementation that does not override this method
+    /// @throws UnsupportedOperationException if the implementation does not override this method
     default CancelResult cancel(String name) {
         throw new UnsupportedOperationException(getClass().getName() + " does not schedule messages");
     }

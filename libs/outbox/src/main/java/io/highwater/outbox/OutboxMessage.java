@@ -7,19 +7,19 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A message to publish. Whatever is left `null` is filled in by the [Outbox]; use [#of] and the `with…` methods.
+/// A message to publish, created with [#of] and the `with…` methods. The [Outbox] fills in components that are `null`.
 ///
-/// @param topic         topic to publish to
-/// @param key           decides the partition, hence what stays in order; empty if the key is binary or absent
-/// @param payload       written by the [OutboxSerializer] for its topic or class. Without one, a `byte[]` is sent as it
-///                      is, and a class with a [io.highwater.contracts.MessageType] as JSON
-/// @param id            the consumers' dedupe key; give one only to send the very same message again
-/// @param subject       what the message is about; the key unless given
-/// @param correlationId names the business process (the order); that of the message being handled unless given
-/// @param causationId   id of the message that led to this one; the message being handled unless given
-/// @param traceparent   W3C trace context; the current span unless given
-/// @param headers       the application's own; see [#withHeader]. One entry that is not sent may hold the key, the type
-///                      and the content type, so keep all entries when you copy a message
+/// @param topic the destination topic
+/// @param key the record key, which determines the partition and thus the order; empty if binary or absent
+/// @param payload the value, encoded by the [OutboxSerializer] for its topic or class. Without one, a `byte[]` is sent
+///     unchanged, and a class with a [io.highwater.contracts.MessageType] as JSON
+/// @param id the consumers' deduplication key; set it only to resend the same message
+/// @param subject the entity that the message is about; defaults to the key
+/// @param correlationId the business process, such as an order; defaults to that of the message being handled
+/// @param causationId the id of the message that caused this one; defaults to the message being handled
+/// @param traceparent the W3C trace context; defaults to the current span
+/// @param headers the application's headers; see [#withHeader]. An internal entry, which is not sent, may hold the key,
+///     the type and the content type, so keep all entries when copying a message
 public record OutboxMessage(
         String topic,
         String key,
@@ -36,7 +36,7 @@ public record OutboxMessage(
         headers.forEach((name, value) -> Objects.requireNonNull(value, () -> "the header " + name + " is null"));
     }
 
-    /// Without headers.
+    /// Creates a message without headers.
     public OutboxMessage(
             String topic,
             String key,
@@ -53,37 +53,37 @@ public record OutboxMessage(
         return new OutboxMessage(topic, key, payload, null, null, null, null, null);
     }
 
-    /// Without a key. It goes to any partition, so it has no order, and a compacted topic refuses it.
+    /// Creates a message without a key. It goes to any partition, unordered, and a compacted topic rejects it.
     public static OutboxMessage of(String topic, Object payload) {
         return of(topic, "", payload).with(MessageOptions.DEFAULT.withKey(null));
     }
 
-    /// A record without a value, which deletes its key from a compacted topic.
+    /// Creates a tombstone: a record without a value, which deletes its key from a compacted topic.
     public static OutboxMessage tombstone(String topic, String key) {
         return of(topic, key, MessageOptions.Tombstone.TOMBSTONE);
     }
 
-    /// A tombstone for a binary key.
+    /// Creates a tombstone for a binary key.
     public static OutboxMessage tombstone(String topic, byte[] key) {
         return tombstone(topic, "").withKey(key);
     }
 
-    /// Replaces the key with these bytes, at most 768.
+    /// Replaces the key with a binary key of at most 768 bytes.
     public OutboxMessage withKey(byte[] key) {
         return new OutboxMessage(topic, "", payload, id, subject, correlationId, causationId, traceparent, headers)
                 .with(MessageOptions.of(this).withKey(Objects.requireNonNull(key, "the key is null")));
     }
 
-    /// Sets `ce_type`, of 1 to 128 characters. The default is the payload's `@MessageType`, or with a serializer the
-    /// name of its class.
+    /// Sets `ce_type`, of 1 to 128 characters. The default is the payload's `@MessageType`, or else its class name
+    /// if a serializer encodes it.
     public OutboxMessage withType(String type) {
         return with(MessageOptions.of(this).withType(type));
     }
 
-    /// Sets `content-type`, of 1 to 255 characters. The default is the serializer's, `application/octet-stream` for a
-    /// `byte[]`, or else `application/json`.
+    /// Sets `content-type`, of 1 to 255 characters. The default is the serializer's content type,
+    /// `application/octet-stream` for a `byte[]`, or else `application/json`.
     ///
-    /// @throws IllegalStateException for a tombstone
+    /// @throws IllegalStateException if the message is a tombstone
     public OutboxMessage withContentType(String contentType) {
         if (payload instanceof MessageOptions.Tombstone) {
             throw new IllegalStateException("a tombstone has no content type");
@@ -91,10 +91,10 @@ public record OutboxMessage(
         return with(MessageOptions.of(this).withContentType(contentType));
     }
 
-    /// Sets a header of the record. All together may have 32 KiB as JSON.
+    /// Sets a record header. All headers together are limited to 32 KiB as JSON.
     ///
-    /// @param name  any but those that the outbox sets itself, such as `ce_id`
-    /// @param value a `String` is sent as UTF-8, a `byte[]` as it is, and anything else as spring-kafka sends it
+    /// @param name any name except those reserved by the outbox, such as `ce_id`
+    /// @param value a `String` is sent as UTF-8, a `byte[]` unchanged, and anything else as spring-kafka sends it
     public OutboxMessage withHeader(String name, Object value) {
         var all = new LinkedHashMap<>(headers);
         all.put(name, value);

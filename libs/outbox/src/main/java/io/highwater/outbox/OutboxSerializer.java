@@ -15,8 +15,8 @@ import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.TransientDataAccessResourceException;
 
-/// Declared as a bean, it has the outbox write some payloads with a Kafka [Serializer] instead of as JSON. A topic's
-/// serializer goes before a class's, and a subclass's before its superclass's.
+/// A bean that makes the outbox encode certain payloads with a Kafka [Serializer] instead of as JSON. A serializer for
+/// a topic takes precedence over one for a class, and one for a subclass over one for its superclass.
 ///
 /// ```java
 /// @Bean
@@ -26,10 +26,9 @@ import org.springframework.dao.TransientDataAccessResourceException;
 /// }
 /// ```
 ///
-/// Pass a serializer that is configured, as to the constructor of `KafkaProducer`. It is called within `append` by any
-/// number of threads, but not for a tombstone, and is closed with the application. If it returns null, the message
-/// is a tombstone. It gets the message's headers and may change them. Of those that the outbox sets, it may replace
-/// only `content-type` and `ce_type`.
+/// The serializer must already be configured, as for the constructor of `KafkaProducer`. It is called concurrently from
+/// `append`, except for tombstones, and is closed with the application. A null result makes the message a tombstone. It
+/// may change the message's headers, but of the reserved ones only `content-type` and `ce_type`.
 public final class OutboxSerializer implements AutoCloseable {
     private final Set<String> topics;
     private final @Nullable Class<?> type;
@@ -47,10 +46,10 @@ public final class OutboxSerializer implements AutoCloseable {
         this.contentType = contentType;
     }
 
-    /// For every payload of these topics, also a `byte[]`.
+    /// Creates a serializer for every payload of these topics, including a `byte[]`.
     ///
     /// @param contentType the records' `content-type`, of at most 255 characters
-    /// @throws IllegalArgumentException without a topic or a content type
+    /// @throws IllegalArgumentException if `topics` is empty or `contentType` is blank
     public static OutboxSerializer forTopics(Collection<String> topics, Serializer<?> serializer, String contentType) {
         if (topics.isEmpty()) {
             throw new IllegalArgumentException("a serializer for topics needs at least one");
@@ -58,10 +57,10 @@ public final class OutboxSerializer implements AutoCloseable {
         return new OutboxSerializer(Set.copyOf(topics), null, serializer, contentType);
     }
 
-    /// For the payloads of this class or interface, in any topic.
+    /// Creates a serializer for the payloads of this class or interface, in any topic.
     ///
     /// @param contentType the records' `content-type`, of at most 255 characters
-    /// @throws IllegalArgumentException without a content type
+    /// @throws IllegalArgumentException if `contentType` is blank
     public static <T> OutboxSerializer forClass(Class<T> type, Serializer<? super T> serializer, String contentType) {
         return new OutboxSerializer(Set.of(), type, serializer, contentType);
     }
@@ -85,13 +84,13 @@ public final class OutboxSerializer implements AutoCloseable {
 
     /// @param value   null for a tombstone
     /// @param headers all values of each name, in their order
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record Serialized(byte @Nullable [] value, Map<String, List<byte @Nullable []>> headers) {}
 
     /// @param own the message's headers, each a `String` or a `byte[]`
-    /// @throws IllegalArgumentException if the serializer is for another class
-    /// @throws TransientDataAccessResourceException if its schema registry is down, so that a listener waits
-    @SuppressWarnings("unchecked") // The serializer's own cast fails for another class.
+    /// @throws IllegalArgumentException if the serializer does not accept the payload's class
+    /// @throws TransientDataAccessResourceException if the schema registry is down, so that a listener retries
+    @SuppressWarnings("unchecked") // A payload of the wrong class fails the serializer's own cast.
     Serialized serialize(String topic, Map<String, Object> own, Object payload) {
         var headers = new RecordHeaders();
         own.forEach((name, value) -> headers.add(

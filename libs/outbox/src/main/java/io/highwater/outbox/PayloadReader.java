@@ -13,9 +13,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Decodes payloads. Unknown fields are ignored. A field may be null unless it is null-marked. It may be absent only if
-/// it is `@Nullable` or its null would not be written, so that a renamed field does not pass for one. Final fields with
-/// a getter are filled, and a time keeps its offset unless the mapper has a time zone.
+/// Decodes JSON payloads. Unknown fields are ignored. A field may be null unless it is null-marked. It may be absent
+/// only if it is `@Nullable` or the mapper omits its null, so that a renamed field is not mistaken for a null. Final
+/// fields with a getter are populated, and a date-time keeps its offset unless the mapper has a time zone.
 ///
 /// Thread-safety: any thread.
 public final class PayloadReader {
@@ -25,13 +25,13 @@ public final class PayloadReader {
     private final boolean strict;
     private final Warnings warnings = new Warnings(PayloadReader.class);
 
-    /// A reader that is not strict.
+    /// Creates a non-strict reader.
     public PayloadReader(JsonMapper json) {
         this(json, false);
     }
 
-    /// @param strict whether the rules for fields also refuse outside of records and their collections, and whether a
-    ///               set must not drop duplicates. Otherwise each such field gets one warning
+    /// @param strict whether violations outside records and their collections, and duplicates dropped by a set,
+    ///     also reject the payload. Otherwise each such field is logged once as a warning
     public PayloadReader(JsonMapper json, boolean strict) {
         var tolerant = EnumNames.addTo(json)
                 .rebuild()
@@ -44,22 +44,22 @@ public final class PayloadReader {
         this.strict = strict;
     }
 
-    /// @throws UndecodableMessageException when the payload is not JSON of this shape, or lacks a required field
+    /// @throws UndecodableMessageException if the payload is not JSON of this type, or lacks a required field
     public <T> T read(Envelope message, Class<T> type) {
         return type.cast(read(message.payload(), message.type(), type));
     }
 
-    /// No bytes at all are read as a record whose fields are absent.
+    /// Decodes `bytes`. For a record type, an empty array is read as `{}`.
     ///
-    /// @param name of the message's type, for errors
-    /// @param type may have type arguments
-    /// @throws UndecodableMessageException when the bytes are not JSON of this shape, or lack a required field
+    /// @param name the message type, for error messages
+    /// @param type the target type, which may be parameterized
+    /// @throws UndecodableMessageException if the bytes are not JSON of this type, or lack a required field
     public Object read(byte[] bytes, String name, Type type) {
         if (bytes.length == 0 && ResolvableType.forType(type).toClass().isRecord()) {
             try {
                 return read(new byte[] {'{', '}'}, name, type);
             } catch (UndecodableMessageException e) {
-                // The record needs fields, and the error below says more than the name of one.
+                // The record has required fields. The "no data" error below is clearer than naming one of them.
             }
         }
         var payload = decode(bytes, bytes.length == 0 ? name + " has no data" : name, type);
@@ -76,7 +76,7 @@ public final class PayloadReader {
         return payload;
     }
 
-    /// Refuses only what every listener refuses, and logs nothing.
+    /// Decodes a payload, rejecting only the violations that every listener rejects. Logs nothing.
     Object readBack(byte[] bytes, String name, Type type) {
         var payload = decode(bytes, name, type);
         requireFieldsOfRecords(payload, bytes, name);
@@ -98,7 +98,7 @@ public final class PayloadReader {
         }
     }
 
-    /// A getter may throw for the null of an absent field, and its message may quote the payload.
+    /// Reports only the class of an exception: a getter may throw for an absent field, and quote the payload.
     private Set<String> problemsOf(Object payload, byte[] bytes, String name) {
         try {
             return ofAllClasses.problems(payload, bytes, name);

@@ -16,13 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Encodes payloads, and finds those that a listener could not read as the same class, or with the same values.
+/// Encodes payloads, and detects those that a listener could not read back as the same class with the same values.
 ///
 /// Thread-safety: any thread.
 public final class PayloadWriter {
     private static final Logger LOG = LoggerFactory.getLogger(PayloadWriter.class);
 
-    /// A check that can only warn takes the first so many payloads of each class, and then one in so many.
+    /// A warning-only check samples the first `SAMPLE_SIZE` payloads of each class, then one in `SAMPLE_SIZE`.
     private static final int SAMPLE_SIZE = 100;
 
     private final JsonMapper json;
@@ -33,12 +33,12 @@ public final class PayloadWriter {
     private final Set<Class<?>> knownToDiffer = ConcurrentHashMap.newKeySet();
     private final Map<Class<?>, AtomicLong> written = new ConcurrentHashMap<>();
 
-    /// Writes every payload, and warns once for each class whose sampled payloads do not pass the [PayloadReader].
+    /// Creates a writer that accepts all payloads, and warns once per class if a sample fails the [PayloadReader].
     public PayloadWriter(JsonMapper json) {
         this(json, new PayloadReader(json), false);
     }
 
-    /// @param readBack whether each payload must pass the [PayloadReader]; if not, none is read
+    /// @param readBack whether each payload must pass the [PayloadReader]; if false, none is read back
     public PayloadWriter(JsonMapper json, boolean readBack) {
         this(json, readBack ? new PayloadReader(json) : null, readBack);
     }
@@ -50,11 +50,11 @@ public final class PayloadWriter {
         this.refuses = refuses;
     }
 
-    /// @param type its name on the wire
-    /// @throws IllegalArgumentException when it must be read back, and cannot
+    /// @param type the message type
+    /// @throws IllegalArgumentException if read-back is required and fails
     String write(Object payload, String type) {
         var text = json.writeValueAsString(payload);
-        Limits.requirePayload(text, type); // first, because a warning below could quote it
+        Limits.requirePayload(text, type); // Checked first, because a warning below could quote the payload.
         var isSampled = isSampled(payload.getClass());
         if (reader != null && (refuses || isSampled) && !warnedOf.contains(payload.getClass())) {
             try {
@@ -62,7 +62,7 @@ public final class PayloadWriter {
                 if (isSampled) {
                     compare(payload, copy, type);
                 }
-            } catch (RuntimeException | StackOverflowError e) { // also from the application's deserializers
+            } catch (RuntimeException | StackOverflowError e) { // Application deserializers may throw these too.
                 report(payload.getClass(), type, e);
             }
         }
@@ -74,7 +74,7 @@ public final class PayloadWriter {
         return before < SAMPLE_SIZE || before % SAMPLE_SIZE == 0;
     }
 
-    /// Only warns: the listeners may have other classes.
+    /// Logs a difference only as a warning, because listeners may use other classes.
     private void compare(Object payload, Object copy, String type) {
         if (!knownToDiffer.contains(payload.getClass())) {
             firstDifference(payload, copy)

@@ -5,9 +5,9 @@ import java.lang.reflect.RecordComponent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the fields of messages, whose classes need not be public.
+/// Reads the components of message records, including those of non-public classes.
 public final class RecordFields {
-    /// The JDK makes new components for each question, and links their accessors anew.
+    /// Caches the components, because the JDK creates them and links their accessors again on every call.
     private static final ClassValue<List<RecordComponent>> FIELDS = new ClassValue<>() {
         @Override
         protected List<RecordComponent> computeValue(Class<?> type) {
@@ -17,7 +17,7 @@ public final class RecordFields {
 
     private RecordFields() {}
 
-    /// Empty for what is no record.
+    /// Returns the record components of `owner`, or an empty list if it is not a record.
     public static List<RecordComponent> of(Object owner) {
         return FIELDS.get(owner.getClass());
     }

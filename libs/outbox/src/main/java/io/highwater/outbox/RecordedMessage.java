@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A message of a [RecordingOutbox], and the record that the relay would make of it. Immutable.
+/// A message captured by a [RecordingOutbox], with the Kafka record that the relay would produce. Immutable.
 public final class RecordedMessage {
     private final OutboxMessage message;
     private final Row row;
@@ -29,24 +29,24 @@ public final class RecordedMessage {
         return message.topic();
     }
 
-    /// The very object that was appended.
+    /// Returns the payload instance that was appended, not a copy.
     public Object payload() {
         return message.payload();
     }
 
-    /// When it was appended or, with a [Schedule], when it was due.
+    /// Returns when the message was appended or, with a [Schedule], when it was due.
     public Instant time() {
         return time;
     }
 
-    /// Empty if it has none.
+    /// Returns the record key, or empty if there is none.
     public Optional<byte[]> key() {
         return Optional.ofNullable(row.content().key())
                 .map(text -> text.getBytes(UTF_8))
                 .or(() -> Optional.ofNullable(row.content().binaryKey()).map(Base64.getDecoder()::decode));
     }
 
-    /// Empty for a tombstone.
+    /// Returns the record value, or empty for a tombstone.
     public Optional<byte[]> value() {
         var content = row.content();
         return content.binaryTopic() == null
@@ -55,7 +55,7 @@ public final class RecordedMessage {
                         .map(type -> Base64.getDecoder().decode(content.payload()));
     }
 
-    /// Those of CloudEvents and the application's own, with the last value of each name.
+    /// Returns the CloudEvents headers and the application's headers, with the last value of each name.
     public Map<String, byte[]> headers() {
         var content = row.content();
         var headers = new LinkedHashMap<String, byte[]>();

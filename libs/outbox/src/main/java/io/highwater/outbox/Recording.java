@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What the tables of an outbox would hold. Not thread-safe.
+/// An in-memory model of the outbox tables. Not thread-safe.
 final class Recording {
     private final List<RecordedMessage> sent = new ArrayList<>();
     private final List<Scheduled> waiting = new ArrayList<>();
@@ -34,7 +34,7 @@ final class Recording {
         sent.add(message);
     }
 
-    /// Returns what became of the earlier message of that name.
+    /// Schedules the message, and returns the outcome for the earlier message with that name.
     CancelResult schedule(RecordedMessage message, @Nullable String name, Instant now) {
         var previous = name == null ? CancelResult.NOT_FOUND : cancel(name);
         sentNames.remove(name);

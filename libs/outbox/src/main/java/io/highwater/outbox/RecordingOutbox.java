@@ -19,12 +19,12 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import tools.jackson.databind.json.JsonMapper;
 
-/// An outbox for tests, which keeps messages in memory and sends none. It encodes and refuses them as [JdbcOutbox]
-/// does, and follows commit, rollback and savepoints. A Spring test on another database than PostgreSQL has one as its
+/// An outbox for tests that keeps messages in memory and sends none. It encodes and validates them like [JdbcOutbox],
+/// and honours commits, rollbacks and savepoints. A Spring test on a database other than PostgreSQL gets one as its
 /// [Outbox] bean, which is [reset][#reset] before each test method.
 ///
-/// Thread-safety: any thread. Unlike the table, it does not make two transactions wait for the same schedule's name,
-/// and it follows the innermost transaction even if that is of another data source.
+/// Thread-safety: any thread. Unlike the table, it does not block concurrent transactions on the same schedule name,
+/// and it joins the innermost transaction even if that belongs to another data source.
 public final class RecordingOutbox implements Outbox {
     private final RowFactory factory;
     private final JsonMapper json;
@@ -33,12 +33,12 @@ public final class RecordingOutbox implements Outbox {
     private Recording committed = new Recording();
     private Duration advanced = Duration.ZERO;
 
-    /// For a test without Spring. Outside of a transaction, it takes a message at once.
+    /// Creates an outbox for a test without Spring. Outside a transaction, it commits each message immediately.
     public RecordingOutbox() {
         this(JsonMapper.shared());
     }
 
-    /// As [#RecordingOutbox()], with the application's mapper.
+    /// Creates an outbox like [#RecordingOutbox()], with the application's mapper.
     public RecordingOutbox(JsonMapper json) {
         this(
                 new RowFactory(
@@ -60,10 +60,10 @@ public final class RecordingOutbox implements Outbox {
         this.isScheduling = isScheduling;
     }
 
-    /// One with the serializers and settings of a real outbox, which also demands a transaction as that does.
+    /// Creates an outbox with the serializers, settings and transaction requirement of the real `outbox`.
     ///
-    /// @param json     the one with which that writes payloads
-    /// @param hasTable is asked for each message without a schedule. While it is true, the real outbox takes them
+    /// @param json the mapper with which `outbox` writes payloads
+    /// @param hasTable evaluated for each unscheduled message; if true, the message goes to `outbox`
     public static RecordingOutbox insteadOf(JdbcOutbox outbox, JsonMapper json, BooleanSupplier hasTable) {
         return new RecordingOutbox(
                 outbox.factory(),
@@ -72,21 +72,21 @@ public final class RecordingOutbox implements Outbox {
                 () -> hasTable.getAsBoolean() ? Optional.of(outbox) : Optional.empty());
     }
 
-    /// The messages of all topics that are committed and due, in that order.
+    /// Returns the committed and due messages of all topics, in publication order.
     public synchronized List<RecordedMessage> published() {
         committed.sendDue(now());
         return committed.sent();
     }
 
-    /// Those that would be [published][#published] if this thread's transaction committed now. This is for a
-    /// `@Transactional` test, which rolls back.
+    /// Returns the messages that would be [published][#published] if this thread's transaction committed now. Use
+    /// it in a `@Transactional` test, which rolls back.
     public synchronized List<RecordedMessage> appended() {
         return asOfThisTransaction().sent();
     }
 
-    /// Lets time pass for the messages that are scheduled.
+    /// Advances the clock by which scheduled messages become due.
     ///
-    /// @param time not negative
+    /// @param time a non-negative duration
     public synchronized void advanceTime(Duration time) {
         if (time.isNegative()) {
             throw new IllegalArgumentException("Time cannot go back, but was to advance by " + time);
@@ -95,13 +95,13 @@ public final class RecordingOutbox implements Outbox {
         committed.sendDue(now());
     }
 
-    /// Forgets the committed messages, also the scheduled ones.
+    /// Discards all committed messages, including scheduled ones.
     public synchronized void reset() {
         committed = new Recording();
         advanced = Duration.ZERO;
     }
 
-    /// The mapper with which it writes payloads.
+    /// Returns the mapper that writes the payloads.
     public JsonMapper jsonMapper() {
         return json;
     }
@@ -176,7 +176,7 @@ public final class RecordingOutbox implements Outbox {
         }
     }
 
-    /// Spring suspends the synchronizations with their transaction, so an inner one gets its own.
+    /// Returns the current transaction's buffer. Spring suspends it for an inner one, which gets its own.
     private Optional<Transaction> transaction() {
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {
             return Optional.empty();
@@ -204,7 +204,7 @@ public final class RecordingOutbox implements Outbox {
             return outbox.equals(RecordingOutbox.this);
         }
 
-        /// Other callbacks after the commit find the messages published.
+        /// Runs first, so that other after-commit callbacks see the messages as published.
         @Override
         public int getOrder() {
             return HIGHEST_PRECEDENCE;
@@ -215,7 +215,7 @@ public final class RecordingOutbox implements Outbox {
             changesBySavepoint.put(savepoint, changes.size());
         }
 
-        /// A savepoint that is not known is older than the first change.
+        /// Discards all changes for an unknown savepoint, which must predate the first change.
         @Override
         public void savepointRollback(Object savepoint) {
             changes.subList(changesBySavepoint.getOrDefault(savepoint, 0), changes.size())
@@ -239,7 +239,7 @@ public final class RecordingOutbox implements Outbox {
             }
         }
 
-        /// An earlier callback that throws prevents [#afterCommit].
+        /// Commits here too, because Spring skips [#afterCommit] if an earlier callback throws.
         @Override
         public void afterCompletion(int status) {
             if (status == STATUS_COMMITTED) {

@@ -5,12 +5,12 @@ import java.time.Clock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Checks a message and makes its row, the same for every outbox.
+/// Validates a message and builds its row, identically for every [Outbox] implementation.
 ///
-/// @param requireTransaction gets the words for what was done
+/// @param requireTransaction checks for a transaction, given a description of the operation for its error message
 record RowFactory(
         String source, Consumer<String> requireTransaction, MessageEncoder encoder, TraceContext traces, Clock clock) {
-    /// @throws org.springframework.dao.DataIntegrityViolationException beyond a limit of the table
+    /// @throws org.springframework.dao.DataIntegrityViolationException if a limit of the table is exceeded
     Row rowOf(OutboxMessage message) {
         var type = encoder.typeOf(message);
         requireTransaction.accept(type + " was appended to the outbox");
@@ -30,7 +30,7 @@ record RowFactory(
                 encoded.headers());
     }
 
-    /// As [#rowOf(OutboxMessage)], also with the limits of the schedule.
+    /// Builds the row like [#rowOf(OutboxMessage)], and also checks the limits of the schedule.
     Row rowOf(OutboxMessage message, Schedule schedule) {
         var row = rowOf(message);
         MessageScheduler.requireWithinLimits(schedule);
@@ -49,7 +49,7 @@ record RowFactory(
                 : CurrentMessage.get().map(Envelope::id).orElse(null);
     }
 
-    /// The table refuses other invalid names. These would pass, and end in the relay's quarantine.
+    /// Rejects the invalid topic names that the table accepts, which would end up in the relay's quarantine.
     private static void requireOrdinary(String topic) {
         if (topic.startsWith("__") || topic.equals(".") || topic.equals("..")) {
             throw new IllegalArgumentException("no message may be sent to the topic " + topic);

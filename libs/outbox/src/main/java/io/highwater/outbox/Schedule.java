@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// When a message is due, by the database's clock. Use [#at] or [#after]. Immutable.
+/// The due time of a scheduled message, by the database's clock. Use [#at] or [#after]. Immutable.
 ///
-/// @param time  null if there is a delay
-/// @param delay null if there is a time
-/// @param name  null for a message that can be neither replaced nor cancelled
+/// @param time the due time; null if `delay` is set
+/// @param delay the time until the message is due; null if `time` is set
+/// @param name null for a message that can be neither replaced nor cancelled
 /// @see Outbox#append(OutboxMessage, Schedule)
 public record Schedule(
         @Nullable Instant time,
@@ -21,20 +21,19 @@ public record Schedule(
         }
     }
 
-    /// @param time at most 3,653 days (ten years) ahead. A time in the past means at once
+    /// @param time the due time, at most 3,653 days (ten years) ahead. A past time means immediately
     public static Schedule at(Instant time) {
         return new Schedule(time, null, null);
     }
 
-    /// @param delay counted from the `append`; at most 3,653 days (ten years). Zero or less means at once
+    /// @param delay counted from the `append`; at most 3,653 days (ten years). Zero or less means immediately
     public static Schedule after(Duration delay) {
         return new Schedule(null, delay, null);
     }
 
     /// Names the message, so that it can be replaced or cancelled.
     ///
-    /// @param name of 1 to 256 characters. All topics of an outbox share the names, so say what it is for,
-    ///             as in `reminder/42`
+    /// @param name 1 to 256 characters. All topics share the names, so include the purpose, as in `reminder/42`
     public Schedule withName(String name) {
         return new Schedule(time, delay, Objects.requireNonNull(name, "the name is null"));
     }

@@ -3,9 +3,9 @@ package io.highwater.outbox;
 import java.time.Instant;
 import java.util.UUID;
 
-/// A message that was appended with a [Schedule].
+/// The result of appending a message with a [Schedule].
 ///
-/// @param id       the id under which it will travel (`ce_id`)
-/// @param dueAt    by the database's clock; the time of the `append` if the schedule's was in the past
-/// @param previous what became of the earlier message of the same name. The new message is scheduled in each case
+/// @param id the message id (`ce_id`)
+/// @param dueAt the due time by the database's clock; the time of the `append` if the requested time was in the past
+/// @param previous the outcome for the earlier message with the same name. The new message is scheduled regardless
 public record ScheduleResult(UUID id, Instant dueAt, CancelResult previous) {}

@@ -14,8 +14,8 @@ final class SerializerRegistry {
     private final Map<String, OutboxSerializer> byTopic = new HashMap<>();
     private final Map<Class<?>, OutboxSerializer> byClass = new LinkedHashMap<>();
 
-    /// @param serializers of two for unrelated interfaces of a payload, the first is taken
-    /// @throws SetupException if two are for the same topic or class
+    /// @param serializers in order of precedence, which decides between unrelated interfaces of a payload
+    /// @throws SetupException if two serializers are registered for the same topic or class
     SerializerRegistry(List<OutboxSerializer> serializers) {
         for (var serializer : serializers) {
             serializer.topics().forEach(topic -> register(byTopic, topic, serializer, "the topic " + topic));

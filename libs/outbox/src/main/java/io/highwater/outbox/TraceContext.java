@@ -6,15 +6,15 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The current span as W3C headers, so that a trace goes on behind the relay.
+/// Supplies the current span as W3C headers, so that the trace continues beyond the relay.
 @FunctionalInterface
 public interface TraceContext {
-    /// For services without tracing.
+    /// A trace context without headers, for services without tracing.
     TraceContext NONE = () -> Headers.ABSENT;
 
     Headers current();
 
-    /// Reads the current span of `tracer` in the form that `propagator` writes.
+    /// Returns a trace context that injects the current span of `tracer` with `propagator`.
     static TraceContext of(Tracer tracer, Propagator propagator) {
         return () -> {
             var span = tracer.currentSpan();
@@ -27,11 +27,11 @@ public interface TraceContext {
         };
     }
 
-    /// Trace context of one message; `null` where there is none.
+    /// The trace headers of one message, each `null` if absent.
     record Headers(@Nullable String traceparent, @Nullable String tracestate) {
         static final Headers ABSENT = new Headers(null, null);
 
-        /// Width of `outbox_event.tracestate`. The standard allows to drop a longer one.
+        /// Width of `outbox_event.tracestate`. The W3C standard permits dropping a longer value.
         private static final int MAX_TRACESTATE_CHARS = 512;
 
         public Headers {

@@ -5,8 +5,8 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
 
-/// Time-ordered ids (RFC 9562, version 7): 48 bits of milliseconds, then 74 random bits. New rows land at the
-/// end of an index instead of all over it.
+/// Generates time-ordered UUIDs (RFC 9562, version 7): 48 bits of milliseconds, then 74 random bits. New rows are
+/// therefore inserted at the end of an index instead of at random positions.
 public final class UuidV7 {
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -19,13 +19,13 @@ public final class UuidV7 {
         return new UUID(time | version | (RANDOM.nextLong() & 0x0FFFL), variant | (RANDOM.nextLong() >>> 2));
     }
 
-    /// When an id was made.
+    /// Returns the time at which the id was generated.
     public static Instant timeOf(UUID id) {
         return Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16);
     }
 
-    /// Where ids made in this millisecond or later begin, in PostgreSQL's order: no earlier one is greater. To search
-    /// by time in an index of ids.
+    /// Returns the lower bound, in PostgreSQL's order, of the ids generated in this millisecond or later. All
+    /// earlier ids are smaller, so an index of ids can be searched by time.
     public static UUID firstAt(Instant time) {
         return new UUID(Math.max(0, time.toEpochMilli()) << 16, 0);
     }

@@ -37,7 +37,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// `append` in each phase of a transaction, beside a second database, with and without the pool's auto-commit.
+/// Tests `append` in each phase of a transaction, with a second database, and with the pool's auto-commit on and off.
 @ParameterizedClass(name = "JPA {0}, auto-commit {1}")
 @CsvSource({"false, true", "false, false", "true, true", "true, false"})
 @Tag("full")
@@ -75,7 +75,7 @@ class AppendTransactionsIT {
     void inATransactionOfAnotherDatabaseItIsRefused() {
         other.executeWithoutResult(_ -> {
             append();
-            assertThat(rows()).isZero(); // Spring now keeps a connection of the outbox's database for this thread.
+            assertThat(rows()).isZero(); // This query binds a connection of the outbox's database to the thread.
             append();
         });
 

@@ -17,7 +17,7 @@ import org.springframework.transaction.TransactionTimedOutException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// The check that asks the driver.
+/// Tests the [CommitCheck] that reads the transaction state from the driver.
 class CommitCheckIT {
     private final DataSource database = new DriverManagerDataSource(TestDatabase.jdbcUrl("sagas"), "sagas", "sagas");
     private final TransactionTemplate transactions = new TransactionTemplate(new JdbcTransactionManager(database));

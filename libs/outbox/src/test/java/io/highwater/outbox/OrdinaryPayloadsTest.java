@@ -30,7 +30,7 @@ import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Payloads with labelled enums, and of classes as Lombok writes them.
+/// Tests payloads with labelled enums, and payload classes like those that Lombok generates.
 @NullUnmarked
 @ExtendWith(OutputCaptureExtension.class)
 class OrdinaryPayloadsTest {
@@ -179,7 +179,7 @@ class OrdinaryPayloadsTest {
         assertThat(log).containsOnlyOnce("patient is missing").containsOnlyOnce("cents is missing");
     }
 
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record Nested(Map<String, Patient> byRoom, Optional<Amount> amount, Patient[] waiting, Set<String> tags) {}
 
     @ParameterizedTest

@@ -32,7 +32,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// The outbox on a real database; no broker is needed to write.
+/// Tests the outbox on a real database. Appending needs no broker.
 @SpringBootTest(classes = TestApplication.class)
 class OutboxIT {
     static {
@@ -101,7 +101,7 @@ class OutboxIT {
                 .isZero();
     }
 
-    /// As a `@TransactionalEventListener(phase = BEFORE_COMMIT)` does it.
+    /// Appends in the same phase as a `@TransactionalEventListener(phase = BEFORE_COMMIT)`.
     @Test
     void aMessageAppendedJustBeforeTheCommitIsStored() {
         var id = UUID.randomUUID();
@@ -161,7 +161,7 @@ class OutboxIT {
         assertThat(row(id[0])).containsEntry("correlation_id", longest).containsEntry("causation_id", longest);
     }
 
-    /// Systems on the way may add to the trace state as much as they like.
+    /// Upstream systems may add any number of entries to `tracestate`.
     @Test
     void aTraceStateThatIsTooLongIsLeftOut() {
         var state = IntStream.range(0, 6)

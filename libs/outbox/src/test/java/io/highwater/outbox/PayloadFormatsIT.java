@@ -39,7 +39,7 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The rows of messages that are not JSON with a text key, and the limits of all messages.
+/// Tests the rows of messages that are not JSON with a string key, and the limits of all messages.
 @SpringBootTest(classes = TestApplication.class)
 class PayloadFormatsIT {
     static {
@@ -209,7 +209,7 @@ class PayloadFormatsIT {
                 .isEmpty();
     }
 
-    /// Confluent's client up to 7.7 has one exception for these, without a cause.
+    /// Confluent's client up to 7.7 throws the same exception, without a cause, for all of these errors.
     @ParameterizedTest
     @CsvSource({
         "Unauthorized; error code: 401, INFRASTRUCTURE",
@@ -331,7 +331,7 @@ class PayloadFormatsIT {
                 .list();
     }
 
-    /// For the class `String`.
+    /// Returns a serializer for `String` payloads that applies `change` to the headers.
     private static OutboxSerializer changing(BiConsumer<Headers, String> change) {
         var serializer = new Serializer<String>() {
             @Override

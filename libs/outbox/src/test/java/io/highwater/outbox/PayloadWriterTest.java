@@ -10,7 +10,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Which payloads are read back.
+/// Tests which payloads are read back.
 @ExtendWith(OutputCaptureExtension.class)
 class PayloadWriterTest {
     private static final String WARNING = "Note.v1 is published, but a listener could not read it";

@@ -35,7 +35,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.ObjectMapper;
 
-/// A slice on an H2 of its own, though the settings name PostgreSQL. Its beans are created when they are needed.
+/// Runs a test slice on its own H2 database, although the settings specify PostgreSQL. Its beans are lazy.
 @JdbcTest(properties = {"highwater.outbox.scheduling.enabled=true", "spring.main.lazy-initialization=true"})
 @AutoConfigureTestDatabase(replace = AutoConfigureTestDatabase.Replace.NONE)
 @Transactional(propagation = Propagation.NOT_SUPPORTED)

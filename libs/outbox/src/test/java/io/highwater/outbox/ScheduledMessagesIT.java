@@ -42,7 +42,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Scheduled messages on a real database, whose pool has auto-commit off, and whose application has a wrong clock.
+/// Tests scheduled messages on a real database, with the pool's auto-commit off and a wrong application clock.
 @SpringBootTest(
         classes = {TestApplication.class, ScheduledMessagesIT.WrongClock.class},
         properties = {

@@ -3,7 +3,7 @@ package io.highwater.outbox;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
-/// An application with nothing in it but the outbox.
+/// An application that contains only the outbox.
 @SpringBootConfiguration
 @EnableAutoConfiguration
 public class TestApplication {}

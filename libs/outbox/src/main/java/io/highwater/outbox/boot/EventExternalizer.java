@@ -16,7 +16,7 @@ import org.springframework.expression.ExpressionParser;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.util.function.SingletonSupplier;
 
-/// Appends the [Externalized] events of the application to the outbox. A failure reaches their publisher.
+/// Appends the application's [Externalized] events to the outbox. Exceptions propagate to the event's publisher.
 ///
 /// Thread-safety: any thread.
 final class EventExternalizer implements ApplicationListener<ApplicationEvent>, Ordered {
@@ -25,7 +25,7 @@ final class EventExternalizer implements ApplicationListener<ApplicationEvent>, 
     private final ExpressionParser parser = new SpelExpressionParser();
     private final Map<String, Expression> keys = new ConcurrentHashMap<>();
 
-    /// @param outbox asked at the first such event, because other events come before there is a database
+    /// @param outbox resolved lazily, because other events occur before the database is set up
     EventExternalizer(Supplier<Outbox> outbox, Environment environment) {
         this.outbox = SingletonSupplier.of(outbox);
         this.environment = environment;
@@ -50,13 +50,13 @@ final class EventExternalizer implements ApplicationListener<ApplicationEvent>, 
         return key.toString();
     }
 
-    /// Another thread would not have the transaction.
+    /// Returns false, because another thread would not share the publisher's transaction.
     @Override
     public boolean supportsAsyncExecution() {
         return false;
     }
 
-    /// An event is appended before those that its other listeners publish.
+    /// Runs first, so that an event is appended before any events that its other listeners publish.
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE;

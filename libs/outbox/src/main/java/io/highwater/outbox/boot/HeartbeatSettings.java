@@ -8,10 +8,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Settings of the heartbeats in open transactions.
 ///
-/// @param timeout         Silence after which PostgreSQL ends a transaction of this instance, from 1s to 1h; 0 is
-///                        never. By default 15s, and never under a debugger.
-/// @param allTransactions Whether that holds for the application's own transactions too, and not only for those of
-///                        listeners and sagas.
+/// @param timeout Idle time after which PostgreSQL terminates a transaction of this instance, from 1s to 1h. 0 disables
+///     it. Defaults to 15s, or to 0 under a debugger.
+/// @param allTransactions Whether the timeout also applies to the application's own transactions, in addition to those
+///     of listeners and sagas.
 @ConfigurationProperties("highwater.jdbc.heartbeat")
 record HeartbeatSettings(
         @Nullable Duration timeout, @DefaultValue("false") boolean allTransactions) {
@@ -29,7 +29,7 @@ record HeartbeatSettings(
         return isDebugged() ? Duration.ZERO : Duration.ofSeconds(15);
     }
 
-    /// A breakpoint stops the heartbeats too.
+    /// Detects a debugger, whose breakpoints would also suspend the heartbeats.
     private static boolean isDebugged() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .anyMatch(argument -> argument.startsWith("-agentlib:jdwp") || argument.startsWith("-Xrunjdwp"));

@@ -62,9 +62,9 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The [Outbox] in the application's primary data source, the tables of all libraries, and their clean-up. Payloads are
-/// written by the application's [OutboxSerializer] beans, or by its `JsonMapper` if it has one. A Spring test on
-/// another database than PostgreSQL gets a [RecordingOutbox], and so does a slice without the outbox's table.
+/// Auto-configures the [Outbox] on the primary data source, the tables of all libraries, and their clean-up. Payloads
+/// are encoded by the application's [OutboxSerializer] beans, or by its `JsonMapper` if it has one. A Spring test on a
+/// database other than PostgreSQL gets a [RecordingOutbox], and so does a test slice without the outbox table.
 @AutoConfiguration(afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
 @ConditionalOnBean(DataSource.class)
 @EnableConfigurationProperties({
@@ -76,7 +76,7 @@ import tools.jackson.databind.json.JsonMapper;
 })
 @Import(SchedulingConfiguration.class)
 public final class JdbcOutboxAutoConfiguration {
-    /// The number of the script without which no serializer's bytes can be stored.
+    /// The schema version that adds the binary columns, which an [OutboxSerializer] needs.
     private static final int BINARY_ROWS_VERSION = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(JdbcOutboxAutoConfiguration.class);
@@ -116,7 +116,7 @@ public final class JdbcOutboxAutoConfiguration {
                 isTest && slice.getIfAvailable() != null);
     }
 
-    /// After Flyway, which refuses a database that has tables but not its history.
+    /// Runs after Flyway, which rejects a database that has tables but no Flyway history.
     @Bean
     @DependsOnDatabaseInitialization
     Schemas highwaterSchemas(
@@ -133,7 +133,7 @@ public final class JdbcOutboxAutoConfiguration {
         }
         try {
             var migrates = setup.mode() == SchemaSettings.Mode.MIGRATE;
-            declared.forEach(schemas::versionOf); // A start that meets a foreign table leaves nothing behind.
+            declared.forEach(schemas::versionOf); // Fails on a table name clash before anything is created.
             declared.forEach(migrates ? schemas::migrate : schemas::validate);
             var table = new OutboxTable(dataSource, tables, outbox.publication());
             table.requireOwn();
@@ -195,7 +195,7 @@ public final class JdbcOutboxAutoConfiguration {
                 : outbox;
     }
 
-    /// One for a hierarchy of contexts, because a parent hears the events of its children.
+    /// Registers one bean per context hierarchy, because a parent context also receives its children's events.
     @Bean
     @ConditionalOnMissingBean
     EventExternalizer highwaterEventExternalizer(ObjectProvider<Outbox> outbox, Environment environment) {
@@ -223,7 +223,7 @@ public final class JdbcOutboxAutoConfiguration {
                 Stream.<Runnable>concat(Stream.of(upkeep), committed).toList());
     }
 
-    /// An application's tests may run without PostgreSQL's driver.
+    /// Configures transaction heartbeats if PostgreSQL's driver is present, which it may not be in tests.
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(PGConnection.class)
     @EnableConfigurationProperties(HeartbeatSettings.class)
@@ -236,7 +236,6 @@ public final class JdbcOutboxAutoConfiguration {
         }
     }
 
-    /// For applications with Micrometer Tracing.
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(Tracer.class)
     static final class Tracing {

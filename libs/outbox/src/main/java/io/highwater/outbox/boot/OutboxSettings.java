@@ -9,12 +9,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Settings of the outbox.
 ///
-/// @param source    Name of the producer in each message, of at most 64 characters. By default a slash and the
-///                  application's name.
+/// @param source Producer name in each message, of at most 64 characters. Defaults to a slash followed by the
+///     application name.
 /// @param relayRole Database role of the relay, which is granted access to the outbox. Empty if you grant it yourself.
-/// @param publication Name of the outbox's publication. By default outbox, or outbox_ and the schema if that is taken.
-/// @param readBack  Whether a payload is refused if a listener could not read it as the same class. By default it
-///                  is published, with one warning for its class. With false, it is not checked.
+/// @param publication Name of the outbox's publication. Defaults to outbox or, if that is taken, to outbox_ followed by
+///     the schema name.
+/// @param readBack Whether to reject a payload that a listener could not read as the same class. By default it is
+///     published, with one warning per class. If false, payloads are not checked.
 @ConfigurationProperties("highwater.outbox")
 record OutboxSettings(
         @Nullable String source,

@@ -4,7 +4,7 @@ import io.highwater.outbox.schema.SetupException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/// Prints the sentence of a [SetupException] in place of a stack trace.
+/// Prints the message of a [SetupException] instead of a stack trace.
 final class SetupFailureAnalyzer extends AbstractFailureAnalyzer<SetupException> {
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, SetupException cause) {

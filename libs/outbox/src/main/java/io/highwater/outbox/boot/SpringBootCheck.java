@@ -5,8 +5,8 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/// Ends the start with a sentence under an older Spring Boot, where a missing class would end it later. This class and
-/// the [SetupFailureAnalyzer] use only what Spring Boot 3 has, too.
+/// Fails startup with a clear message on an older Spring Boot, instead of with a missing class later. This class and
+/// the [SetupFailureAnalyzer] use only APIs that also exist in Spring Boot 3.
 final class SpringBootCheck implements ApplicationContextInitializer<ConfigurableApplicationContext> {
     private static final int OLDEST_MAJOR = 4;
 

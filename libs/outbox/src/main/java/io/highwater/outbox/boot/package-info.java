@@ -1,4 +1,4 @@
-/// Wires the outbox into a Spring Boot application. It adds beans of its own types only, and changes no setting.
+/// Auto-configures the outbox. It adds only beans of its own types, and changes no setting of the application.
 @NullMarked
 package io.highwater.outbox.boot;
 

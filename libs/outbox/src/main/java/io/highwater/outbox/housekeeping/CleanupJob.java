@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
-/// The one job that keeps an application's tables from growing for ever: the [OutboxUpkeep] and each [Expiry], hourly.
-/// It has a thread of its own, because `@EnableScheduling` would wake the application's `@Scheduled` methods.
+/// Runs the [OutboxUpkeep] and each [Expiry] hourly, to bound the size of the application's tables. It uses its own
+/// thread, because `@EnableScheduling` would also activate the application's `@Scheduled` methods.
 ///
 /// Thread-safety: any thread.
 public final class CleanupJob implements SmartLifecycle {
@@ -24,7 +24,7 @@ public final class CleanupJob implements SmartLifecycle {
         this.cleanups = List.copyOf(cleanups);
     }
 
-    /// Runs each clean-up now. One that fails is logged, and does not keep the others from running.
+    /// Runs all clean-up tasks now. A failure is logged, and does not stop the remaining tasks.
     public void run() {
         for (var cleanup : cleanups) {
             try {

@@ -8,29 +8,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Deletes rows that ended long ago, so that a database does not grow for ever. Each transaction deletes a small
-/// portion and stays short. Declared as a bean, it is run hourly by the [CleanupJob].
+/// Deletes rows that are older than their retention, in small batches with one short transaction each. If it is
+/// declared as a bean, the [CleanupJob] runs it hourly.
 ///
-/// @param rows    what they are, for the log
-/// @param keep    how long they stay; 0 or less is for ever
-/// @param portion deletes the oldest
+/// @param rows a description of the rows, for the log
+/// @param keep the retention; 0 or less is forever
+/// @param portion deletes one batch of the oldest rows
 public record Expiry(String rows, Duration keep, Clock clock, Portion portion) implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
     private static final int PORTION = 1_000;
     private static final Duration SHORTEST = Duration.ofDays(14);
 
-    /// One transaction. Its statement selects rows by an array, `ctid = ANY (ARRAY(SELECT ctid …))`: for `IN`,
-    /// PostgreSQL expects so many rows that it reads the whole table for each portion.
+    /// Deletes one batch in one transaction. Select the rows with an array, `ctid = ANY (ARRAY(SELECT ctid …))`:
+    /// with `IN`, PostgreSQL overestimates the row count and scans the whole table for each batch.
     @FunctionalInterface
     public interface Portion {
-        /// @return how many rows were deleted, `limit` at most
+        /// @return the number of deleted rows, at most `limit`
         int delete(Instant before, int limit);
     }
 
-    /// For rows by which a repeated message is recognised, after the inbox has forgotten it.
+    /// Validates the retention of rows that detect a duplicate message after its inbox row is deleted.
     ///
-    /// @param setting its name
-    /// @throws IllegalArgumentException when `keep` is neither 0 nor at least 14 days
+    /// @param setting the name of the setting, for the error message
+    /// @throws IllegalArgumentException if `keep` is neither 0 nor at least 14 days
     public static void requireLongerThanInbox(String setting, Duration keep) {
         if (!keep.isZero() && keep.compareTo(SHORTEST) < 0) {
             throw new IllegalArgumentException(
@@ -38,12 +38,12 @@ public record Expiry(String rows, Duration keep, Clock clock, Portion portion) i
         }
     }
 
-    /// No row from this time or later has been deleted under this `keep`; the epoch if rows stay for ever.
+    /// Returns the time since which all rows are retained under this `keep`; the epoch if rows are kept forever.
     public Instant keptSince() {
         return keep.isPositive() ? clock.instant().minus(keep) : Instant.EPOCH;
     }
 
-    /// This expiry with each portion run by `transactions`.
+    /// Returns a copy that runs each batch through `transactions`.
     public Expiry committedBy(TransactionOperations transactions) {
         return new Expiry(
                 rows,
@@ -52,7 +52,7 @@ public record Expiry(String rows, Duration keep, Clock clock, Portion portion) i
                 (before, limit) -> transactions.execute(transaction -> portion.delete(before, limit)));
     }
 
-    /// Does nothing while the database is down: the next run will do.
+    /// Deletes all expired rows. A database outage is ignored, because the next run catches up.
     @Override
     public void run() {
         try {
@@ -67,7 +67,7 @@ public record Expiry(String rows, Duration keep, Clock clock, Portion portion) i
         }
     }
 
-    /// Returns how many rows were deleted.
+    /// Deletes all expired rows, and returns their number.
     long deleteAll() {
         if (!keep.isPositive()) {
             return 0;

@@ -4,10 +4,10 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// How long messages are kept in the database.
+/// Retention settings of the outbox and the inbox.
 ///
 /// @param outboxRetention How long published rows stay available to a relay that has to read them again.
-/// @param inboxRetention  How long a message is recognised as handled before. Longer than any topic's retention.
+/// @param inboxRetention How long a handled message is detected as a duplicate. Must exceed every topic's retention.
 @ConfigurationProperties("highwater.outbox")
 public record HousekeepingSettings(
         @DefaultValue("3d") Duration outboxRetention,

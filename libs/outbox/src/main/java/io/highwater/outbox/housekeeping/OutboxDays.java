@@ -14,21 +14,20 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The daily partitions of `outbox_event`: created ahead, dropped behind the relay.
+/// Manages the daily partitions of `outbox_event`: creates them in advance, and drops them once they are published.
 ///
-/// A day is dropped in two steps. When it is older than the retention, the current end of the write-ahead log is
-/// noted beside it: everything written that day lies before. It goes when every logical replication slot of the
-/// database has confirmed that position. A slot does not tell which outbox it is for, so nothing is dropped while the
-/// database has fewer slots than outboxes.
+/// A partition is dropped in two steps. When it is older than the retention, the current LSN is recorded for it; all of
+/// its rows precede that LSN. It is dropped when every logical replication slot of the database has confirmed the LSN.
+/// A slot does not identify its outbox, so nothing is dropped while the database has fewer slots than outboxes.
 ///
-/// Several instances of a service may run this at once; all but one pass.
+/// Several instances of a service may run this concurrently; those that do not get the advisory lock skip the work.
 public final class OutboxDays {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxDays.class);
     private static final int DAYS_AHEAD = 3;
     private static final String OUTBOX = "outbox_event";
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
 
-    /// A lock id of our own ("outb" in ASCII). The other half of the key is the table.
+    /// The first key of the advisory lock ("outb" in ASCII). The second is the table's OID.
     private static final int LOCK = 0x6f757462;
 
     private final JdbcClient jdbc;
@@ -57,10 +56,10 @@ public final class OutboxDays {
         this.lockTimeout = lockTimeout;
     }
 
-    /// Creates the partitions from `today` on; days that exist are left alone.
+    /// Creates the missing partitions for `today` and the next days.
     ///
-    /// After a long stop of the service, rows lie in the default partition, which is never dropped. Their days are
-    /// created, too, and take them over.
+    /// After a long downtime of the service, rows end up in the default partition, which is never dropped.
+    /// Partitions for their days are created too, and the rows are moved there.
     public void createAhead(LocalDate today) {
         catalog.requireOwn(OutboxTable.SCHEMA);
         var days = new TreeSet<>(strayDays());
@@ -94,7 +93,7 @@ public final class OutboxDays {
         }
     }
 
-    /// The relay does not see the rows move: only inserts into `outbox_event` are published.
+    /// Moves the day's rows into a new partition. The relay does not see this: only outbox inserts are published.
     private void createWithRows(String table, String from, String until) {
         var strays = defaultPartition();
         for (var statement : List.of(
@@ -110,7 +109,7 @@ public final class OutboxDays {
         }
     }
 
-    /// Drops the days before `firstKept` that the relay has left behind, and returns their tables.
+    /// Drops the partitions before `firstKept` that the relay has confirmed, and returns their names.
     public List<String> dropBefore(LocalDate firstKept) {
         catalog.requireOwn(OutboxTable.SCHEMA);
         transactions.executeWithoutResult(transaction -> note(firstKept));
@@ -154,7 +153,7 @@ public final class OutboxDays {
         var kept = jdbc.sql(tables.in("SELECT count(*) FROM outbox_expired_day"))
                 .query(Integer.class)
                 .single();
-        if (kept > DAYS_AHEAD + 1) { // as many may expire together after a stop
+        if (kept > DAYS_AHEAD + 1) { // Up to this many partitions may expire together after a downtime.
             LOG.warn(
                     "{} expired days of the outbox are kept until each outbox of the database has a replication slot,"
                             + " and every slot has passed them",
@@ -163,8 +162,8 @@ public final class OutboxDays {
         return days;
     }
 
-    /// A statement that waits for the table, as behind the snapshot of a relay, would make every insert wait
-    /// behind it. So would an instance that vanishes while it has the lock.
+    /// Sets lock and idle timeouts. A statement that waits for the table lock, such as behind a relay's snapshot,
+    /// would block every insert. So would an instance that becomes unreachable while it holds the lock.
     private void boundTheWait() {
         jdbc.sql("SET LOCAL lock_timeout = %s".formatted(lockTimeout.toMillis()))
                 .update();

@@ -8,21 +8,21 @@ import java.time.ZoneOffset;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.TransactionException;
 
-/// Creates the outbox's next days, and drops those that the relay has left behind.
+/// Creates upcoming outbox partitions, and drops expired ones that the relay has confirmed.
 public final class OutboxUpkeep implements Runnable {
     private final OutboxDays days;
     private final Duration retention;
     private final Clock clock;
     private final OutageLog outages = new OutageLog("the database (housekeeping)");
 
-    /// @param retention how long rows stay at least; a negative time is for ever
+    /// @param retention the minimum time for which rows are kept; a negative value is forever
     public OutboxUpkeep(OutboxDays days, Duration retention, Clock clock) {
         this.days = days;
         this.retention = retention;
         this.clock = clock;
     }
 
-    /// An outage only means that the work waits for the next run.
+    /// Maintains the partitions. A database outage is logged, and postpones the work to the next run.
     @Override
     public void run() {
         try {

@@ -1,4 +1,4 @@
-/// Keeps the outbox and the inbox from growing for ever.
+/// Deletes expired outbox and inbox rows, to bound the size of their tables.
 @NullMarked
 package io.highwater.outbox.housekeeping;
 

@@ -3,8 +3,8 @@ package io.highwater.outbox.outage;
 import com.zaxxer.hikari.SQLExceptionOverride;
 import java.sql.SQLException;
 
-/// Lets the pool close connections that a fail-over left at a server which only reads. The next one goes to the new
-/// primary; without this, the old ones would be used until they expire, after half an hour.
+/// Makes the pool evict connections to a server that became read-only in a failover, so that new connections reach the
+/// new primary. Otherwise the old ones would be used until they expire, after half an hour.
 public final class ConnectionEviction implements SQLExceptionOverride {
     @java.lang.Override
     public Override adjudicate(SQLException thrown) {

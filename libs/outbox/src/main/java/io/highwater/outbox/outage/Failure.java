@@ -12,12 +12,12 @@ import org.springframework.dao.TransientDataAccessException;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.TransactionSystemException;
 
-/// Why something failed, as far as its exception tells.
+/// The category of a failure, derived from its exception.
 public enum Failure {
-    /// The database or the broker seems down or overloaded: the same attempt may well succeed later.
+    /// The database or the broker seems to be down or overloaded, so a later retry is likely to succeed.
     INFRASTRUCTURE,
 
-    /// Anything else: trying again helps seldom, and not for long.
+    /// Any other failure. Retries rarely help, and should be limited.
     DEFECT;
 
     private static final Set<Class<?>> OUTAGES = Set.of(
@@ -31,17 +31,17 @@ public enum Failure {
     /// SQLSTATE classes: connection, serialization and deadlock, resources, operator intervention.
     private static final Set<String> TRANSIENT_CLASSES = Set.of("08", "40", "53", "57");
 
-    /// A connection to a server that was the primary until a fail-over. See [ConnectionEviction].
+    /// The SQLSTATE of a write to a read-only server, such as a former primary. See [ConnectionEviction].
     static final String READ_ONLY = "25006";
 
-    /// PostgreSQL has ended the session, because this instance was silent inside a transaction.
+    /// The SQLSTATE of a session that PostgreSQL terminated for being idle in a transaction.
     private static final String IDLE_IN_TRANSACTION = "25P03";
 
-    /// By name, because a service need not have Hibernate.
+    /// Matched by name, because Hibernate is optional.
     private static final String HIBERNATE_TRANSACTION = "org.hibernate.TransactionException";
 
-    /// By name, because an application with only the outbox has no Kafka client. A refused login or a missing ACL is
-    /// for an operator to mend, and no message is at fault. An interrupt means that the application is stopping.
+    /// Kafka exceptions, matched by name because the client is optional. A rejected login or a missing ACL needs an
+    /// operator, and is not caused by a message. An interrupt means that the application is stopping.
     private static final Set<String> KAFKA_OUTAGES = Set.of(
             "org.apache.kafka.common.errors.RetriableException",
             "org.apache.kafka.common.errors.AuthenticationException",
@@ -63,7 +63,7 @@ public enum Failure {
         }
         return switch (cause) {
             case DataAccessResourceFailureException failure -> !exceedsALimit(failure.getMostSpecificCause());
-            // A commit also fails for an invalid entity or a deferred constraint. Then the causes decide.
+            // A commit also fails for an invalid entity or a deferred constraint, so inspect the cause.
             case TransactionSystemException ignored -> cause.getCause() == null || hasNoState(cause.getCause());
             case SQLException sql -> isTransient(sql.getSQLState());
             default ->
@@ -73,8 +73,8 @@ public enum Failure {
         };
     }
 
-    /// Spring counts SQLSTATE class 54 as a failure of the resource, but it is about one statement: a value that is too
-    /// long for an index, say.
+    /// Detects SQLSTATE class 54. Spring treats it as a resource failure, but it concerns a single statement, such
+    /// as one with a value that is too long for an index.
     private static boolean exceedsALimit(Throwable cause) {
         return cause instanceof SQLException sql
                 && String.valueOf(sql.getSQLState()).startsWith("54");
@@ -84,7 +84,7 @@ public enum Failure {
         return type != null && (KAFKA_OUTAGES.contains(type.getName()) || isKafkaOutage(type.getSuperclass()));
     }
 
-    /// The pool has closed a broken connection. A commit that the server refuses has a state.
+    /// Detects a broken connection that the pool has closed. A commit that the server rejects has an SQLSTATE.
     private static boolean hasNoState(@Nullable Throwable cause) {
         return cause instanceof SQLException sql && sql.getSQLState() == null;
     }

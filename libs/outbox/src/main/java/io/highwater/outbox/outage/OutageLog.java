@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs one line when a dependency goes down and one when it is back, and nothing for the attempts between.
+/// Logs one line when a dependency goes down and one when it recovers, but nothing for the attempts in between.
 ///
 /// Thread-safety: any thread.
 public final class OutageLog {
@@ -15,7 +15,7 @@ public final class OutageLog {
     private boolean down;
     private String reason = "";
 
-    /// @param what the thing waited for, with its address: `PostgreSQL at localhost:15432`
+    /// @param what the dependency with its address, such as `PostgreSQL at localhost:15432`
     public OutageLog(String what) {
         this.what = what;
     }
@@ -28,7 +28,7 @@ public final class OutageLog {
         }
     }
 
-    /// As [#down], for reasons that are stable: one more line when the reason is another one.
+    /// Reports an outage like [#down], but logs again whenever the reason changes, so its text must be stable.
     public synchronized void because(String why) {
         if (!down || !why.equals(reason)) {
             down = true;
@@ -37,7 +37,7 @@ public final class OutageLog {
         }
     }
 
-    /// What is waited for, and the latest reason; empty when it is there.
+    /// Returns the dependency and the latest reason for its outage, or empty while it is available.
     public synchronized Optional<String> waitingFor() {
         return down ? Optional.of("%s: %s".formatted(what, reason)) : Optional.empty();
     }

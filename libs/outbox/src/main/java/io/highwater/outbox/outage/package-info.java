@@ -1,4 +1,4 @@
-/// Saying once, for the person on call, what a service waits for.
+/// Classifies failures, and logs each outage of a dependency once.
 @NullMarked
 package io.highwater.outbox.outage;
 

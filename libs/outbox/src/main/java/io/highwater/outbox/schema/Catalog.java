@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// What PostgreSQL's catalog says about the tables of the libraries. Tables are given by their default names.
+/// Queries PostgreSQL's catalog for the libraries' tables. Tables are specified by their default names.
 ///
 /// Thread-safety: any thread.
 public final class Catalog {
-    /// Not by `to_regclass`, which answers from a cache that an advisory lock does not refresh.
+    /// Finds a table without `to_regclass`, which reads a cache that acquiring an advisory lock does not refresh.
     private static final String FIND = """
         SELECT nspname, ARRAY(
             SELECT attname::text FROM pg_attribute WHERE attrelid = t.oid
@@ -32,7 +32,7 @@ public final class Catalog {
 
     private record Found(String schema, List<String> parts) {}
 
-    /// How many scripts were applied.
+    /// Returns the number of the schema's scripts that were applied.
     ///
     /// @throws SetupException as [#requireOwn] does
     public int versionOf(Schema schema) {
@@ -52,7 +52,7 @@ public final class Catalog {
                 .orElse(schema.scripts().size());
     }
 
-    /// @throws SetupException when a table has one of the schema's names, but is another one
+    /// @throws SetupException if an unrelated table has the name of one of the schema's tables
     public void requireOwn(Schema schema) {
         schema.marks().stream().filter(mark -> mark.version() == 1).forEach(mark -> {
             var lacking = find(mark.table()).map(table -> lacking(table, mark)).orElse(List.of());
@@ -69,16 +69,16 @@ public final class Catalog {
         });
     }
 
-    /// @throws SetupException when there is no such table
+    /// @throws SetupException if the table does not exist
     public String schemaOf(String table) {
         return find(table)
                 .map(Found::schema)
                 .orElseThrow(() -> new SetupException("The table %s does not exist.".formatted(tables.in(table))));
     }
 
-    /// Whether a column has this type, allows null and has no default.
+    /// Returns whether the column has this type, is nullable and has no default.
     ///
-    /// @param type as PostgreSQL prints it: `character varying(256)`
+    /// @param type the type as PostgreSQL prints it, such as `character varying(256)`
     public boolean hasPlainColumn(String table, String column, String type) {
         return jdbc.sql("""
             SELECT count(*) > 0 FROM pg_attribute WHERE attrelid = :table::regclass AND attname = :column
@@ -91,8 +91,8 @@ public final class Catalog {
                 .single();
     }
 
-    /// How many outboxes the database has, under any names. An archive has their columns too, but neither a publication
-    /// nor a table of expired days.
+    /// Returns the number of outboxes in the database, under any names. An archive table has the same columns, but
+    /// is not counted, because it has neither a publication nor a table of expired days.
     public int outboxes() {
         return jdbc.sql("""
             SELECT least(count(*), greatest(
@@ -104,7 +104,7 @@ public final class Catalog {
             """).query(Integer.class).single();
     }
 
-    /// An index keeps its name when its table is renamed.
+    /// Returns the mark's missing parts. Default names match too: renaming a table does not rename its indexes.
     private List<String> lacking(Found table, Schema.Mark mark) {
         return mark.parts().stream()
                 .filter(part -> Stream.of(part.split(" or "))

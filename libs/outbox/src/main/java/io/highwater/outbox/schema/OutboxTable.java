@@ -10,11 +10,11 @@ import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table of the outbox, and what the relay needs of it.
+/// Checks and sets up the outbox table, including the publication and the privileges that the relay needs.
 public final class OutboxTable {
     static final String NAME = "outbox_event";
 
-    /// The outbox, its daily partitions and its publication.
+    /// The schema of the outbox table, its daily partitions and its publication.
     public static final Schema SCHEMA = new Schema(
             "outbox",
             NAME,
@@ -38,7 +38,7 @@ public final class OutboxTable {
         FROM pg_roles WHERE rolname = :role\
         """;
 
-    /// Even a needless grant on the schema makes the relay heal the other outboxes in it.
+    /// Grants schema usage only if missing: a redundant grant makes the relay backfill its other outboxes.
     private static final String GRANTS = """
         SELECT concat(
             CASE WHEN NOT has_schema_privilege(:role::name, :schema::text, 'USAGE')
@@ -57,7 +57,7 @@ public final class OutboxTable {
         this(database, Tables.DEFAULT, "");
     }
 
-    /// @param publication its name; empty to have one chosen
+    /// @param publication the publication name; empty to choose one automatically
     public OutboxTable(DataSource database, Tables tables, String publication) {
         this.statements = new JdbcTemplate(database);
         this.jdbc = JdbcClient.create(statements);
@@ -67,7 +67,7 @@ public final class OutboxTable {
         this.publication = new Publication(database, tables, publication);
     }
 
-    /// @throws SetupException when the table of this name is another one, or this user may not read it
+    /// @throws SetupException if an unrelated table has the outbox's name, or this user may not read the outbox
     public void requireOwn() {
         catalog.requireOwn(SCHEMA);
         var schema = catalog.schemaOf(NAME);
@@ -86,7 +86,7 @@ public final class OutboxTable {
         }
     }
 
-    /// Publishes the table again if no publication has it. A failure is logged.
+    /// Recreates the publication if the table is not published. A failure is logged.
     public void restorePublication() {
         if (publication.exists()) {
             return;
@@ -98,31 +98,31 @@ public final class OutboxTable {
                     LOG.warn("The outbox was not published, and is now. The relay sends the rows that it missed.");
                 }
             });
-        } catch (DataAccessException e) { // not the owner
+        } catch (DataAccessException e) { // This user does not own the table.
             LOG.warn("No relay can read the outbox until its owner runs: {}", publication.statement());
         }
     }
 
-    /// Before a script that creates the publication `outbox`: drops the one that a dropped outbox has left behind.
+    /// Drops a publication `outbox` left over from a dropped table, before a script creates it again.
     ///
-    /// @throws SetupException when it is in use
+    /// @throws SetupException if the publication is in use
     public void freeUsualPublication() {
         publication.freeUsualName();
     }
 
-    /// Lets the relay's role read the outbox. Failing that, it logs what to do: messages are stored all the same.
+    /// Grants the relay's role read access. A failure only logs the remedy, because messages can still be stored.
     public void grantTo(String role) {
         if (mayRead(role).equals(Optional.of(false))) {
             try {
                 transactions.run(() -> statements.execute(grantsFor(role)));
-            } catch (DataAccessException e) { // not the owner
+            } catch (DataAccessException e) { // This user does not own the table.
                 LOG.atDebug().setCause(e).log("could not grant the relay's privileges");
             }
         }
         checkAccessOf(role);
     }
 
-    /// Logs what to do if the relay's role cannot read the outbox.
+    /// Logs the remedy if the relay's role cannot read the outbox.
     public void checkAccessOf(String role) {
         var mayRead = mayRead(role);
         if (mayRead.isEmpty()) {
@@ -135,7 +135,7 @@ public final class OutboxTable {
         }
     }
 
-    /// Empty when there is no such role.
+    /// Returns whether the role may read the outbox, or empty if the role does not exist.
     private Optional<Boolean> mayRead(String role) {
         return jdbc.sql(tables.in(MAY_READ))
                 .param("schema", catalog.schemaOf(NAME))

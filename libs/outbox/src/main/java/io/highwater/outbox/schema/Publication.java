@@ -7,12 +7,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The publication through which the relay reads an outbox. Its name is unique in the database, not in the schema, and
-/// it stays behind, empty, when its table is dropped.
+/// The publication through which the relay reads an outbox. Its name is unique per database, not per schema, and it
+/// remains, empty, when its table is dropped.
 final class Publication {
     private static final Logger LOG = LoggerFactory.getLogger(Publication.class);
 
-    /// What the relay reads unless it is told otherwise.
+    /// The publication that the relay reads by default.
     private static final String USUAL = "outbox";
 
     private static final String EXISTS = """
@@ -20,7 +20,7 @@ final class Publication {
             WHERE schemaname = :schema AND tablename = :table AND (:name = '' OR pubname = :name::name))\
         """;
 
-    /// `pg_depend` has both the tables and the schemas of a publication.
+    /// Classifies an existing publication. `pg_depend` lists both its tables and its schemas.
     private static final String STATE = """
         SELECT CASE WHEN pg_has_role(pubowner, 'USAGE') AND pubinsert AND pubviaroot
             AND NOT (pubupdate OR pubdelete OR puballtables)
@@ -40,7 +40,7 @@ final class Publication {
         TAKEN
     }
 
-    /// @param configured its name; empty to have one chosen
+    /// @param configured the publication name; empty to choose one automatically
     Publication(DataSource database, Tables tables, String configured) {
         this.statements = new JdbcTemplate(database);
         this.jdbc = JdbcClient.create(statements);
@@ -52,7 +52,7 @@ final class Publication {
         return hasTheOutbox(configured);
     }
 
-    /// To be called in one of the [SetupTransactions].
+    /// Publishes the outbox table. Must be called within [SetupTransactions].
     void create() {
         var name = name();
         if (!hasTheOutbox(name)) {
@@ -82,7 +82,7 @@ final class Publication {
         }
     }
 
-    /// What [#create] runs.
+    /// Returns the SQL statement that [#create] runs.
     String statement() {
         var name = name();
         var state = stateOf(name);

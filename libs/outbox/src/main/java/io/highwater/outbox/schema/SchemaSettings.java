@@ -3,20 +3,20 @@ package io.highwater.outbox.schema;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// What the libraries do about their tables at the start.
+/// Settings of the libraries' table setup at startup.
 ///
-/// @param mode Whether the libraries create their tables, only check that they exist, or leave the database alone.
+/// @param mode Whether the libraries create their tables, only check that they exist, or do not access the database.
 @ConfigurationProperties("highwater.schema")
 public record SchemaSettings(@DefaultValue("migrate") Mode mode) {
-    /// Who creates the tables.
+    /// The way in which the tables are set up.
     public enum Mode {
-        /// The libraries apply the scripts that the database lacks.
+        /// The libraries apply the missing scripts.
         MIGRATE,
 
-        /// The application or its operator has applied them. A missing table ends the start.
+        /// The application or its operator applies the scripts. A missing table fails startup.
         VALIDATE,
 
-        /// The database is not used at the start.
+        /// The database is not accessed at startup.
         NONE
     }
 }

@@ -20,14 +20,14 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Brings the tables of the libraries up to date. Each library is migrated in one transaction, and instances that start
-/// together take turns. A database that is up to date is only read, so its user needs no privilege to create tables.
+/// Migrates the libraries' tables. Each library is migrated in one transaction, and an advisory lock serializes
+/// instances that start together. An up-to-date database is only read, so its user needs no privilege to create tables.
 ///
-/// A bean that uses these tables while the application starts takes this one as an argument.
+/// A bean that uses these tables during startup must depend on this bean.
 public final class Schemas {
     private static final Logger LOG = LoggerFactory.getLogger(Schemas.class);
 
-    /// A lock timeout, and a deadlock, as with an instance that creates a partition.
+    /// The SQLSTATEs of a lock timeout and of a deadlock, such as with an instance that creates a partition.
     private static final Set<String> LOCKED = Set.of("55P03", "40P01");
 
     private static final RetryPolicy WHILE_LOCKED =
@@ -44,7 +44,7 @@ public final class Schemas {
         this(database, Tables.DEFAULT, "");
     }
 
-    /// @param publication the name for that of a new outbox; empty to have one chosen
+    /// @param publication the publication name for a new outbox; empty to choose one automatically
     public Schemas(DataSource database, Tables tables, String publication) {
         this.statements = new JdbcTemplate(database);
         this.jdbc = JdbcClient.create(statements);
@@ -54,17 +54,17 @@ public final class Schemas {
         this.publication = new Publication(database, tables, publication);
     }
 
-    /// How many of its scripts were applied.
+    /// Returns the number of the schema's scripts that were applied.
     ///
-    /// @throws SetupException when the database is no PostgreSQL, or another table has one of the schema's names
+    /// @throws SetupException if the database is not PostgreSQL, or an unrelated table has a name of the schema
     public int versionOf(Schema schema) {
         requirePostgres();
         return catalog.versionOf(schema);
     }
 
-    /// Applies the scripts that the database lacks. A database that is ahead, during a rolling upgrade, is left alone.
+    /// Applies the missing scripts. A database with a newer schema, as during a rolling upgrade, is left unchanged.
     ///
-    /// @throws SetupException as [#versionOf] does, or when the database refuses a required script
+    /// @throws SetupException as [#versionOf] does, or if a required script fails
     public void migrate(Schema schema) {
         var version = versionOf(schema);
         if (version >= schema.scripts().size()) {
@@ -77,9 +77,9 @@ public final class Schemas {
         }
     }
 
-    /// Logs the later scripts that were not applied.
+    /// Checks that the schema's tables exist, and logs any later scripts that were not applied.
     ///
-    /// @throws SetupException as [#versionOf] does, or when the database lacks the schema's tables
+    /// @throws SetupException as [#versionOf] does, or if the schema's tables are missing
     public void validate(Schema schema) {
         var version = versionOf(schema);
         var missing = missingScripts(schema);
@@ -102,7 +102,7 @@ public final class Schemas {
         }
     }
 
-    /// Other instances use the tables. While a script waits for a long reader, such as a backup, they wait behind it.
+    /// Migrates with a lock timeout: a script waiting for a long reader, like a backup, blocks other instances.
     private void upgrade(Schema schema, int version) {
         try {
             new RetryTemplate(WHILE_LOCKED)
@@ -149,7 +149,7 @@ public final class Schemas {
             if (schema.equals(OutboxTable.SCHEMA) && version == 1) {
                 publication.create();
             }
-            if (version <= schema.required()) { // The marks tell of the others.
+            if (version <= schema.required()) { // Optional scripts are detected by their marks.
                 record(schema, version);
             }
         } catch (IOException e) {
@@ -166,9 +166,9 @@ public final class Schemas {
         LOG.atInfo().addKeyValue("script", script).log("migrated the tables of the {} with {}", schema.name(), script);
     }
 
-    /// Partitions and functions are created in the first schema of the search path.
+    /// Creates the schema if needed and makes it the search path, where partitions and functions are created.
     private void enter(String name) {
-        // IF NOT EXISTS would need the privilege even if it does exist.
+        // IF NOT EXISTS would need the CREATE privilege even if the schema exists.
         if (jdbc.sql("SELECT 1 FROM pg_namespace WHERE nspname = ?")
                 .param(name)
                 .query()
@@ -179,7 +179,7 @@ public final class Schemas {
         statements.execute("SET LOCAL search_path = " + Tables.quoted(name));
     }
 
-    /// Functions and publications outlive their tables, and released scripts cannot be changed. See [Publication].
+    /// Patches a released script, because functions and publications outlive their tables. See [Publication].
     private static String repeatable(String script) {
         return script.replace("CREATE FUNCTION saga_log_", "CREATE OR REPLACE FUNCTION saga_log_")
                 .replaceAll("CREATE PUBLICATION outbox FOR TABLE outbox_event .*", "");

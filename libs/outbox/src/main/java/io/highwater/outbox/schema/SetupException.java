@@ -1,6 +1,6 @@
 package io.highwater.outbox.schema;
 
-/// A start that cannot succeed until somebody changes the set-up. Its message is one sentence that says what to do,
+/// Thrown when startup cannot succeed until the setup is changed. The message is one sentence that names the remedy,
 /// and Spring Boot prints it without a stack trace.
 public final class SetupException extends RuntimeException {
     public SetupException(String message) {

@@ -6,9 +6,9 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Transactions that change the set-up. Those of all instances and services of a database take turns.
+/// Runs setup transactions, serialized by an advisory lock across all instances and services of a database.
 final class SetupTransactions {
-    /// A lock id of our own ("hwschema" in ASCII).
+    /// The advisory lock key ("hwschema" in ASCII).
     private static final long LOCK = 0x6877736368656d61L;
 
     private final JdbcTemplate statements;
@@ -21,9 +21,9 @@ final class SetupTransactions {
 
     void run(Runnable change) {
         transactions.executeWithoutResult(transaction -> {
-            // Whatever the pool's default: the statement after the lock must see what its last holder did.
+            // Overrides the pool's default: statements after the lock must see the previous holder's changes.
             statements.execute("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
-            // An instance that vanishes here must not keep the others from starting.
+            // An instance that becomes unreachable while it holds the lock must not block the others' startup.
             statements.execute("SET LOCAL idle_in_transaction_session_timeout = '1min'");
             statements.execute("SELECT pg_advisory_xact_lock(%s)".formatted(LOCK));
             change.run();

@@ -4,23 +4,24 @@ import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Where the tables of the libraries are. A change does not move existing ones.
+/// The schema and names of the libraries' tables. A change does not move or rename existing tables.
 ///
-/// @param name        Schema of the tables. By default, they are looked for in the connection's search path.
-/// @param tablePrefix Comes before the name of each table that is not named in highwater.schema.tables.
+/// @param name Schema of the tables. By default, they are resolved through the connection's search path.
+/// @param tablePrefix Prefix for the name of each table that is not named in highwater.schema.tables.
 @ConfigurationProperties("highwater.schema")
 public record TableSettings(
         @DefaultValue("") String name,
         @DefaultValue("") String tablePrefix,
         @DefaultValue Names tables) {
 
-    /// Other names for single tables.
+    /// Custom names for individual tables.
     ///
-    /// @param outbox    Name of the table outbox_event. With _scheduled, also of outbox_scheduled_message.
-    /// @param inbox     Name of the table inbox_message. With _position, also of inbox_position.
-    /// @param sagas     Name of the table saga_instance. With _input, _route and _element, also of saga_input,
-    ///                  saga_route and saga_element.
-    /// @param sagaLog   Name of the table saga_log.
+    /// @param outbox Name of the table outbox_event. With the suffix _scheduled, it also names
+    ///     outbox_scheduled_message.
+    /// @param inbox Name of the table inbox_message. With the suffix _position, it also names inbox_position.
+    /// @param sagas Name of the table saga_instance. With the suffixes _input, _route and _element, it also names
+    ///     saga_input, saga_route and saga_element.
+    /// @param sagaLog Name of the table saga_log.
     /// @param sagaSteps Name of the table saga_step.
     public record Names(
             @DefaultValue("") String outbox,
@@ -29,7 +30,7 @@ public record TableSettings(
             @DefaultValue("") String sagaLog,
             @DefaultValue("") String sagaSteps) {}
 
-    /// @throws SetupException when a name is not usable
+    /// @throws SetupException if a name is invalid
     public Tables resolve() {
         return new Tables(
                 name,
@@ -57,7 +58,7 @@ public record TableSettings(
                         beside(tables.sagas(), "_element")));
     }
 
-    /// Applications that keep a table apart by its name must not share the tables that belong to it.
+    /// Derives a dependent table's name, so that applications with separate main tables do not share it either.
     private static String beside(String name, String suffix) {
         return name.isEmpty()
                 ? ""

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// The names of the libraries' tables in this application. Statements and scripts are written with the default names,
-/// so they also run by hand, and pass through [#in].
+/// The names of the libraries' tables in this application. Statements and scripts use the default names, so that they
+/// can also be run by hand, and [#in] rewrites them.
 ///
 /// Thread-safety: immutable.
 public final class Tables {
@@ -27,26 +27,26 @@ public final class Tables {
             "saga_step",
             "highwater_schema_history");
 
-    /// A table, or with a suffix one of its indexes, partitions or functions.
+    /// Matches a default table name, with an optional suffix for one of its indexes, partitions or functions.
     private static final Pattern MENTION =
             Pattern.compile("\\b(%s)(_\\w*)?\\b".formatted(String.join("|", DEFAULT_NAMES)));
 
-    /// With the longest suffix, this is PostgreSQL's limit.
+    /// Leaves space for the longest suffix within PostgreSQL's identifier limit.
     static final int MAX_NAME_CHARS = 44;
 
     private static final Pattern TABLE = Pattern.compile("[a-z_][a-z0-9_]{0,%s}".formatted(MAX_NAME_CHARS - 1));
 
-    /// Nothing that has a meaning inside of the scripts' quotes.
+    /// Allows no character that is special inside the scripts' quoted strings.
     private static final Pattern SCHEMA = Pattern.compile("[\\w -]{0,63}");
 
-    /// The default names, in the connection's search path.
+    /// The default names, resolved through the connection's search path.
     public static final Tables DEFAULT = new Tables("", "", Map.of());
 
     private final String schema;
     private final Map<String, String> names = new HashMap<>();
     private final boolean isDefault;
 
-    /// @param chosen by default name; an empty one is no choice
+    /// @param chosen the custom names, keyed by default name; an empty value is ignored
     Tables(String schema, String prefix, Map<String, String> chosen) {
         if (!SCHEMA.matcher(schema).matches()) {
             throw new SetupException(
@@ -67,17 +67,17 @@ public final class Tables {
         this.isDefault = schema.isEmpty() && DEFAULT_NAMES.stream().allMatch(table -> table.equals(names.get(table)));
     }
 
-    /// Empty for the connection's search path.
+    /// Returns the schema name, or an empty string for the connection's search path.
     public String schema() {
         return schema;
     }
 
-    /// The name in the catalog of a table, or of what is named after it.
+    /// Returns the actual name of a table, or of an index, partition or function that is named after it.
     public String nameOf(String defaultName) {
         return MENTION.matcher(defaultName).replaceAll(this::renamed);
     }
 
-    /// `sql` with this application's names. Tables get their schema; what is named after them does not.
+    /// Rewrites `sql` with this application's names. Only table names are qualified with the schema.
     public String in(String sql) {
         return isDefault
                 ? sql
@@ -93,7 +93,7 @@ public final class Tables {
         return schema.isEmpty() ? quoted(name) : quoted(schema) + "." + quoted(name);
     }
 
-    /// Any name as an identifier of SQL.
+    /// Quotes a name as an SQL identifier.
     public static String quoted(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
     }

@@ -1,4 +1,4 @@
-/// The tables of the libraries, with a history of their own beside the application's Flyway or Liquibase.
+/// Creates and migrates the libraries' tables, with a history separate from the application's Flyway or Liquibase.
 @NullMarked
 package io.highwater.outbox.schema;
 

@@ -13,8 +13,8 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Commits statements that run outside of a transaction, also if the pool has auto-commit off. It begins no
-/// transaction, so the work may begin one with any manager, or be called in one.
+/// Commits statements that run outside a transaction, even if the pool has auto-commit off. It begins no transaction,
+/// so the callback may begin one with any transaction manager, or run inside one.
 ///
 /// Thread-safety: any thread.
 public final class AutoCommit implements TransactionOperations {
@@ -35,7 +35,7 @@ public final class AutoCommit implements TransactionOperations {
                     || jdbc.execute(Connection::getAutoCommit)) {
                 return work.doInTransaction(scope);
             }
-            // While the callback has the connection, Spring keeps it for this thread, also across a transaction.
+            // During this callback, Spring keeps the connection bound to the thread, even across a transaction.
             return jdbc.execute((ConnectionCallback<T>) connection -> {
                 connection.setAutoCommit(true);
                 try {

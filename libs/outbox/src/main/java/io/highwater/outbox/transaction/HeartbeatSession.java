@@ -10,20 +10,20 @@ import org.postgresql.core.TransactionState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The timeout and the heartbeats of one connection of the driver. See [TransactionHeartbeat].
+/// The idle timeout and the heartbeats of one physical connection. See [TransactionHeartbeat].
 ///
-/// Thread-safety: the connection's borrower begins and ends transactions; the rest is for any thread.
+/// Thread-safety: the connection's borrower begins and ends transactions; any thread may call the other methods.
 final class HeartbeatSession {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatSession.class);
 
-    /// A limit of up to an hour is meant for handlers that hang, and heartbeats would defeat it. A pooler such as
-    /// PgBouncer gives the driver a process id of its own, and other clients this session.
+    /// Reads the existing timeout and the backend pid. A timeout of up to an hour is meant for hanging handlers,
+    /// and heartbeats would defeat it. Another pid reveals a pooler like PgBouncer, which shares sessions.
     private static final String INSPECT = """
         SELECT setting::int BETWEEN 1 AND 3600000 AS has_limit, pg_backend_pid() AS pid
         FROM pg_settings WHERE name = 'idle_in_transaction_session_timeout'\
         """;
 
-    /// How the timeout is set.
+    /// The scope in which the timeout is set.
     private enum Scope {
         UNKNOWN,
         NONE,
@@ -36,7 +36,7 @@ final class HeartbeatSession {
     private final boolean allTransactions;
     private final AtomicBoolean beating = new AtomicBoolean();
 
-    /// Can be two: JPA may return the connection to the pool before the end is told.
+    /// The number of open transactions. It can be 2, as JPA may release the connection before completion.
     private final AtomicInteger transactions = new AtomicInteger();
 
     private volatile Scope scope = Scope.UNKNOWN;
@@ -63,7 +63,7 @@ final class HeartbeatSession {
         transactions.decrementAndGet();
     }
 
-    /// With the timeout on the session, this also serves transactions that Spring does not know of.
+    /// Sends a heartbeat if due. With a session timeout, this also covers transactions not managed by Spring.
     void beatIfOlderThan(Duration age, Executor executor) {
         boolean isLimited = scope == Scope.SESSION || (scope == Scope.LOCAL && transactions.get() > 0);
         if (isLimited && System.nanoTime() - beganNs >= age.toNanos() && beating.compareAndSet(false, true)) {
@@ -75,7 +75,7 @@ final class HeartbeatSession {
         return connection.getQueryExecutor().isClosed();
     }
 
-    /// The driver begins with the first statement. Before that, one of our own leaves no trace in the transaction.
+    /// Chooses the scope before the transaction's first statement, so its own commit does not affect it.
     private Scope setUp() throws SQLException {
         var chosen = chooseScope();
         if (chosen == Scope.SESSION) {
@@ -85,7 +85,7 @@ final class HeartbeatSession {
         return chosen;
     }
 
-    /// A query would take the transaction's snapshot.
+    /// Uses `SHOW`, because a query would take the transaction's snapshot.
     private Scope chooseScopeInTransaction() throws SQLException {
         try (var statement = connection.createStatement();
                 var row = statement.executeQuery("SHOW idle_in_transaction_session_timeout")) {
@@ -109,12 +109,12 @@ final class HeartbeatSession {
         }
     }
 
-    /// `isValid` sends an empty query, which begins no transaction and takes no snapshot. The driver's lock puts it
-    /// between the borrower's statements.
+    /// Sends a heartbeat with `isValid`, whose empty query begins no transaction and takes no snapshot. The
+    /// driver's lock serializes it with the borrower's statements.
     private void beat() {
         try {
             if (isInTransaction() && !connection.isValid(0)) {
-                connection.abort(Runnable::run); // After an error that only we have seen, no commit may seem to work.
+                connection.abort(Runnable::run); // The borrower missed this error, so its commit must fail.
             }
         } catch (SQLException e) {
             LOG.atDebug().setCause(e).log("could not close a broken connection");

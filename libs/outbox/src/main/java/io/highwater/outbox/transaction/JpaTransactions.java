@@ -9,12 +9,12 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
-/// Hibernate's own listeners for the time after a commit run before Spring learns of that commit. Only for applications
-/// with JPA.
+/// Detects JPA transactions that have ended. Hibernate's post-commit listeners run before Spring is notified of the
+/// commit. Used only if JPA is on the class path.
 final class JpaTransactions {
     private final DataSource database;
 
-    /// A factory finds its data source through two reflective proxies, which is slow for every appended message.
+    /// A cache: a factory resolves its data source through two reflective proxies, too slow for each message.
     private final Map<EntityManagerFactoryInfo, Boolean> usesDatabase = new ConcurrentReferenceHashMap<>();
 
     JpaTransactions(DataSource database) {

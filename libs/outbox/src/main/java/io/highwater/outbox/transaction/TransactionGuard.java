@@ -16,7 +16,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
-/// Refuses a write that would not share the fate of the caller's transaction. It takes no round trip.
+/// Rejects a write that would not commit or roll back with the caller's transaction. It needs no round trip.
 ///
 /// Thread-safety: any thread.
 public final class TransactionGuard {
@@ -31,14 +31,14 @@ public final class TransactionGuard {
 
     public TransactionGuard(DataSource database, TransactionWatch watch) {
         var manager = new DataSourceTransactionManager(database);
-        this.database = Objects.requireNonNull(manager.getDataSource()); // without a transaction-aware proxy
+        this.database = Objects.requireNonNull(manager.getDataSource()); // Unwraps a transaction-aware proxy.
         this.watch = watch;
         this.jpa = HAS_JPA ? new JpaTransactions(this.database) : null;
         this.joining = new TransactionTemplate(
                 manager, new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_MANDATORY));
     }
 
-    /// @param write begins the exception's sentence: `BookLent.v1 was appended to the outbox`
+    /// @param write the start of the exception message, such as `BookLent.v1 was appended to the outbox`
     /// @throws IllegalStateException unless this thread has a transaction of the data source that has not ended
     public void require(String write) {
         requireAny(write);
@@ -52,7 +52,7 @@ public final class TransactionGuard {
         }
     }
 
-    /// The part of [#require] that needs no data source.
+    /// Performs the checks of [#require] that need no data source.
     public static void requireAny(String write) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
             throw new IllegalStateException(write + " outside of a transaction");
@@ -62,7 +62,7 @@ public final class TransactionGuard {
         }
     }
 
-    /// Whether the current transaction, or one around it, is of the data source.
+    /// Returns whether the current transaction, or an enclosing one, belongs to the data source.
     public boolean isOwnTransaction() {
         return watch.usesJta() || connection().filter(this::isTransactional).isPresent();
     }
@@ -77,8 +77,8 @@ public final class TransactionGuard {
         return Optional.ofNullable((ConnectionHolder) TransactionSynchronizationManager.getResource(database));
     }
 
-    /// In a transaction of another data source, a query binds a connection too, as a synchronized one. That of a JPA
-    /// transaction is not synchronized, and that of a JDBC transaction can be joined.
+    /// Excludes a connection that a query bound within another data source's transaction, which is synchronized.
+    /// The connection of a JPA transaction is not synchronized, and that of a JDBC transaction can be joined.
     private boolean isTransactional(ConnectionHolder connection) {
         return watch.stateOf(connection) != TransactionWatch.State.UNKNOWN
                 || !connection.isSynchronizedWithTransaction()
@@ -98,7 +98,7 @@ public final class TransactionGuard {
                 + " in a transaction that has ended: use the phase BEFORE_COMMIT, or the propagation REQUIRES_NEW");
     }
 
-    /// Finds out afterwards what the watch could not tell before.
+    /// Logs an error for a write after the commit, in transactions that [TransactionWatch] does not track.
     private static final class LateWrite implements TransactionSynchronization {
         private final String write;
         private boolean inTime;

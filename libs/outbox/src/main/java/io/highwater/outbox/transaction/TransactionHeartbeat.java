@@ -21,9 +21,9 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Has PostgreSQL end the transactions of an instance that is frozen or cut off, so that other instances get its locks.
-/// `idle_in_transaction_session_timeout` alone would also end those of a handler that waits for a slow server. So each
-/// transaction that lasts gets heartbeats.
+/// Makes PostgreSQL terminate the transactions of a frozen or unreachable instance, which releases their locks.
+/// `idle_in_transaction_session_timeout` alone would also terminate those of a handler that waits for a slow server, so
+/// long-running transactions send heartbeats.
 ///
 /// Thread-safety: any thread.
 public final class TransactionHeartbeat implements AutoCloseable {
@@ -33,7 +33,7 @@ public final class TransactionHeartbeat implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionHeartbeat.class);
     private static final int BEATS_PER_TIMEOUT = 5;
 
-    /// Virtual threads would have to wait for handlers that compute.
+    /// Creates platform threads, because CPU-bound handlers could starve virtual threads.
     private static final ThreadFactory THREADS =
             Thread.ofPlatform().daemon().name("highwater-heartbeat-", 0).factory();
 
@@ -44,15 +44,15 @@ public final class TransactionHeartbeat implements AutoCloseable {
     private final Map<BaseConnection, HeartbeatSession> sessions = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(THREADS);
 
-    /// A heartbeat waits for the statement that runs in its session, and must not hold up the others.
+    /// Runs heartbeats in parallel, because each blocks while a statement runs in its session.
     private final ExecutorService beats = Executors.newCachedThreadPool(THREADS);
 
-    /// @param timeout         the silence that ends a transaction; 0 does nothing
-    /// @param allTransactions false for only those called [#LIBRARY_TRANSACTION], at one round trip each
-    @SuppressWarnings("FutureReturnValueIgnored") // It runs until the timer is shut down.
+    /// @param timeout the idle time after which a transaction is terminated; 0 disables it
+    /// @param allTransactions false to cover only transactions named [#LIBRARY_TRANSACTION], at one round trip each
+    @SuppressWarnings("FutureReturnValueIgnored") // The task runs until the timer is shut down.
     public TransactionHeartbeat(
             DataSource database, TransactionWatch watch, Duration timeout, boolean allTransactions) {
-        // without a transaction-aware proxy
+        // Unwraps a transaction-aware proxy.
         this.database = Objects.requireNonNull(new DataSourceTransactionManager(database).getDataSource());
         this.timeout = timeout;
         this.interval = timeout.dividedBy(BEATS_PER_TIMEOUT);
@@ -71,12 +71,12 @@ public final class TransactionHeartbeat implements AutoCloseable {
             if (isCovered(transaction, holder) && holder.getConnection().isWrapperFor(BaseConnection.class)) {
                 limit(holder.getConnection().unwrap(BaseConnection.class));
             }
-        } catch (SQLException | RuntimeException e) { // Spring would not clean up. The next statement fails too.
+        } catch (SQLException | RuntimeException e) { // A throw would skip Spring's clean-up; later SQL fails anyway.
             LOG.warn("could not limit the silence in a transaction: {}", e.getMessage());
         }
     }
 
-    /// A lazy connection must stay so: the application may still choose its database.
+    /// Excludes the application's lazy connections, which must stay lazy until their database is chosen.
     private boolean isCovered(TransactionExecution transaction, ConnectionHolder holder) {
         return transaction.getTransactionName().equals(LIBRARY_TRANSACTION)
                 || (allTransactions && !(holder.getConnection() instanceof ConnectionProxy));

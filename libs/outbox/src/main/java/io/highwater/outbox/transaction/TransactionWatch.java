@@ -17,12 +17,12 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Listens to the application's transaction managers. While the callbacks after a commit run, Spring still calls the
-/// transaction active and hands out its connection. Only a callback that was there from the beginning knows better.
+/// Tracks whether the transactions of the application's transaction managers have ended. During after-commit callbacks,
+/// Spring still reports the transaction as active. A synchronization registered at the start detects the commit.
 ///
 /// Thread-safety: any thread.
 public final class TransactionWatch implements BeanPostProcessor {
-    /// Each transaction has a holder of its own.
+    /// The state of each transaction, keyed by its connection holder, which no other transaction shares.
     private final Map<ConnectionHolder, State> states = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final List<BiConsumer<TransactionExecution, ConnectionHolder>> observers = new CopyOnWriteArrayList<>();
@@ -31,7 +31,7 @@ public final class TransactionWatch implements BeanPostProcessor {
     enum State {
         OPEN,
         ENDED,
-        /// Not bound by a manager that is a bean.
+        /// The connection was not bound by a transaction manager bean.
         UNKNOWN
     }
 
@@ -40,7 +40,7 @@ public final class TransactionWatch implements BeanPostProcessor {
         if (bean instanceof JtaTransactionManager) {
             usesJta = true;
         } else if (bean instanceof AbstractPlatformTransactionManager manager) {
-            // A copy, because the application may have set a list that cannot be changed.
+            // Copies the list, because the application may have set an unmodifiable one.
             var listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
             listeners.addFirst(new Beginning());
             manager.setTransactionExecutionListeners(listeners);
@@ -48,7 +48,7 @@ public final class TransactionWatch implements BeanPostProcessor {
         return bean;
     }
 
-    /// @param observer gets each new transaction with its connection, in its thread; must not throw
+    /// @param observer receives each new transaction and its connection, on its thread; must not throw
     void onBegin(BiConsumer<TransactionExecution, ConnectionHolder> observer) {
         observers.add(observer);
     }
@@ -57,7 +57,7 @@ public final class TransactionWatch implements BeanPostProcessor {
         return states.getOrDefault(connection, State.UNKNOWN);
     }
 
-    /// Then data sources join transactions by themselves, and Spring does not know which have.
+    /// Returns whether JTA is used. Data sources then enlist themselves, and Spring cannot report which ones have.
     boolean usesJta() {
         return usesJta;
     }
@@ -70,7 +70,7 @@ public final class TransactionWatch implements BeanPostProcessor {
                 .toList();
     }
 
-    /// A transaction's connection is the one that its beginning binds to the thread.
+    /// Identifies a transaction's connection as the one that is bound to the thread while the transaction begins.
     private final class Beginning implements TransactionExecutionListener {
         @Override
         public void beforeBegin(TransactionExecution transaction) {

@@ -1,4 +1,4 @@
-/// Makes sure that a write is committed, whatever transaction managers and pool the application has.
+/// Ensures that a write is committed, with any transaction manager and connection pool.
 @NullMarked
 package io.highwater.outbox.transaction;
 

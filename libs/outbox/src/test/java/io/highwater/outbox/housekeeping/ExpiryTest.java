@@ -29,7 +29,7 @@ class ExpiryTest {
         assertThat(left).isEqualTo(2_500);
     }
 
-    /// Kafka's `retention.ms` has taught people to write -1.
+    /// Users write -1 for unlimited retention, as with Kafka's `retention.ms`.
     @Test
     void aNegativeTimeKeepsThemForEverToo() {
         var expiry = expiry(Duration.ofMillis(-1));

@@ -28,7 +28,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Where and when the table of scheduled messages is made.
+/// Tests where and when the table of scheduled messages is created.
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("full")
 class SchedulingSetupIT {

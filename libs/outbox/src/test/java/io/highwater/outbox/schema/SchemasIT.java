@@ -50,7 +50,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// The start of an application, in databases as people have them.
+/// Tests application startup against realistic existing databases.
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("full")
 class SchemasIT {
@@ -144,7 +144,7 @@ class SchemasIT {
     @ValueSource(strings = {"validate", "migrate"})
     void tablesThatTheOwnerHasMadeNeedNoPrivilegeToCreate(String mode, CapturedOutput log) throws IOException {
         asSuperuser(name, new ClassPathResource(OutboxTable.SCHEMA.scripts().getFirst()).getContentAsString(UTF_8));
-        asSuperuser(name, "DROP TABLE relay_heartbeat"); // No program uses it.
+        asSuperuser(name, "DROP TABLE relay_heartbeat"); // No program uses this table.
         asSuperuser(name, "GRANT SELECT, INSERT ON ALL TABLES IN SCHEMA public TO payments");
 
         with(new DriverManagerDataSource(TestDatabase.jdbcUrl(name), "payments", "payments"))

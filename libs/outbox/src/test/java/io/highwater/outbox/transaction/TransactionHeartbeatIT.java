@@ -20,7 +20,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// An instance with one connection. To PostgreSQL, it is frozen when its heartbeat is closed.
+/// Simulates an instance with one connection. Closing its heartbeat makes it appear frozen to PostgreSQL.
 @Tag("full")
 class TransactionHeartbeatIT {
     private static final String LOCK = "SELECT pg_advisory_xact_lock(1)";

@@ -28,18 +28,18 @@ import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A field of an application's class that is neither transient nor ignored by Jackson's annotations.
+/// A field of an application class that is neither transient nor ignored by Jackson's annotations.
 ///
-/// @param jsonName null when Jackson does not write it
-/// @param getter   a record's accessor, Jackson's, or else the method with the field's name. It may fill the field
-/// @param isRead   whether Jackson fills it, also through a constructor or a builder
+/// @param jsonName the JSON property name; null if Jackson does not write the field
+/// @param getter the record accessor, Jackson's getter, or a method of the field's name. It may set the field lazily
+/// @param isRead whether Jackson sets the field, directly or through a constructor or a builder
 record BeanField(
         Field field,
         AnnotatedType type,
         @Nullable String jsonName,
         @Nullable Method getter,
         boolean isRead) {
-    /// Remembers the fields of each class, and is thread-safe.
+    /// Returns a thread-safe, caching lookup of the fields of a class.
     static Function<Class<?>, List<BeanField>> byClass(JsonMapper json) {
         var fields = new ConcurrentHashMap<Class<?>, List<BeanField>>();
         return type -> fields.computeIfAbsent(type, key -> of(key, json));
@@ -80,13 +80,13 @@ record BeanField(
         return introspector.introspectForDeserialization(type, introspector.introspectClassAnnotations(type));
     }
 
-    /// By its simple name, so from any package.
+    /// Returns whether `element` has an annotation with this simple name, from any package.
     static boolean has(AnnotatedElement element, String annotation) {
         return Stream.of(element.getAnnotations())
                 .anyMatch(each -> each.annotationType().getSimpleName().equals(annotation));
     }
 
-    /// By a `@Nullable` of any package, by Kotlin's `?`, or as an `Optional`.
+    /// Returns whether the field has a `@Nullable` of any package, Kotlin's `?`, or the type `Optional`.
     boolean isNullable() {
         return has(type, "Nullable")
                 || field.getType() == Optional.class
@@ -100,7 +100,7 @@ record BeanField(
                 || member.getName().equalsIgnoreCase("get" + field.getName());
     }
 
-    /// Whether other classes read it as it is. Otherwise it may be the cache of a method.
+    /// Returns whether other classes read the field directly. Otherwise it may only cache a method's result.
     boolean isExposed() {
         return getter != null
                 || (!Modifier.isPrivate(field.getModifiers())
@@ -111,7 +111,7 @@ record BeanField(
                                         || ReflectionUtils.isObjectMethod(it)));
     }
 
-    /// Whether an annotation asks for less than a round trip.
+    /// Returns whether a Jackson annotation declares that the field need not survive a round trip.
     boolean isDeclaredLossy() {
         return Stream.<AnnotatedElement>concat(Stream.of(field), Stream.ofNullable(getter))
                 .anyMatch(member -> member.isAnnotationPresent(JsonSerialize.class)
@@ -120,7 +120,7 @@ record BeanField(
                                 && member.getAnnotation(JsonProperty.class).access() != JsonProperty.Access.AUTO));
     }
 
-    /// Calls no getter.
+    /// Compares the field in both objects without calling a getter.
     boolean isEqualIn(Object one, Object other) {
         return Objects.equals(ReflectionUtils.getField(field, one), ReflectionUtils.getField(field, other));
     }

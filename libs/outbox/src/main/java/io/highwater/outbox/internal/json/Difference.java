@@ -4,12 +4,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.JsonPointer;
 
-/// A value that has not come back from JSON as it was given.
+/// A value that changed in a JSON round trip.
 ///
-/// @param field  in Java's names: `Basket.lines[0].price`
-/// @param at     its place in the JSON; for a field that is not written, that of its owner
-/// @param isLoss false where a program may well do without it: a cache, a declared format, or another class for the
-///               same JSON
+/// @param field the path in Java names, such as `Basket.lines[0].price`
+/// @param at the location in the JSON; for a field that is not written, the location of its owner
+/// @param isLoss false if the change is probably harmless: a cache, a declared format, or another class for equal JSON
 public record Difference(
         String field,
         JsonPointer at,
@@ -20,7 +19,7 @@ public record Difference(
         return new Difference(field, at, given, copy, false);
     }
 
-    /// Without the values, which may be personal data.
+    /// Omits the values, which may be personal data.
     @Override
     public String toString() {
         return kindOf(given).equals(kindOf(copy))

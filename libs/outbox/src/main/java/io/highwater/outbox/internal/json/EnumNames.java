@@ -9,8 +9,8 @@ import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.NopAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Jackson writes a constant by `toString`, and reads the first one that has this text. A constant that would be read
-/// as another goes by its name instead, if that brings it back. So the JSON changes only where it was read wrongly.
+/// Disambiguates enum constants with equal `toString` values, which Jackson would all read as the first one. Such a
+/// constant is written by name if that restores it, so the JSON changes only where it would be read wrongly.
 public final class EnumNames extends NopAnnotationIntrospector {
     private static final Warnings WARNINGS = new Warnings(EnumNames.class);
 
@@ -32,7 +32,7 @@ public final class EnumNames extends NopAnnotationIntrospector {
         });
     }
 
-    /// Finds out by trying, because an enum may have its own way to be written or read.
+    /// Decides by a trial round trip, because an enum may have custom serialization.
     private static boolean needsName(Enum<?> constant, JsonMapper json) {
         try {
             var copy = copyOf(constant, json);

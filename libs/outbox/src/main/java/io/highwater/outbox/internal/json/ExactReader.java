@@ -23,8 +23,8 @@ import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-/// Reads with an application's mapper, and keeps what Jackson by default writes but does not read back: final fields
-/// with a getter, the order of a set, and the offset of a time. A mapper with a time zone still converts times to it.
+/// Reads JSON with an application's mapper, and preserves data that Jackson by default writes but does not read back:
+/// final fields with a getter, set order, and date-time offsets. A mapper with a time zone still converts times to it.
 ///
 /// Thread-safety: any thread.
 public final class ExactReader {
@@ -32,7 +32,7 @@ public final class ExactReader {
     private final JsonMapper withoutFinalFields;
     private final Warnings warnings = new Warnings(ExactReader.class);
 
-    /// Until it has met such a class, one reading is enough.
+    /// Whether a class with final fields was seen. Until then, each value is read only once.
     private volatile boolean hasMetFinalFields;
 
     public ExactReader(JsonMapper json) {
@@ -53,10 +53,10 @@ public final class ExactReader {
                 .build();
     }
 
-    /// Final fields stay as a constructor has computed them, if the JSON says the same.
+    /// Reads a value. Final fields keep the values that a constructor computed, if those match the JSON.
     ///
-    /// @param source calls `readValue`, and may be asked several times
-    /// @throws JacksonException when the JSON does not fit the type
+    /// @param source calls `readValue`, and may be invoked several times
+    /// @throws JacksonException if the JSON does not match the type
     public Object read(Type type, Function<ObjectReader, Object> source) {
         var javaType = withoutFinalFields.constructType(type);
         Supplier<Object> plain = () -> source.apply(withoutFinalFields.readerFor(javaType));
@@ -82,8 +82,8 @@ public final class ExactReader {
         }
     }
 
-    /// A final field could not be read. A bad value is an error. A type that Jackson can never read gets a warning,
-    /// because the application has done without that field.
+    /// Handles the failure to read a final field. An invalid value is an error. A type that Jackson can never read
+    /// only causes a warning, because the application already works without that field.
     private void requireHarmless(JacksonException failure, Object value, JsonNode received) {
         var field = failure.getPath().stream()
                 .map(JacksonException.Reference::getPropertyName)
@@ -100,7 +100,7 @@ public final class ExactReader {
         }
     }
 
-    /// The field, if it is known, and what is wrong: `lines.0.price: Cannot deserialize…`
+    /// Returns the field, if known, and the problem, such as `lines.0.price: Cannot deserialize…`.
     public static String describe(JacksonException e) {
         var field = e.getPath().stream()
                 .map(part -> Objects.requireNonNullElse(part.getPropertyName(), String.valueOf(part.getIndex())))

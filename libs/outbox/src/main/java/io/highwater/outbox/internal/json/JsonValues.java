@@ -14,18 +14,18 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ValueNode;
 
-/// What a JSON document says, whatever the order of its fields and elements and the notation of its numbers.
+/// The content of a JSON document, independent of field order, element order and number notation.
 ///
-/// @param byField by the names that lead to a field, how often it has which value. The elements of an array share
-///                their fields. A null is no value
-/// @param sizes   how many elements the arrays of a field have together
+/// @param byField the number of occurrences of each value, by field path. The elements of an array share their paths,
+///     and nulls are not counted
+/// @param sizes the total number of array elements, by field path
 public record JsonValues(Map<List<String>, Map<Object, Integer>> byField, Map<List<String>, Integer> sizes) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .nodeFactory(new DoublesWhereExact())
             .build();
 
-    /// Keeps every digit. A fraction is a `double`, as is usual in Jackson, only where that holds it.
+    /// Parses JSON without losing digits. A decimal becomes a `double`, Jackson's default, only if that is exact.
     public static JsonNode parse(String json) {
         return JSON.readTree(json);
     }
@@ -40,12 +40,12 @@ public record JsonValues(Map<List<String>, Map<Object, Integer>> byField, Map<Li
         return byField.containsKey(field);
     }
 
-    /// Empty for a field that is absent or null.
+    /// Returns the field's distinct values; empty if it is absent or null.
     public Set<Object> at(List<String> field) {
         return byField.getOrDefault(field, Map.of()).keySet();
     }
 
-    /// Their paths, such as `lines.price`.
+    /// Returns the paths of the matching fields, such as `lines.price`.
     public List<String> fields(Predicate<List<String>> filter) {
         return byField.keySet().stream()
                 .filter(filter)
@@ -53,7 +53,7 @@ public record JsonValues(Map<List<String>, Map<Object, Integer>> byField, Map<Li
                 .toList();
     }
 
-    /// Whether a field has elements, but fewer than in the other.
+    /// Returns whether the field has array elements, but fewer than in `other`.
     public boolean lacksElementsOf(JsonValues other, List<String> field) {
         return sizes.getOrDefault(field, Integer.MAX_VALUE) < other.sizes.getOrDefault(field, 0);
     }
@@ -75,7 +75,7 @@ public record JsonValues(Map<List<String>, Map<Object, Integer>> byField, Map<Li
 
     private static final class DoublesWhereExact extends JsonNodeFactory {
         @Override
-        @SuppressWarnings("BigDecimalEquals") // 19.90 is to keep its scale.
+        @SuppressWarnings("BigDecimalEquals") // The scale matters: 19.90 must not become 19.9.
         public ValueNode numberNode(BigDecimal number) {
             double rounded = number.doubleValue();
             return Double.isFinite(rounded) && BigDecimal.valueOf(rounded).equals(number)

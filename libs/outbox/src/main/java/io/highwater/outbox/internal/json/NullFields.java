@@ -16,13 +16,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Judges the nulls in one payload by the annotations of its classes, as JSpecify does.
+/// Checks the nulls in one payload against the nullness annotations of its classes, by JSpecify's rules.
 final class NullFields {
-    /// The nulls that are ruled out.
+    /// An error message for each null that the annotations forbid.
     final Set<String> problems = new LinkedHashSet<>();
 
-    /// Whether only the JSON can tell if a value is right: a null that nothing declares, or a class that is no record.
-    /// Jackson itself refuses to call a record's constructor without a primitive.
+    /// Whether the JSON must be checked too: for a null of unspecified nullness, or a class that is not a record.
+    /// For a record, Jackson itself rejects a missing primitive.
     boolean needsJson;
 
     boolean hasSet;
@@ -31,14 +31,14 @@ final class NullFields {
     private final boolean recordsOnly;
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    /// @param name begins the path of each field
+    /// @param name the prefix of each field path
     NullFields(Object payload, String name, Function<Class<?>, List<BeanField>> fields, boolean recordsOnly) {
         this.fields = fields;
         this.recordsOnly = recordsOnly;
         visit(payload, null, payload.getClass(), name);
     }
 
-    /// @param type as `owner` declares it, or null where no field does
+    /// @param type the type declared in `owner`; null if no field declares the value
     private void visit(@Nullable Object value, @Nullable AnnotatedType type, Class<?> owner, String path) {
         if (value == null) {
             if (type != null && !has(type, "Nullable")) {

@@ -25,12 +25,12 @@ import tools.jackson.databind.node.StringNode;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 
-/// Jackson makes a null or a zero of an absent field, and one element of two that a set finds equal. This writes the
-/// payload again, and compares that with the JSON that was received.
+/// Detects absent fields, which Jackson reads as null or zero, and duplicates that a set has dropped. It serializes the
+/// payload again, and compares the result with the received JSON.
 ///
 /// Thread-safety: any thread.
 public final class PayloadCheck {
-    /// Is written for a value that must have come from the JSON.
+    /// A marker written in place of a null or zero whose field must be present in the received JSON.
     private static final StringNode UNSET = new StringNode("\0unset");
 
     private static final Set<Object> ZEROS = Set.of(false, '\0', (byte) 0, (short) 0, 0, 0L, 0f, 0d);
@@ -48,7 +48,7 @@ public final class PayloadCheck {
     private final Function<Class<?>, List<BeanField>> fields;
     private final Set<String> propertyNames = ConcurrentHashMap.newKeySet();
 
-    /// @param recordsOnly whether it looks only into records and collections, and not at duplicates
+    /// @param recordsOnly whether to inspect only records and collections, and to ignore dropped duplicates
     public PayloadCheck(JsonMapper json, boolean recordsOnly) {
         this.json = json.rebuild()
                 .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
@@ -62,8 +62,8 @@ public final class PayloadCheck {
                 .build();
     }
 
-    /// Names each field that `received` lacks though it is neither optional nor has a default, and each set that has
-    /// dropped duplicates.
+    /// Reports each field that is absent from `received` although it is not optional and has no default, and each
+    /// set that dropped duplicates.
     public Set<String> problems(Object payload, byte[] received, String name) {
         var nulls = new NullFields(payload, name, fields, recordsOnly);
         var problems = nulls.problems;
@@ -89,14 +89,14 @@ public final class PayloadCheck {
         return problems;
     }
 
-    /// Without the keys of maps, which may be personal data.
+    /// Formats the field path, masking map keys, which may be personal data.
     private String pathOf(String name, List<String> field) {
         return field.stream()
                 .map(part -> propertyNames.contains(part) ? "." + part : ".*")
                 .reduce(name, String::concat);
     }
 
-    /// Writes only what Jackson also reads. What the application's mapper would leave out may be absent.
+    /// Writes only properties that Jackson also reads, and marks their nulls unless the mapper would omit them.
     private final class MarkUnset extends ValueSerializerModifier {
         @Override
         public List<BeanPropertyWriter> changeProperties(

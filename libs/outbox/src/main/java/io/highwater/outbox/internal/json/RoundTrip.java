@@ -26,21 +26,21 @@ import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Compares an object with the copy that was read from its JSON, field by field: many classes have no `equals`, and
-/// none names the field that differs.
+/// Compares an object with its JSON round-trip copy, field by field. Many classes have no `equals`, and `equals` does
+/// not identify the field that differs.
 ///
 /// Thread-safety: any thread.
 public final class RoundTrip {
     private final JsonMapper json;
     private final Function<Class<?>, List<BeanField>> fields;
 
-    /// @param json has written the objects
+    /// @param json the mapper that wrote the objects
     public RoundTrip(JsonMapper json) {
         this.json = json;
         this.fields = BeanField.byClass(json);
     }
 
-    /// The losses come first.
+    /// Returns the differences, with losses first.
     public List<Difference> differences(Object given, Object copy) {
         var comparison = new Comparison(given, copy);
         comparison.values(new Place(given.getClass().getSimpleName(), JsonPointer.empty()), given, copy);
@@ -63,7 +63,7 @@ public final class RoundTrip {
         return ClassUtils.getMethod(value.getClass(), "equals", Object.class).getDeclaringClass() != Object.class;
     }
 
-    /// A text can hide a difference, so it counts only where there is no `equals`, or where that asks the DNS.
+    /// Uses `toString`, which can hide a difference, only if `equals` is not overridden or does a DNS lookup.
     private static boolean isSameScalar(Object given, Object copy) {
         if (given.getClass() != copy.getClass()
                 || given.getClass().isArray()
@@ -89,7 +89,7 @@ public final class RoundTrip {
         }
     }
 
-    /// Lives for one call.
+    /// The state of one comparison.
     private final class Comparison {
         private final List<Difference> found = new ArrayList<>();
         private final Set<Object> visitedCopies = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -182,7 +182,8 @@ public final class RoundTrip {
             }
         }
 
-        /// It may be a cache or a lock, or be written under another name. Its class tells whether it matters.
+        /// Compares an unserialized field, which may be a cache, a lock or written under another name. Its
+        /// class determines whether a difference is a loss.
         private void unwritten(Place place, BeanField field, Object owner, Object ownerCopy) {
             var given = field.valueIn(owner);
             var copy = field.valueIn(ownerCopy);
@@ -199,7 +200,7 @@ public final class RoundTrip {
             }
         }
 
-        /// @param isLoss even if both write the same JSON
+        /// @param isLoss whether the difference is a loss even if both values produce the same JSON
         private void report(Place place, @Nullable Object given, @Nullable Object copy, boolean isLoss) {
             var before = JsonValues.of(givenJson.obtain().at(place.at)).byField();
             var sameJson =

@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 
 /// Logs each warning once. Thread-safe.
 public final class Warnings {
-    /// The keys of maps are part of a warning, so there may be any number of them.
+    /// Bounds the set of logged warnings, which can contain map keys and are therefore unlimited in number.
     private static final int MAX_REMEMBERED = 1_000;
 
     private final Class<?> logger;

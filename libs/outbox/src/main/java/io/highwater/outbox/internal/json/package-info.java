@@ -1,4 +1,4 @@
-/// Reads JSON back as it was given, and finds the values for which that fails.
+/// Reads JSON back without loss, and detects the values that do not survive a round trip.
 @NullMarked
 package io.highwater.outbox.internal.json;
 

@@ -19,9 +19,8 @@ import javax.net.ssl.SSLException;
 import org.springframework.transaction.TransactionTimedOutException;
 import org.springframework.util.ReflectionUtils;
 
-/// Tells from the exception of a serializer or deserializer that its schema registry is at fault, and not the record.
-/// Kafka has one exception for both, and Avro and Protobuf throw an `IOException` for broken bytes, so the causes
-/// decide.
+/// Determines whether a serializer or deserializer failed because of its schema registry rather than the record. It
+/// inspects the causes: Kafka has one exception for both, and Avro and Protobuf throw `IOException` for bad bytes.
 public final class RegistryOutages {
     private static final List<Class<?>> NO_ANSWER = List.of(
             SocketException.class,
@@ -35,25 +34,25 @@ public final class RegistryOutages {
             InterruptedException.class,
             TransactionTimedOutException.class);
 
-    /// Without their subclasses.
+    /// Connection failures that are matched by exact class name, excluding subclasses.
     private static final Set<String> BY_NAME = Set.of(
             "io.vertx.core.http.HttpClosedException",
             "org.apache.hc.core5.http.ConnectionClosedException",
             "org.apache.hc.core5.http.NoHttpResponseException",
             "org.springframework.web.client.ResourceAccessException");
 
-    /// Of the exceptions of Confluent's, Apicurio's, Spring's and Amazon's clients, which an application need not have.
+    /// The HTTP status getters on the exceptions of the optional Confluent, Apicurio, Spring and Amazon clients.
     private static final List<String> STATUS_GETTERS =
             List.of("getStatus", "getResponseStatusCode", "getStatusCode", "statusCode");
 
-    /// A refused login is for an operator to mend. An unknown schema, which is 404, belongs to the record.
-    /// Spring's statuses have their name after the number.
+    /// The HTTP statuses of an outage, including rejected logins, which an operator must fix. An unknown schema
+    /// (404) is a fault of the record. Spring prints the status name after the code.
     private static final Pattern OUTAGE_STATUS = Pattern.compile("(5\\d\\d|401|403|408|429)( .*)?");
 
-    /// Confluent's client up to 7.7 throws it without a cause, both for a refused login and for a refused schema.
+    /// Thrown by Confluent's client up to 7.7 without a cause, for both a rejected login and a rejected schema.
     private static final String CLIENT_ERROR = "org.apache.kafka.common.errors.InvalidConfigurationException";
 
-    /// The end of that exception's message. Confluent's codes begin with the status.
+    /// Matches the end of a `CLIENT_ERROR` message. Confluent's error codes start with the HTTP status.
     private static final Pattern OUTAGE_CODE = Pattern.compile("error code: (401|403|408|429)\\d*$");
 
     private RegistryOutages() {}

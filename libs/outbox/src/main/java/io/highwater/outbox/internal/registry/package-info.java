@@ -1,4 +1,4 @@
-/// The failures of schema registries, which the outbox's serializers and the listeners' deserializers share.
+/// Classifies schema registry failures, for the outbox's serializers and the listeners' deserializers.
 @NullMarked
 package io.highwater.outbox.internal.registry;
 

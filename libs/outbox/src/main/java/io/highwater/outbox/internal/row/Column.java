@@ -5,7 +5,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A text column of the outbox table, and its value in a row.
+/// A text column of the outbox table, with the function that extracts its value from a row.
 public record Column(String name, Function<Row, @Nullable String> value) {
     static final List<Column> USUAL = List.of(
             new Column("topic", row -> row.content().topic()),
@@ -25,7 +25,7 @@ public record Column(String name, Function<Row, @Nullable String> value) {
             new Column("binary_key", row -> row.content().binaryKey()),
             new Column("binary_content_type", row -> row.content().binaryContentType()));
 
-    /// All that a row has besides its id.
+    /// All columns of a [Row] except its id.
     public static final List<Column> ALL =
             Stream.of(USUAL, List.of(HEADERS), BINARY).flatMap(List::stream).toList();
 }

@@ -7,7 +7,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataIntegrityViolationException;
 
-/// The columns that become a record's topic, key and value. `3-outbox-binary.sql` describes their two forms.
+/// The columns that become a record's topic, key and value, in the JSON or binary form of `3-outbox-binary.sql`.
 public record Content(
         @Nullable String topic,
         @Nullable String key,
@@ -15,23 +15,23 @@ public record Content(
         @Nullable String binaryTopic,
         @Nullable String binaryKey,
         @Nullable String binaryContentType) {
-    /// In Base64, this is the longest column that the relay's quarantine keeps whole.
+    /// The longest key whose Base64 form the relay's quarantine stores without truncation.
     private static final int MAX_KEY_BYTES = 768;
 
-    /// The form that every relay can send.
+    /// Creates the JSON form, which every version of the relay can send.
     ///
-    /// @param json has passed [Limits#requirePayload(String, String)]
-    /// @throws DataIntegrityViolationException if the table would refuse it
+    /// @param json a payload that has passed [Limits#requirePayload(String, String)]
+    /// @throws DataIntegrityViolationException if the table would reject the row
     public static Content json(String topic, String key, String json) {
         Limits.requireTopic(topic);
         requireTextKey(key);
         return new Content(topic, key, json, null, null, null);
     }
 
-    /// @param key   null for none
+    /// @param key null for a record without a key
     /// @param value null for a tombstone
-    /// @param type  the message's, for errors
-    /// @throws DataIntegrityViolationException if the table would refuse it
+    /// @param type the message type, for error messages
+    /// @throws DataIntegrityViolationException if the table would reject the row
     public static Content binary(
             String topic, byte @Nullable [] key, byte @Nullable [] value, String contentType, String type) {
         Limits.requireTopic(topic);
@@ -45,9 +45,9 @@ public record Content(
         return new Content(null, textKey, Base64.getEncoder().encodeToString(value), topic, binaryKey, contentType);
     }
 
-    /// The key of a message that was given a text.
+    /// Validates and returns a string key.
     ///
-    /// @throws DataIntegrityViolationException if it is null, empty or too long
+    /// @throws DataIntegrityViolationException if the key is null, empty or too long
     public static String requireTextKey(@Nullable String key) {
         if (key == null || key.isEmpty()) {
             throw new DataIntegrityViolationException(
@@ -57,7 +57,8 @@ public record Content(
         return key;
     }
 
-    /// Null unless `message_key` can hold it. Each key has one form, by which a backfill keeps its rows in order.
+    /// Returns the key as a string if `message_key` can hold it, otherwise null. A key must always be stored in the
+    /// same form, because a backfill orders its rows by it.
     private static @Nullable String asText(byte[] key) {
         var text = new String(key, UTF_8);
         var fits =

@@ -6,19 +6,19 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataIntegrityViolationException;
 
-/// The constraints of the outbox table, checked before the insert. PostgreSQL would name no size, and would quote the
-/// row in its error and its log. A violation is a [DataIntegrityViolationException], as it is from the database.
+/// Checks the outbox table's constraints before the insert, because PostgreSQL would omit the size and quote the row in
+/// its error and its log. A violation throws a [DataIntegrityViolationException], as it would in the database.
 public final class Limits {
     static final int MAX_KEY_CHARS = 256;
 
-    /// With the largest headers, a record stays below the broker's default limit.
+    /// Keeps a record with the largest headers below the broker's default size limit.
     private static final int MAX_PAYLOAD_BYTES = 900_000;
 
     private static final int MAX_UTF8_BYTES_PER_CHAR = 3;
 
     private Limits() {}
 
-    /// @param type the message's, for the error
+    /// @param type the message type, for the error message
     public static void requirePayload(String json, String type) {
         if (json.length() > MAX_PAYLOAD_BYTES / MAX_UTF8_BYTES_PER_CHAR) {
             requirePayload(json.getBytes(UTF_8), type);
@@ -44,7 +44,7 @@ public final class Limits {
         requireAtMost(what, value.length, maxBytes, "bytes");
     }
 
-    /// As [#requireChars], and not empty.
+    /// Requires a non-empty value that passes [#requireChars].
     public static void requireText(String what, String value, int maxChars) {
         if (value.isEmpty()) {
             throw new DataIntegrityViolationException("the %s is empty".formatted(what));

@@ -2,9 +2,9 @@ package io.highwater.outbox.internal.row;
 
 import org.jspecify.annotations.Nullable;
 
-/// A row that the outbox table accepts. See [Limits] for the error.
+/// A row that satisfies the outbox table's constraints. The constructor throws as described in [Limits].
 ///
-/// @param headers the application's and the serializer's, as JSON
+/// @param headers the application's and the serializer's headers, as JSON
 public record Row(
         String id,
         Content content,
@@ -15,7 +15,7 @@ public record Row(
         @Nullable String correlationId,
         @Nullable String causationId,
         @Nullable String headers) {
-    /// The type of a tombstone that was given none. Listeners do not choose a handler by it.
+    /// The default message type of a tombstone. Listeners do not use it to select a handler.
     public static final String TOMBSTONE_TYPE = "io.highwater.tombstone";
 
     public Row {

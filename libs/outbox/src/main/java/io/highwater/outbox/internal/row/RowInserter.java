@@ -18,12 +18,12 @@ import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.SqlParameterValue;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Inserts any number of rows with one statement. The statement names the columns of later scripts only if a row needs
-/// them, so a table without those takes all other rows.
+/// Inserts any number of rows with one statement. Columns that later migrations add are used only if a row needs them,
+/// so an older table still accepts all other rows.
 ///
 /// Thread-safety: any thread.
 public final class RowInserter {
-    /// What is wrong while the table lacks the columns of binary rows.
+    /// The error message for a table that lacks the binary columns.
     public static final String NOT_MIGRATED =
             "The outbox takes only JSON with a text key: start again when no long transaction uses it,"
                     + " or apply the scripts up to io/highwater/outbox/schema/3-outbox-binary.sql as its owner.";
@@ -35,7 +35,7 @@ public final class RowInserter {
         SELECT id::uuid, ?, %1$s FROM unnest(?, %2$s) AS message (id, %1$s)\
         """;
 
-    /// PostgreSQL takes half as long again to unnest arrays of one element.
+    /// A separate statement for one row, because unnesting single-element arrays takes PostgreSQL 50 % longer.
     private static final String INSERT_ONE = "INSERT INTO outbox_event (source, id, %s) VALUES (?, ?::uuid, %s)";
 
     private final JdbcClient jdbc;
@@ -43,7 +43,7 @@ public final class RowInserter {
     private final String source;
     private final Map<Shape, Insert> inserts = new ConcurrentHashMap<>();
 
-    /// For one row of JSON without headers, which saves the look-up.
+    /// The statement for one JSON row without headers, held here to avoid the map lookup.
     private final Insert usual;
 
     private record Shape(boolean isSingle, boolean hasHeaders, boolean isBinary) {
@@ -55,7 +55,7 @@ public final class RowInserter {
         }
     }
 
-    /// @param columns its parameters after the source and the id
+    /// @param columns the statement's parameters after the source and the id
     private record Insert(String sql, List<Column> columns) {}
 
     /// @param source the producer's name in every row
@@ -66,8 +66,8 @@ public final class RowInserter {
         this.usual = insertOf(new Shape(true, false, false));
     }
 
-    /// @throws RecoverableDataAccessException if a row is binary, and the table lacks the columns for it. It has no SQL
-    ///     error as its cause, so that a listener waits and does not blame its message
+    /// @throws RecoverableDataAccessException if a row is binary and the table lacks the binary columns. It has no
+    ///     SQL cause, so that a listener retries instead of treating its message as faulty
     public void insert(List<Row> rows) {
         var isUsual = rows.size() == 1
                 && rows.getFirst().headers() == null
@@ -86,13 +86,13 @@ public final class RowInserter {
         }
     }
 
-    /// Leaves the transaction as a violated constraint does: it can only be rolled back, whole or to a savepoint.
+    /// Aborts the transaction like a constraint violation: it can only be rolled back, fully or to a savepoint.
     public void abortTransaction() {
         try {
             jdbc.sql("DO $$ BEGIN RAISE check_violation USING MESSAGE = 'the outbox has refused a message'; END $$")
                     .update();
         } catch (DataAccessException expected) {
-            // Any error will do, also that of a transaction that had failed before. The caller reports the reason.
+            // Any error suffices, including that of an already aborted transaction. The caller reports the reason.
         }
     }
 
@@ -116,7 +116,7 @@ public final class RowInserter {
         return new Insert(tables.in(sql.formatted(names, placeholders)), List.copyOf(columns));
     }
 
-    /// For a null without a type, Spring would ask the driver for its metadata.
+    /// Binds a single value with its type, because Spring queries the driver's metadata for an untyped null.
     private static Object parameter(List<Row> rows, Function<Row, @Nullable String> value) {
         return rows.size() == 1
                 ? new SqlParameterValue(Types.VARCHAR, value.apply(rows.getFirst()))

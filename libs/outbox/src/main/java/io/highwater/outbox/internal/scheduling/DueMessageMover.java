@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Moves due messages into the outbox. A move is one statement inside the database, so it happens whole or not at all,
-/// and an instance that is killed or frozen holds no lock afterwards.
+/// Moves due messages into the outbox. Each move is a single SQL statement, so it is atomic, and an instance that is
+/// killed or frozen holds no lock afterwards.
 ///
 /// Thread-safety: any thread.
 public final class DueMessageMover {
-    /// Bounds a transaction of large messages. The message that crosses it is the last.
+    /// The size limit of a batch. The message that crosses the limit is the last one included.
     private static final int MAX_BATCH_BYTES = 4 * 1024 * 1024;
 
     private static final String MOVE = """
@@ -34,8 +34,7 @@ public final class DueMessageMover {
         INSERT INTO outbox_event (id, source, %3$s) SELECT id, source, %3$s FROM batch ORDER BY due_at, appended_at\
         """.formatted(MAX_BATCH_BYTES, END, eachColumn("%s"));
 
-    /// Two moves at a time could commit out of order, so the pollers share an advisory lock. Its first key is our own
-    /// ("hwsm" in ASCII).
+    /// The pollers' advisory lock ("hwsm" in ASCII), because concurrent moves could commit out of order.
     private static final String LOCK = "x'6877736d'::int, 'outbox_scheduled_message'::regclass::oid::int";
 
     private static final String IF_LOCK_IS_FREE = "(SELECT pg_try_advisory_xact_lock(" + LOCK + ")) AND ";
@@ -44,11 +43,11 @@ public final class DueMessageMover {
     /// With `now()`, unlike `clock_timestamp()`, the index scan ends at the first message that is not due.
     private static final String IS_DUE = "state = 'WAITING' AND due_at <= now()";
 
-    /// The limit is part of the text, because PostgreSQL would plan a parameter as a tenth of the rows.
+    /// The limit is appended as a literal, because PostgreSQL would plan a parameter as a tenth of the rows.
     private static final String NEXT_BATCH = IS_DUE + " AND retry_at IS NULL ORDER BY due_at, appended_at LIMIT ";
 
-    /// In the caller's transaction, `now()` is earlier than the `append`. A condition on `state` could make PostgreSQL
-    /// scan the index of all waiting messages.
+    /// Selects one due row by `clock_timestamp()`, because `now()` precedes the `append` in the caller's
+    /// transaction. A condition on `state` could make PostgreSQL scan the index of all waiting messages.
     private static final String ONE = "row_id = ? AND ended_at IS NULL AND due_at <= clock_timestamp()";
 
     private final JdbcClient jdbc;
@@ -59,31 +58,31 @@ public final class DueMessageMover {
         this.tables = tables;
     }
 
-    /// For a message that is due when the caller's transaction appends it.
+    /// Moves a message that is already due when the caller's transaction appends it.
     public void moveAtOnce(long rowId) {
         jdbc.sql(tables.in(MOVE.formatted(ONE))).param(rowId).update();
     }
 
-    /// Moves the messages that have been due the longest, except for postponed ones. Returns how many: none while
-    /// another instance is at it.
+    /// Moves the most overdue messages, except postponed ones, and returns their number. Moves none while another
+    /// instance holds the lock.
     int moveBatch(int size) {
         return jdbc.sql(tables.in(MOVE.formatted(IF_LOCK_IS_FREE + NEXT_BATCH + size)))
                 .update();
     }
 
-    /// Does nothing if the message is no longer due, or another transaction is changing it.
+    /// Moves one message, unless it is no longer due or another transaction has locked it.
     void moveOne(long rowId) {
         jdbc.sql(tables.in(MOVE.formatted(ONCE_LOCK_IS_FREE + ONE)))
                 .param(rowId)
                 .update();
     }
 
-    /// The rows that [#moveBatch] would take.
+    /// Returns the ids of the rows that [#moveBatch] would move.
     List<Long> nextBatch(int size) {
         return rowIds(NEXT_BATCH + size);
     }
 
-    /// The postponed rows whose minute is over.
+    /// Returns the ids of the postponed rows whose retry time has come.
     List<Long> nextRetries(int size) {
         return rowIds("retry_at <= now() ORDER BY retry_at LIMIT " + size);
     }
@@ -94,7 +93,7 @@ public final class DueMessageMover {
                 .list();
     }
 
-    /// Takes a due message out of the batches, to be tried on its own in a minute.
+    /// Excludes a due message from the batches, to be retried individually in a minute.
     void postpone(long rowId, String error) {
         jdbc.sql(tables.in("""
             UPDATE outbox_scheduled_message SET retry_at = now() + interval '1 minute', error = ?
@@ -102,7 +101,7 @@ public final class DueMessageMover {
             """.formatted(ONE))).params(error, rowId).update();
     }
 
-    /// How long the oldest due message has been due; empty without one.
+    /// Returns how long the oldest due message has been due, or empty if none is due.
     Optional<Duration> overdue() {
         return jdbc.sql(tables.in("""
             SELECT (extract(epoch FROM now() - due_at) * 1000)::bigint

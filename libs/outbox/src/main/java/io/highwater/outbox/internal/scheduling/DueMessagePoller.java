@@ -17,20 +17,20 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Has due messages moved into the outbox while the application runs, one batch at a time. It has a thread of its own,
-/// because `@EnableScheduling` would wake the application's `@Scheduled` methods.
+/// Polls for due messages, and moves them into the outbox one batch at a time. It uses its own thread, because
+/// `@EnableScheduling` would also activate the application's `@Scheduled` methods.
 ///
 /// Thread-safety: any thread.
 final class DueMessagePoller implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(DueMessagePoller.class);
 
-    /// Leaves the database time for other work while a backlog is moved.
+    /// The pause that leaves the database time for other work while a backlog is moved.
     private static final Duration BETWEEN_BATCHES = Duration.ofMillis(50);
 
-    /// Few, so that any number of refused messages delays the others only a little.
+    /// A low limit, so that any number of rejected messages delays the others only slightly.
     private static final int RETRIES_PER_POLL = 50;
 
-    /// A poll that takes longer counts as stuck.
+    /// The duration after which a poll counts as stuck.
     private static final Duration LONGEST_POLL = Duration.ofSeconds(5);
 
     private final DueMessageMover mover;
@@ -43,7 +43,7 @@ final class DueMessagePoller implements SmartLifecycle {
 
     private record Measurement(Duration overdue, long atNs) {}
 
-    /// The thread is not stopped by an interrupt, which would reach the connection pool.
+    /// The polling thread and its stop latch. An interrupt is not used, because it would reach the connection pool.
     private record Running(Thread thread, CountDownLatch stop) {}
 
     DueMessagePoller(
@@ -57,7 +57,7 @@ final class DueMessagePoller implements SmartLifecycle {
         this.isAutoStartup = isAutoStartup;
     }
 
-    /// How long the oldest due message has been due. While polls fail or hang, this is how long it can have been due.
+    /// Returns how long the oldest due message has been due. While polls fail or hang, this is an upper bound.
     Duration overdue() {
         var measured = latest;
         var age = Duration.ofNanos(System.nanoTime() - measured.atNs());
@@ -67,7 +67,7 @@ final class DueMessagePoller implements SmartLifecycle {
                 : measured.overdue().plus(age);
     }
 
-    /// Why the latest poll has failed.
+    /// Returns why the latest poll failed, or empty if it succeeded.
     Optional<String> waitingFor() {
         return outages.waitingFor();
     }
@@ -97,7 +97,7 @@ final class DueMessagePoller implements SmartLifecycle {
         }
     }
 
-    /// Returns whether it has worked off a batch. No failure may end the thread, not even a lack of memory.
+    /// Returns whether a batch was processed. No failure may end the thread, not even an `OutOfMemoryError`.
     private boolean poll() {
         try {
             boolean hasMoved = autoCommit.execute(scope -> {
@@ -124,7 +124,7 @@ final class DueMessagePoller implements SmartLifecycle {
         }
     }
 
-    /// A message that the outbox table refuses must not hold up the others.
+    /// Moves messages individually, so that one that the outbox table rejects does not block the others.
     private void moveOneByOne(List<Long> rowIds) {
         var errors = new ArrayList<String>();
         for (long rowId : rowIds) {
@@ -146,8 +146,8 @@ final class DueMessagePoller implements SmartLifecycle {
         }
     }
 
-    /// A missing table or privilege, or a lock timeout, fails an empty batch too. Its SQLSTATE would not tell: a row
-    /// security policy refuses one row with that of a missing privilege.
+    /// Throws unless a message caused the failure. A missing table or privilege, or a lock timeout, fails an empty
+    /// batch too. The SQLSTATE is ambiguous: row security rejects a row with that of a missing privilege.
     private void requireFaultOfMessage(DataAccessException failure) {
         if (Failure.of(failure) == Failure.INFRASTRUCTURE) {
             throw failure;
@@ -155,7 +155,7 @@ final class DueMessagePoller implements SmartLifecycle {
         mover.moveBatch(0);
     }
 
-    /// The later lines of PostgreSQL's error quote the row.
+    /// Returns only the first line of the error, because PostgreSQL quotes the row in later lines.
     private static String reasonOf(Throwable thrown) {
         var cause = NestedExceptionUtils.getMostSpecificCause(thrown);
         return Optional.ofNullable(cause.getMessage())

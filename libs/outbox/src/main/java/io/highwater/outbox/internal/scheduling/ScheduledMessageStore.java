@@ -18,13 +18,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Stores, replaces and cancels scheduled messages in the caller's transaction. A change locks the row of its name
-/// until the commit, and [DueMessageMover] takes only rows that it can lock. So exactly one of them decides about a
-/// message.
+/// Stores, replaces and cancels scheduled messages in the caller's transaction. A change locks the named row until the
+/// commit, and [DueMessageMover] moves only rows that it can lock, so exactly one of them wins a race for a message.
 ///
 /// Thread-safety: any thread.
 public final class ScheduledMessageStore {
-    /// `greatest` ignores the one of time and delay that is null.
+    /// Upserts a message by name. `greatest` ignores whichever of the time and the delay is null.
     private static final String SAVE =
             """
         INSERT INTO outbox_scheduled_message AS stored (name, due_at, id, source, %s)
@@ -59,7 +58,7 @@ public final class ScheduledMessageStore {
         CANCELLED
     }
 
-    /// @param previous the state in which the earlier message of the name was found
+    /// @param previous the prior state of the message with the same name; empty if there was none
     public record Saved(long rowId, Instant dueAt, boolean isDue, Optional<State> previous) {}
 
     public ScheduledMessageStore(JdbcClient jdbc, Tables tables) {
@@ -70,7 +69,7 @@ public final class ScheduledMessageStore {
         this.deleteEnded = tables.in(DELETE_ENDED);
     }
 
-    /// Replaces the message of the same name. One of `time` and `delay` is null.
+    /// Stores a message, replacing any with the same name. Either `time` or `delay` is null.
     public Saved save(Row row, String source, @Nullable String name, @Nullable Instant time, @Nullable Duration delay) {
         var statement = jdbc.sql(save)
                 .param("name", name, Types.VARCHAR)
@@ -84,7 +83,7 @@ public final class ScheduledMessageStore {
         return statement.query((saved, number) -> savedOf(saved)).single();
     }
 
-    /// Cancels the message if it is waiting, and returns the state in which it was found.
+    /// Cancels the message if it is waiting, and returns its prior state.
     public Optional<State> cancel(String name) {
         var found = jdbc.sql(lock).param(name).query(String.class).optional().map(State::valueOf);
         if (found.equals(Optional.of(State.WAITING))) {
@@ -93,12 +92,12 @@ public final class ScheduledMessageStore {
         return found;
     }
 
-    /// Forgets the names of messages that were sent or cancelled, and returns how many.
+    /// Deletes the rows of named messages that were sent or cancelled before `time`, and returns their number.
     int deleteEndedBefore(Instant time, int limit) {
         return jdbc.sql(deleteEnded).params(timestampOf(time), limit).update();
     }
 
-    /// Java's past reaches further back than PostgreSQL's.
+    /// Clamps to the epoch, because an `Instant` can be earlier than any PostgreSQL timestamp.
     private static OffsetDateTime timestampOf(Instant time) {
         return (time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time).atOffset(ZoneOffset.UTC);
     }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `outbox_scheduled_message`, and its checks at the start.
+/// The table `outbox_scheduled_message`, and its startup checks.
 public final class ScheduledMessageTable {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledMessageTable.class);
     private static final String NAME = "outbox_scheduled_message";
@@ -26,7 +26,7 @@ public final class ScheduledMessageTable {
             1,
             List.of(new Schema.Mark(1, NAME, "row_id", "previous_state", "due_at", "a unique key (name)")));
 
-    /// The assignments for a named message that is sent or cancelled. Only its name and id are kept.
+    /// The SQL assignments that clear the content of a sent or cancelled named message, keeping name and id.
     static final String END = "ended_at = now(), retry_at = NULL, error = NULL, " + eachColumn("%s = NULL");
 
     private final JdbcClient jdbc;
@@ -53,7 +53,7 @@ public final class ScheduledMessageTable {
         }
     }
 
-    /// For an instance without scheduling, so that switching it off does not strand messages in silence.
+    /// Warns if messages are waiting although scheduling is disabled, so that they are not stranded unnoticed.
     public void warnOfWaitingMessages() {
         try {
             if (catalog.versionOf(SCHEMA) > 0 && hasWaitingMessages()) {
@@ -74,7 +74,7 @@ public final class ScheduledMessageTable {
                 .single();
     }
 
-    /// A list for SQL, with `format` applied to the name of each column of a message's content.
+    /// Returns a comma-separated SQL list, with `format` applied to the name of each message column.
     static String eachColumn(String format) {
         return Column.ALL.stream()
                 .map(column -> format.formatted(column.name()))

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/// `WAITING` while due messages are held up, which leaves the application's status as it is.
+/// Reports `WAITING` while due messages are delayed. That status does not affect the application's overall health.
 final class ScheduledMessagesHealthIndicator implements HealthIndicator {
     private static final Duration TOLERATED = Duration.ofMinutes(1);
 

@@ -18,11 +18,11 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table of scheduled messages, its poller and its clean-up, for applications that ask for them.
+/// Configures the table of scheduled messages, its poller and its clean-up, if scheduling is enabled.
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnBooleanProperty(SchedulingConfiguration.ENABLED)
 public final class SchedulingConfiguration {
-    /// The nested classes repeat the condition, because a component scan finds them on their own.
+    /// The enabling property. Nested classes repeat the condition, because a component scan finds them separately.
     static final String ENABLED = "highwater.outbox.scheduling.enabled";
 
     SchedulingConfiguration() {}
@@ -40,7 +40,7 @@ public final class SchedulingConfiguration {
         return new DueMessagePoller(mover, new AutoCommit(dataSource), settings, !setup.isTestWithoutPostgres());
     }
 
-    /// The application's `Clock` is not used, because the rows have the database's time.
+    /// Uses the system clock instead of the application's `Clock`, because the rows carry the database's time.
     @Bean
     Expiry highwaterScheduledMessageExpiry(DataSource dataSource, Tables tables, SchedulingSettings settings) {
         var store = new ScheduledMessageStore(JdbcClient.create(dataSource), tables);
@@ -48,7 +48,6 @@ public final class SchedulingConfiguration {
                 "names of scheduled messages", settings.nameRetention(), Clock.systemUTC(), store::deleteEndedBefore);
     }
 
-    /// For applications with Micrometer.
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterBinder.class)
     @ConditionalOnBooleanProperty(ENABLED)
@@ -65,7 +64,6 @@ public final class SchedulingConfiguration {
         }
     }
 
-    /// For applications with Actuator.
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
     @ConditionalOnBooleanProperty(ENABLED)

@@ -6,11 +6,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Settings of scheduled messages.
 ///
-/// @param enabled       Whether the outbox takes messages for later. This adds a table, and a thread that polls it.
-/// @param pollInterval  How often an idle instance looks for due messages, from 10 ms to a minute.
-/// @param batchSize     How many due messages one transaction moves at most, from 1 to 10,000.
-/// @param nameRetention How long the name of a sent message is remembered, to answer that a cancellation is too late.
-///                      With 0 it is for ever.
+/// @param enabled Whether the outbox accepts scheduled messages. This adds a table, and a thread that polls it.
+/// @param pollInterval How often an idle instance polls for due messages, from 10 ms to a minute.
+/// @param batchSize Maximum number of due messages that one transaction moves, from 1 to 10,000.
+/// @param nameRetention How long a sent message's name is kept, to report a cancellation as too late. 0 is forever.
 @ConfigurationProperties("highwater.outbox.scheduling")
 public record SchedulingSettings(
         @DefaultValue("false") boolean enabled,

@@ -1,4 +1,4 @@
-/// Messages for later: their table, and the poller that moves them into the outbox when they are due.
+/// Scheduled messages: their table, and the poller that moves them into the outbox when they are due.
 @NullMarked
 package io.highwater.outbox.internal.scheduling;
 

@@ -11,7 +11,7 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 
-/// Adds the [TestContextMarker] to the context of each Spring test, and lets it inject a [RecordingOutbox].
+/// Adds the [TestContextMarker] to each Spring test context, and makes a [RecordingOutbox] injectable.
 final class OutboxContextCustomizerFactory implements ContextCustomizerFactory {
     private static final String OUTBOX = "highwaterOutbox";
 
@@ -21,7 +21,7 @@ final class OutboxContextCustomizerFactory implements ContextCustomizerFactory {
         return new Marking();
     }
 
-    /// All are equal, so that tests still share their contexts.
+    /// A customizer whose instances are all equal, so that tests still share cached contexts.
     private record Marking() implements ContextCustomizer {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
@@ -30,8 +30,8 @@ final class OutboxContextCustomizerFactory implements ContextCustomizerFactory {
             beans.registerResolvableDependency(RecordingOutbox.class, (ObjectFactory<?>) () -> unseenOutbox(beans));
         }
 
-        /// The bean is declared as an `Outbox`, so Spring finds it by its class only after creating it. Spring passes
-        /// over a result of another class.
+        /// Creates the outbox bean: it is declared as an `Outbox`, so Spring matches it by its class only once
+        /// it exists. Spring ignores a result of another class.
         private static Object unseenOutbox(ListableBeanFactory beans) {
             return beans.getBeanNamesForType(RecordingOutbox.class).length == 0 && beans.containsBeanDefinition(OUTBOX)
                     ? beans.getBean(OUTBOX)

@@ -6,7 +6,7 @@ import org.springframework.test.context.support.AbstractTestExecutionListener;
 
 /// Resets each [RecordingOutbox] bean before a test method, since tests share their context.
 final class RecordingOutboxTestExecutionListener extends AbstractTestExecutionListener {
-    /// Before Spring begins the test's transaction, and calls `@BeforeTransaction` methods.
+    /// Orders this listener before the one that begins the test transaction and calls `@BeforeTransaction` methods.
     private static final int ORDER = 3_900;
 
     @Override

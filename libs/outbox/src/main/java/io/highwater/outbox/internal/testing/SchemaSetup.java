@@ -2,10 +2,10 @@ package io.highwater.outbox.internal.testing;
 
 import io.highwater.outbox.schema.SchemaSettings;
 
-/// What the libraries do about their tables at the start.
+/// Determines how the libraries set up their tables at startup.
 ///
-/// @param isTestWithoutPostgres then they do nothing, whatever the mode is
-/// @param isSlice               then it starts even without them, because most slices test something else
+/// @param isTestWithoutPostgres whether this is a test on another database, where setup is skipped in every mode
+/// @param isSlice whether this is a test slice, which starts even if setup fails, as most slices test something else
 public record SchemaSetup(SchemaSettings.Mode mode, boolean isTestWithoutPostgres, boolean isSlice) {
     public boolean usesDatabase() {
         return mode != SchemaSettings.Mode.NONE && !isTestWithoutPostgres;

@@ -4,8 +4,8 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import tools.jackson.databind.ObjectMapper;
 
-/// Gives a slice Spring Boot's mapper, so that a payload is the same JSON as in production. That mapper is primary, and
-/// would displace one that the test has declared.
+/// Adds Spring Boot's mapper to a test slice, so that payloads are the same JSON as in production. It backs off if the
+/// test declares a mapper, because Spring Boot's is primary and would replace that one.
 @ConditionalOnMissingBean(ObjectMapper.class)
 @ImportAutoConfiguration
 final class SliceJacksonConfiguration {}

@@ -1,4 +1,4 @@
 package io.highwater.outbox.internal.testing;
 
-/// A bean that only Spring's test framework adds. Without it, no message is ever kept in memory.
+/// A marker bean that only Spring's test framework adds. Without it, no `RecordingOutbox` is auto-configured.
 public record TestContextMarker() {}

@@ -13,12 +13,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.jdbc.support.MetaDataAccessException;
 
-/// Finds out what database an application's test has.
+/// Detects which database an application's test uses.
 public final class TestDatabases {
     private TestDatabases() {}
 
-    /// In the mode `none`, a test may name a PostgreSQL that is not running. Then this connects only if the URL, or an
-    /// embedded database on the class path, suggests another.
+    /// Returns whether the database is known not to be PostgreSQL. In the mode `none` it may not be running, so
+    /// this connects only if the URL or an embedded database on the class path suggests another product.
     public static boolean isOtherThanPostgres(DataSource database, SchemaSettings.Mode mode) {
         try {
             var url = urlOf(database);
@@ -34,7 +34,7 @@ public final class TestDatabases {
         }
     }
 
-    /// Leaves the current transaction intact, which a failed statement does not on PostgreSQL.
+    /// Checks for the outbox table. On PostgreSQL it avoids a failing statement, which would abort the transaction.
     public static boolean hasOutboxTable(DataSource database, Tables tables, boolean isPostgres) {
         var jdbc = JdbcClient.create(database);
         try {
@@ -52,7 +52,7 @@ public final class TestDatabases {
         }
     }
 
-    /// Empty for a data source that does not tell, such as a proxy.
+    /// Returns the JDBC URL, or an empty string if the data source does not expose it, as with a proxy.
     private static String urlOf(DataSource database) {
         var bean = new BeanWrapperImpl(database);
         return Stream.of("jdbcUrl", "url")

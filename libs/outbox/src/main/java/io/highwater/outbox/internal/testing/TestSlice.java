@@ -1,6 +1,6 @@
 package io.highwater.outbox.internal.testing;
 
-/// A bean that only Spring Boot's test slices import.
+/// A marker bean that only Spring Boot's test slices import.
 public final class TestSlice {
     TestSlice() {}
 }

@@ -1,4 +1,4 @@
-/// What the outbox does differently in an application's Spring tests.
+/// Adapts the outbox to an application's Spring tests.
 @NullMarked
 package io.highwater.outbox.internal.testing;
 
