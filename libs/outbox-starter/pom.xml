@@ -29,7 +29,7 @@
       <groupId>io.highwater</groupId>
       <artifactId>highwater-service-defaults</artifactId>
     </dependency>
-    <!-- Not used here. Projects get the shop's events through the starter. -->
+    <!-- Gives projects the shop's events transitively. The starter itself does not use them. -->
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>event-contracts</artifactId>

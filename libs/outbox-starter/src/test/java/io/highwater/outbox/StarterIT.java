@@ -31,7 +31,7 @@ import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// What programs that were written against the starter rely on.
+/// Checks the behaviour that existing applications of the starter rely on.
 @SpringBootTest(classes = TestApplication.class, properties = "highwater.topics.partitions=1")
 @Import(StarterIT.Listening.class)
 @SuppressWarnings("deprecation")

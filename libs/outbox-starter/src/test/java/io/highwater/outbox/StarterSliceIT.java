@@ -10,7 +10,7 @@ import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.jdbc.JdbcTestUtils;
 
-/// With the starter, Flyway makes the tables, and its script alone has no column for headers.
+/// With the starter, Flyway creates the tables, and its script alone does not add the column `headers`.
 @JdbcTest(properties = "highwater.database=slice")
 @AutoConfigureTestDatabase(replace = AutoConfigureTestDatabase.Replace.NONE)
 class StarterSliceIT {

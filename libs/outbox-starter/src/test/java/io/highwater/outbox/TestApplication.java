@@ -3,7 +3,7 @@ package io.highwater.outbox;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
-/// A service with nothing in it but the starter.
+/// A service that contains only the starter.
 @SpringBootConfiguration
 @EnableAutoConfiguration
 public class TestApplication {}

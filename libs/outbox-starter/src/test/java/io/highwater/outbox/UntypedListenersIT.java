@@ -40,7 +40,7 @@ import org.springframework.kafka.transaction.KafkaTransactionManager;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.util.Assert;
 
-/// With the starter, a listener that takes no message class has retries by key and a watch on its position too.
+/// With the starter, a listener without a message class also gets per-key retries and monitoring of its position.
 @Tag("full")
 @SpringBootTest(classes = TestApplication.class, properties = "highwater.listener.attempts=1000")
 @Import(UntypedListenersIT.Listening.class)
@@ -129,7 +129,7 @@ class UntypedListenersIT {
         }
     }
 
-    /// The first word of each value is its key.
+    /// Sends each value with its first word as the record key.
     private void send(String topic, String... values) {
         for (var value : values) {
             kafka.send(topic, 0, value.substring(0, value.indexOf(' ')).getBytes(UTF_8), value.getBytes(UTF_8))
@@ -137,7 +137,7 @@ class UntypedListenersIT {
         }
     }
 
-    /// Of the group that is named like its topic; -1 without a commit.
+    /// Returns the committed offset of the group that is named after the topic, or -1 if there is none.
     private long committed(String topic) throws Exception {
         var offset = admin.listConsumerGroupOffsets(topic)
                 .partitionsToOffsetAndMetadata()
@@ -158,13 +158,13 @@ class UntypedListenersIT {
         final List<String> transacted = new CopyOnWriteArrayList<>();
         volatile boolean isMended;
 
-        /// A second one makes Spring Boot use neither.
+        /// With a second error handler bean, Spring Boot uses neither.
         @Bean
         static CommonErrorHandler ofAnotherFactory() {
             return new DefaultErrorHandler();
         }
 
-        /// It would discard a waiting record that was reported as a success.
+        /// Would discard a record that awaits a retry, if that record were reported as a success.
         @Bean
         static RecordInterceptor<Object, Object> withoutRepetitions() {
             var done = ConcurrentHashMap.<String>newKeySet();
@@ -182,7 +182,7 @@ class UntypedListenersIT {
             };
         }
 
-        /// It fails once for each batch listener, with an exception that a failed commit also has.
+        /// Fails once for each batch listener, with an exception type that a failed commit also throws.
         @Bean
         static BatchInterceptor<Object, Object> failingOnce() {
             var toFail = new CopyOnWriteArrayList<>(List.of("batched", "transacted"));

@@ -31,14 +31,14 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What the starter adds to the libraries that it bundles.
+/// Auto-configures the beans that the starter adds to the libraries it bundles.
 @AutoConfiguration(
         before = {ListenersAutoConfiguration.class, ParticipantAutoConfiguration.class, KafkaAutoConfiguration.class})
 @EnableConfigurationProperties(SagaStepSettings.class)
 @Import(ListenerConfiguration.class)
 @SuppressWarnings("deprecation")
 public class OutboxAutoConfiguration {
-    /// Applications name these beans without the libraries' prefix, as in `@DependsOn("outbox")`.
+    /// Registers bean aliases without the `highwater` prefix, which applications use, as in `@DependsOn("outbox")`.
     @Bean
     static BeanFactoryPostProcessor highwaterStarterAliases() {
         return beans -> {
@@ -52,7 +52,7 @@ public class OutboxAutoConfiguration {
         };
     }
 
-    /// Only services that carry out steps have the table.
+    /// Is lazy, because only services that execute saga steps have the step table.
     @Bean
     @Lazy
     OldSagaSteps oldSagaSteps(DataSource database, Tables tables, SagaStepSettings settings, Clock clock) {

@@ -6,7 +6,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/// With the starter, the tables are made by the service's Flyway alone.
+/// Defaults `highwater.schema.mode` to `none`: with the starter, only the service's Flyway creates the tables.
 final class StarterDefaults implements EnvironmentPostProcessor {
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {

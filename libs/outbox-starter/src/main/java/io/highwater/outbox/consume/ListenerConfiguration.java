@@ -16,8 +16,8 @@ import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.CommonErrorHandler;
 
-/// With the starter, the factory of typed listeners is that of all listeners, all failures become dead letters, and
-/// [Subscription] beans listen.
+/// The starter's listener configuration: all listeners use the container factory of typed listeners, all failures
+/// become dead letters, and each [Subscription] bean gets a listener container.
 @Configuration(proxyBeanMethods = false)
 @SuppressWarnings("deprecation")
 public class ListenerConfiguration {
@@ -44,7 +44,7 @@ public class ListenerConfiguration {
     }
 
     @Bean({MessageListenerContainerFactory.NAME, "kafkaListenerContainerFactory"})
-    @SuppressWarnings("unchecked") // The service defaults make every consumer one of bytes.
+    @SuppressWarnings("unchecked") // The service defaults configure byte array deserializers for every consumer.
     MessageListenerContainerFactory kafkaListenerContainerFactory(
             ConcurrentKafkaListenerContainerFactoryConfigurer configurer,
             ConsumerFactory<?, ?> consumers,
@@ -55,7 +55,7 @@ public class ListenerConfiguration {
             ListenerSettings settings) {
         var factory = new MessageListenerContainerFactory(context, meters, decorators, settings.concurrency());
         factory.setConcurrentKeys(settings::concurrentKeysOf);
-        // Spring Boot sets none if the application has a second one that is not primary, and failures would be dropped.
+        // Spring Boot sets no error handler if there are two and neither is primary, so failures would be dropped.
         factory.setCommonErrorHandler(deliveryFailures);
         configurer.configure(
                 (ConcurrentKafkaListenerContainerFactory<Object, Object>) (Object) factory,

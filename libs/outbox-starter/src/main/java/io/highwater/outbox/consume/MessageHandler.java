@@ -2,9 +2,9 @@ package io.highwater.outbox.consume;
 
 import io.highwater.outbox.Envelope;
 
-/// Handles one type of message inside the transaction that the listener opened.
+/// Handles one type of message inside the listener's transaction.
 ///
-/// Throwing rolls the transaction back, and the message is delivered again.
+/// An exception rolls the transaction back, and the message is redelivered.
 @FunctionalInterface
 public interface MessageHandler<T> {
     void handle(T message, Envelope envelope);

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What one consumer group listens to, as a bean: for listeners that are put together by code. Where a class of its
-/// own is no loss, a `@KafkaListener` says the same.
+/// A bean that declares the topics and handlers of one consumer group, for listeners that are assembled in code. A
+/// class with a `@KafkaListener` is equivalent.
 ///
 /// ```java
 /// @Bean
@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
 /// }
 /// ```
 ///
-/// Types without a handler are skipped: others listen to them. A handled name with an unknown major version is not.
+/// Types without a handler are meant for other consumers, and skipped. An unknown major version of a handled type
+/// fails.
 ///
 /// @deprecated Use a `@KafkaListener`, or a [Receiver] where the messages are known only at run time.
 @Deprecated
@@ -41,7 +42,7 @@ public final class Subscription {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// @param consumer the consumer group, and the name under which the inbox remembers what was handled
+    /// @param consumer the consumer group, which is also the consumer name in the inbox
     public static Builder of(String consumer) {
         return new Builder(consumer);
     }
@@ -79,13 +80,12 @@ public final class Subscription {
         return Optional.ofNullable(handling).map(Handling::route);
     }
 
-    /// Hands a message to its handler.
     void handle(Object message, Envelope envelope) {
         Objects.requireNonNull(handlings.get(new Address(envelope.topic(), envelope.type())))
                 .handle(message, envelope);
     }
 
-    /// Collects the handlers.
+    /// Builds a [Subscription] from its handlers.
     public static final class Builder {
         private final String consumer;
         private final Map<Address, Handling<?>> handlings = new HashMap<>();
@@ -94,12 +94,12 @@ public final class Subscription {
             this.consumer = consumer;
         }
 
-        /// Handles each message once, however often it is delivered.
+        /// Adds a handler that is called once per message. The inbox drops redeliveries.
         public <T> Builder on(String topic, Class<T> type, MessageHandler<? super T> handler) {
             return add(topic, new Handling<>(type, handler, true));
         }
 
-        /// Handles every delivery: for commands whose handler knows what it has already done, and answers again.
+        /// Adds a handler for every delivery, such as an idempotent command handler that repeats its reply.
         public <T> Builder onEvery(String topic, Class<T> type, MessageHandler<? super T> handler) {
             return add(topic, new Handling<>(type, handler, false));
         }

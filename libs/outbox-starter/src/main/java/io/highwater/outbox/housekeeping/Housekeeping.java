@@ -4,9 +4,9 @@ import io.highwater.outbox.Inbox;
 import java.time.Clock;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Creates the outbox's next days, drops those the relay has left behind, forgets old inbox entries.
+/// Creates upcoming outbox partitions, drops old ones that the relay has published, and deletes old inbox rows.
 ///
-/// @deprecated [CleanupJob] does this hourly, and when it is called.
+/// @deprecated [CleanupJob] does this hourly and on demand.
 @Deprecated
 public final class Housekeeping {
     private final OutboxUpkeep outbox;
@@ -28,7 +28,7 @@ public final class Housekeeping {
         inbox.run();
     }
 
-    /// Deletes the inbox entries that are older than their retention, and returns how many they were.
+    /// Deletes the inbox rows that are older than their retention, and returns their number.
     public int forgetOldMessages() {
         return Math.toIntExact(inbox.deleteAll());
     }

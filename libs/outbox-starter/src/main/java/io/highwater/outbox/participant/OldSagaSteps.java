@@ -8,9 +8,9 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/// Hourly: forgets the steps that were carried out long ago.
+/// Deletes executed saga steps that are older than their retention, every hour.
 ///
-/// @deprecated `highwater-saga-participant` does this by itself.
+/// @deprecated `highwater-saga-participant` does this automatically.
 @Deprecated
 public final class OldSagaSteps {
     private final Expiry expiry;

@@ -18,7 +18,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Connections of a service, when the database is slow or changes its part.
+/// Tests a service's connections when the database is slow or changes from primary to standby.
 @SpringBootTest(
         classes = TestApplication.class,
         properties = {
@@ -57,7 +57,7 @@ class DatabaseTimesIT {
         assertThat(timeout).isEqualTo("15s");
     }
 
-    /// Stands in for a primary that became a standby behind the same name: only new connections can write again.
+    /// Simulates a primary that became a standby behind the same host name: only new connections can write again.
     @Test
     void connectionsThatCanOnlyReadAreReplaced() throws SQLException {
         alterRole("set default_transaction_read_only = on");
