@@ -16,7 +16,7 @@
     <java.release>${libraries.java.release}</java.release>
   </properties>
 
-  <!-- A Connect worker has all of these, so the jar alone is a plug-in. -->
+  <!-- A Connect worker provides all of these dependencies, so the jar alone is a plug-in. -->
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>

@@ -19,10 +19,10 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.transforms.Transformation;
 import org.jspecify.annotations.Nullable;
 
-/// Turns Debezium's change events of an outbox table into the records that the relay would send. The connector needs
+/// Converts Debezium's change events of an outbox table into the records that the relay would send. The connector needs
 /// `ByteArrayConverter` for keys, values and headers.
 ///
-/// Updates and deletes are dropped. Heartbeats pass as text, because the connector's position moves on with them.
+/// Updates and deletes are dropped. Heartbeats pass through as strings, because they advance the connector's offset.
 ///
 /// Thread-safety: any thread, once it is configured.
 public final class OutboxRouter implements Transformation<SourceRecord>, Versioned {
@@ -31,7 +31,7 @@ public final class OutboxRouter implements Transformation<SourceRecord>, Version
     private final ChangeEventReader events = new ChangeEventReader();
     private String prefix = "";
 
-    /// Kafka Connect calls it.
+    /// Creates the transformation. Called by Kafka Connect.
     public OutboxRouter() {}
 
     @Override
@@ -45,7 +45,7 @@ public final class OutboxRouter implements Transformation<SourceRecord>, Version
         prefix = new AbstractConfig(config(), settings, false).getString(PREFIX);
     }
 
-    /// @throws DataException for a row that can never be sent
+    /// @throws DataException if the row is malformed, and can never be sent
     @Override
     public @Nullable SourceRecord apply(SourceRecord event) {
         if (event.value() != null && !ChangeEventReader.isChange(event)) {

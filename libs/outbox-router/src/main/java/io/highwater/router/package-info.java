@@ -1,4 +1,4 @@
-/// The transformation with which Kafka Connect relays an outbox.
+/// The Kafka Connect transformation that relays an outbox.
 @NullMarked
 package io.highwater.router;
 

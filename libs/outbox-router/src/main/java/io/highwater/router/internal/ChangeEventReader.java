@@ -12,7 +12,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes the rows out of Debezium's change events of one outbox table.
+/// Extracts the rows from Debezium's change events of one outbox table.
 ///
 /// Thread-safety: any thread.
 public final class ChangeEventReader {
@@ -20,17 +20,17 @@ public final class ChangeEventReader {
 
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    /// False for a heartbeat, for example.
+    /// Returns whether the event is a row change, as opposed to a heartbeat, for example.
     public static boolean isChange(SourceRecord event) {
         return event.value() instanceof Struct change && change.schema().field("op") != null;
     }
 
-    /// Whether a snapshot has read the row, which was not streamed.
+    /// Returns whether the row was read by a snapshot rather than streamed.
     public static boolean isFromSnapshot(SourceRecord event) {
         return isChange(event) && "r".equals(((Struct) event.value()).get("op"));
     }
 
-    /// Empty unless the row was created, or read by a snapshot.
+    /// Returns the row of an insert or snapshot event, or empty for any other event.
     public Optional<RawRow> insertedRow(SourceRecord event) {
         if (!isChange(event)) {
             return Optional.empty();
@@ -45,7 +45,7 @@ public final class ChangeEventReader {
     private RawRow read(Struct row) {
         var columns = new LinkedHashMap<String, String>();
         for (var field : row.schema().fields()) {
-            // A column's default must not stand in for a null, which has a meaning in a binary row.
+            // The column's default must not replace a null, which is significant in a binary row.
             if (row.getWithoutDefault(field.name()) instanceof String text) {
                 columns.put(field.name(), text);
             }
@@ -53,7 +53,7 @@ public final class ChangeEventReader {
         return new RawRow(columns, ownHeaders(columns, row.schema()));
     }
 
-    /// Other data in that column is removed from `columns`, so that a redrive from the quarantine does not send it.
+    /// Parses the column `headers`. Removes other data in it from `columns`, so that a quarantine redrive omits it.
     private List<Header> ownHeaders(Map<String, String> columns, Schema table) {
         var value = columns.get("headers");
         if (value == null) {

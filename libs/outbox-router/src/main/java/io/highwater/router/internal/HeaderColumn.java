@@ -13,22 +13,22 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.connect.data.Schema;
 
-/// The column `headers`, as the outbox library writes it: a JSON object of strings, and of `{"base64": …}` for bytes,
-/// with an array for the values of one name. An application may have a column of that name for its own data, which must
-/// not keep a row from being sent.
+/// Parses the column `headers` as the outbox library writes it: a JSON object of strings, and of `{"base64": …}` for
+/// bytes, with an array for a repeated name. An application may use a column of that name for its own data, which must
+/// not prevent a row from being sent.
 final class HeaderColumn {
-    /// The Jackson of Debezium and Kafka Connect, so that neither the test kit nor a worker needs Spring's too.
+    /// Uses the Jackson of Debezium and Kafka Connect, so that test kit and workers do not also need Spring's.
     private static final JsonMapper JSON = new JsonMapper();
 
     private HeaderColumn() {}
 
-    /// Empty if the library cannot have written this value. Debezium hands over `jsonb` and other types as
-    /// strings too, but with a schema that has a name.
+    /// Returns the headers, or empty if the outbox library cannot have written this value. Debezium also delivers
+    /// `jsonb` and other types as strings, but with a named schema.
     static Optional<List<Header>> parse(String value, Schema column) {
         return column.name() != null || value.equals(column.defaultValue()) ? Optional.empty() : parse(value);
     }
 
-    /// Empty if the text is no JSON object, or has invalid Base64.
+    /// Returns the headers, or empty if `text` is not a JSON object or contains invalid Base64.
     static Optional<List<Header>> parse(String text) {
         try {
             if (!(JSON.readTree(text) instanceof ObjectNode object)) {

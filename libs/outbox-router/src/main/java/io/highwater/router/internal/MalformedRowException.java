@@ -1,6 +1,6 @@
 package io.highwater.router.internal;
 
-/// A row that can never be sent as it is. The message is for an operator, and quotes neither key nor payload.
+/// Thrown for an outbox row that can never be sent. The message is for operators, and omits key and payload.
 public final class MalformedRowException extends Exception {
     private final boolean isAboutTopic;
 

@@ -14,14 +14,14 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
-/// One row of an outbox table. The nullable columns are those that a service may leave out.
+/// One row of an outbox table. The nullable components are optional columns.
 ///
-/// @param id      the message's id, by which consumers recognise a duplicate
-/// @param key     the record's key if that is a text
-/// @param payload the record's value, sent byte for byte as UTF-8, or in a binary row as Base64
+/// @param id the message id, by which consumers detect duplicates
+/// @param key the record key, if it is a string
+/// @param payload the record value, sent unchanged as UTF-8; Base64-encoded in a binary row
 /// @param created when the row was written
-/// @param headers the application's own, as JSON
-/// @param binary  null for JSON with a text key
+/// @param headers the application's headers, as JSON
+/// @param binary the binary columns; null for a JSON payload with a string key
 public record OutboxRow(
         String id,
         String topic,
@@ -37,12 +37,12 @@ public record OutboxRow(
         @Nullable String causationId,
         @Nullable String headers,
         @Nullable BinaryColumns binary) {
-    /// Kafka's rule for topic names; `.` and `..` and names of internal topics are refused besides.
+    /// Kafka's rule for topic names. The names `.` and `..` and those of internal topics are rejected separately.
     private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,249}");
 
     private static final String INTERNAL_TOPIC_PREFIX = "__";
 
-    /// @param columns those that hold text, by name
+    /// @param columns the row's string-valued columns, by name
     public static OutboxRow of(Map<String, String> columns) throws MalformedRowException {
         var binary = BinaryColumns.of(columns).orElse(null);
         return new OutboxRow(
@@ -62,8 +62,8 @@ public record OutboxRow(
                 binary);
     }
 
-    /// Refuses an empty source or an empty JSON payload, which the table allows. Only the relay asks, because Kafka
-    /// Connect has no quarantine, and would stop at such a row.
+    /// Rejects an empty source or an empty JSON payload, which the table allows. Only the relay calls this, because
+    /// Kafka Connect has no quarantine and would stop at such a row.
     public void requireValidEvent() throws MalformedRowException {
         if (source.isEmpty()) {
             throw missing("source");
@@ -73,7 +73,7 @@ public record OutboxRow(
         }
     }
 
-    /// The inverse of [#of].
+    /// Returns the columns by name, as the inverse of [#of].
     public Map<String, String> columns() {
         var columns = new LinkedHashMap<String, String>();
         columns.put("id", id);
@@ -96,13 +96,13 @@ public record OutboxRow(
         return columns;
     }
 
-    /// The same for all rows that must stay in order within a topic; empty for a row without a key.
+    /// Returns the key shared by the rows that must stay in order within a topic; empty for a row without a key.
     public Optional<String> orderingKey() {
         return Optional.ofNullable(key != null || binary == null ? key : binary.key());
     }
 
-    /// The record that consumers see: CloudEvents 1.0 in binary mode.
-    @SuppressWarnings("NullAway") // Kafka has no null marks, and takes a null key or value for any type.
+    /// Builds the Kafka record, in the binary mode of CloudEvents 1.0.
+    @SuppressWarnings("NullAway") // Kafka has no nullness annotations, and accepts a null key or value.
     public ProducerRecord<byte[], byte[]> toRecord(List<Header> ownHeaders) throws MalformedRowException {
         var record = new ProducerRecord<>(topic, null, created.toEpochMilli(), keyBytes(), valueBytes());
         var all = record.headers();
@@ -148,7 +148,7 @@ public record OutboxRow(
                 .orElseThrow(() -> new MalformedRowException("column %s is no Base64".formatted(column)));
     }
 
-    /// The application's headers replace none of the standard ones.
+    /// Adds the application's headers, except those that would override a standard header.
     private static void addOwn(Headers all, List<Header> own) {
         var allowed = own.stream()
                 .filter(header -> all.lastHeader(header.key()) == null)
@@ -204,7 +204,7 @@ public record OutboxRow(
                 return instant;
             }
         } catch (DateTimeException | NumberFormatException | ArithmeticException e) {
-            // Falls through: `infinity` and years beyond what a record's timestamp can say end here.
+            // Rejected below: `infinity`, and years beyond the range of a record timestamp.
         }
         throw new MalformedRowException("created_at is not a usable time: " + abbreviate(value));
     }

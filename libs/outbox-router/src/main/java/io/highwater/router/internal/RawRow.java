@@ -6,14 +6,14 @@ import org.apache.kafka.common.header.Header;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A row before its columns are checked.
+/// An outbox row whose columns are not validated yet.
 ///
-/// @param columns    those that hold text, by name
-/// @param ownHeaders parsed from the column `headers`
+/// @param columns the string-valued columns, by name
+/// @param ownHeaders the application's headers, parsed from the column `headers`
 public record RawRow(Map<String, String> columns, List<Header> ownHeaders) {
     private static final Logger LOG = LoggerFactory.getLogger(RawRow.class);
 
-    /// For columns that come without their table's schema, as from the quarantine.
+    /// Creates a row from columns without a table schema, such as those read from the quarantine.
     public static RawRow of(Map<String, String> columns) {
         var own = HeaderColumn.parse(columns.getOrDefault("headers", "{}"));
         if (own.isEmpty()) {

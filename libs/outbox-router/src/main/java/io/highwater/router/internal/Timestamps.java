@@ -5,14 +5,14 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 
-/// Parses ISO 8601. Debezium's form is read by position, because the JDK's parser takes 4 % of a busy relay's time.
+/// Parses ISO 8601. Debezium's format is read by position, because the JDK's parser takes 4 % of a busy relay's time.
 final class Timestamps {
     private static final String DEBEZIUM_FORM = "2026-11-23T10:15:30.123456Z";
 
     private Timestamps() {}
 
-    /// @throws java.time.DateTimeException if it is no time
-    /// @throws NumberFormatException       likewise
+    /// @throws java.time.DateTimeException if `text` is not a valid timestamp
+    /// @throws NumberFormatException if a field of Debezium's format is not a number
     static Instant parse(String text) {
         if (text.length() != DEBEZIUM_FORM.length() || text.charAt(19) != '.' || !text.endsWith("Z")) {
             return OffsetDateTime.parse(text)

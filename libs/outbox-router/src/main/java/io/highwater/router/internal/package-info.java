@@ -1,4 +1,4 @@
-/// From a change event to a row, and from a row to a record. It trusts nothing that stands in a row.
+/// Converts change events to outbox rows, and rows to Kafka records. Row contents are treated as untrusted.
 @NullMarked
 package io.highwater.router.internal;
 
