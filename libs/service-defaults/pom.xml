@@ -29,7 +29,7 @@
       <groupId>io.highwater</groupId>
       <artifactId>trace-export</artifactId>
     </dependency>
-    <!-- For services with ledgers. -->
+    <!-- Only for services with ledgers. -->
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>event-contracts</artifactId>

@@ -12,25 +12,25 @@ import java.util.function.Supplier;
 
 /// One ledger of this service. Declare it as a bean.
 ///
-/// @param reader    reads each entry as of one moment
+/// @param reader reads the selected entries, each as a consistent snapshot
 /// @param keptSince see [io.highwater.ledger.LedgerPage#keptSince]
 public record Ledger<E extends Entry, R extends Repair>(
         LedgerType<E, R> type, Function<Selection, List<E>> reader, Supplier<Instant> keptSince, Repairer<R> repairer) {
-    /// Runs in the transaction that writes the audit entry.
+    /// Applies a repair, in the transaction that writes the audit entry.
     @FunctionalInterface
     public interface Repairer<R> {
-        /// @return false if nothing was left to do
-        /// @throws io.highwater.ledger.RepairRefusedException when it does not fit what is stored
+        /// @return false if the repair changed nothing
+        /// @throws io.highwater.ledger.RepairRefusedException if the repair conflicts with the stored state
         boolean apply(R repair, String operator, String reason);
 
-        /// As [#apply(Object, String, String)], with what the log says about the order of limits and counts.
+        /// Applies a repair like [#apply(Object, String, String)], given the expected row versions.
         ///
-        /// @param expectedSetAt by customer or item, the time of its limit or count unless it was set again
+        /// @param expectedSetAt the time of each customer's limit or item's count, unless set again since
         default boolean apply(R repair, Map<String, Instant> expectedSetAt, String operator, String reason) {
             return apply(repair, operator, reason);
         }
 
-        /// One that takes the repair and its `expectedSetAt`.
+        /// Creates a repairer from a function of the repair and its `expectedSetAt`.
         static <R> Repairer<R> expecting(BiPredicate<R, Map<String, Instant>> repairs) {
             return new Repairer<>() {
                 @Override

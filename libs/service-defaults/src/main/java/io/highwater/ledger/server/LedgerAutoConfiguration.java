@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Adds the routes of the service's [Ledger] beans.
+/// Auto-configures the REST routes of the service's [Ledger] beans.
 @AutoConfiguration
 @ConditionalOnClass({LedgerType.class, Caller.class})
 @ConditionalOnBean(Ledger.class)

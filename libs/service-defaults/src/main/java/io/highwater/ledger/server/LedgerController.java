@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.core.JacksonException;
 
-/// Shows this service's ledgers to operators, and takes their repairs.
+/// Exposes this service's ledgers to operators, and applies their repairs.
 @RestController
 @RequestMapping("/ledgers/{name}")
 class LedgerController {
@@ -52,8 +52,8 @@ class LedgerController {
             @NotNull @Size(min = 1, max = LedgerPage.MAX_ITEMS)
             List<String> keys) {}
 
-    /// @param repair        of the type that the ledger takes
-    /// @param expectedSetAt by customer or item, the time of its limit or count unless a later request has set it
+    /// @param repair the JSON of the ledger's repair type
+    /// @param expectedSetAt the time of each customer's limit or item's count, unless a later request has set it
     record RepairRequest(
             @NotNull Map<String, Object> repair,
             @Nullable Map<String, Instant> expectedSetAt,
@@ -93,7 +93,7 @@ class LedgerController {
         return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, e.getMessage());
     }
 
-    /// The entities and the tables keep their own rules, also for the form of a key.
+    /// Responds with 400 when an entity or a table constraint rejects a value, including a malformed key.
     @ExceptionHandler({IllegalArgumentException.class, ArithmeticException.class, DataIntegrityViolationException.class
     })
     ProblemDetail invalid(RuntimeException e) {

@@ -10,11 +10,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `ledger_repair`, which each service creates with a migration of its own.
+/// Reads and writes the audit table `ledger_repair`, which each service creates in its own migration.
 record RepairAudit(JdbcClient jdbc) {
     private static final Logger LOG = LoggerFactory.getLogger(RepairAudit.class);
 
-    /// One repair that has changed something.
+    /// One repair that changed stored data.
     record AuditEntry(long number, Instant at, String key, String change, String operator, String reason) {}
 
     void add(String ledger, Repair repair, String operator, String reason) {
@@ -29,7 +29,7 @@ record RepairAudit(JdbcClient jdbc) {
                 LogText.of(repair.describe())));
     }
 
-    /// Newest first.
+    /// Returns the audit entries before `number`, newest first.
     List<AuditEntry> before(String ledger, long number, int limit) {
         return jdbc.sql("SELECT * FROM ledger_repair WHERE ledger = ? AND number < ? ORDER BY number DESC LIMIT ?")
                 .params(ledger, number, limit)

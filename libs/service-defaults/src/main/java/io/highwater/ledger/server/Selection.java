@@ -6,19 +6,19 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The entries that a request asks for.
+/// The ledger entries that a request selects.
 ///
-/// @param keys  only these; empty for all
-/// @param after only those behind this key; empty for all
+/// @param keys the keys to select; empty for all
+/// @param after the exclusive lower bound of the keys; empty for none
 public record Selection(List<String> keys, String after, int limit) {
     private static final JsonMapper COLUMNS = LedgerJson.MAPPER
             .rebuild()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .build();
 
-    /// Reads them with one statement.
+    /// Reads the selected entries with one statement.
     ///
-    /// @param query   selects all entries: an indexed column `key`, and the entry's fields in snake case
+    /// @param query a query for all entries, with an indexed column `key` and the entry's fields in snake case
     /// @param keyType the SQL type of `key`
     public <E> List<E> read(JdbcClient jdbc, String query, String keyType, Class<E> entry) {
         var among = keys.isEmpty() ? "true" : "key = ANY (CAST(:keys AS %s[]))".formatted(keyType);

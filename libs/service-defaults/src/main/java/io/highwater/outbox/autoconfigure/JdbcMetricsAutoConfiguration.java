@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
-/// Counts the round trips and the transactions of the service's pool. `./highwater load` prints them for an order.
+/// Counts the round trips and transactions of the service's connection pool. `./highwater load` prints them per order.
 @AutoConfiguration
 @ConditionalOnBooleanProperty("highwater.jdbc.metrics")
 public final class JdbcMetricsAutoConfiguration {
@@ -52,14 +52,14 @@ public final class JdbcMetricsAutoConfiguration {
                     .register(meters);
         }
 
-        /// Each borrows a connection once.
+        /// Counts connection acquisitions, because each transaction borrows a connection once.
         private static double transactions(MeterRegistry meters) {
             return meters.find("hikaricp.connections.acquire").timers().stream()
                     .mapToDouble(Timer::count)
                     .sum();
         }
 
-        /// Before anything else wraps the pool.
+        /// Runs before other post-processors wrap the pool.
         @Override
         public int getOrder() {
             return HIGHEST_PRECEDENCE;

@@ -27,8 +27,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/// What every service's description of its REST side says, at `/v3/api-docs` and `/swagger-ui.html`: whose it is, and
-/// how it says no. For services that have springdoc.
+/// Adds the service name and the error format to each service's OpenAPI description, at `/v3/api-docs` and
+/// `/swagger-ui.html`. Applies only if springdoc is present.
 @AutoConfiguration
 @ConditionalOnClass(OpenApiCustomizer.class)
 public class OpenApiAutoConfiguration {
@@ -69,7 +69,7 @@ public class OpenApiAutoConfiguration {
         };
     }
 
-    /// Springdoc describes the standard constraints itself.
+    /// Adds `@Between` and `@Text` to a schema. Springdoc describes the standard constraints itself.
     private static void describe(@Nullable Schema<?> schema, Annotation @Nullable [] annotations) {
         if (schema == null || annotations == null) {
             return;

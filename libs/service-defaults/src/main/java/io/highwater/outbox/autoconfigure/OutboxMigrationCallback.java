@@ -13,8 +13,8 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 
-/// Keeps the tables that Flyway makes from `db/outbox` equal to the libraries' own. It is no migration: a versioned one
-/// would come before the service's, and an older instance refuses a history with an unknown repeatable one.
+/// Upgrades the tables that Flyway creates from `db/outbox` to the libraries' current schema. It is a callback, because
+/// a versioned migration would sort before the service's, and an older instance rejects an unknown repeatable one.
 final class OutboxMigrationCallback implements Callback {
     private static final String LOCATION = "classpath:db/outbox";
     private static final String SCRIPT = "V0_1__outbox.sql";
@@ -25,7 +25,7 @@ final class OutboxMigrationCallback implements Callback {
         this(false);
     }
 
-    /// @param hasScheduling whether to add the table of scheduled messages. With the starter, nothing else would
+    /// @param hasScheduling whether to add the table of scheduled messages; with the starter, nothing else does
     OutboxMigrationCallback(boolean hasScheduling) {
         this.hasScheduling = hasScheduling;
     }
@@ -46,7 +46,7 @@ final class OutboxMigrationCallback implements Callback {
     @Override
     public void handle(Event event, Context context) {
         var database = new SingleConnectionDataSource(context.getConnection(), true);
-        // The scripts of the inbox come with the listeners.
+        // The inbox scripts ship in the listeners library, which may be absent.
         var present = Stream.of(OutboxTable.SCHEMA, Inbox.SCHEMA)
                 .filter(schema -> new ClassPathResource(schema.scripts().getLast()).exists());
         switch (event) {
@@ -64,14 +64,14 @@ final class OutboxMigrationCallback implements Callback {
         }
     }
 
-    /// Spring would split a `DO` block at its semicolons.
+    /// Runs a script as one statement, because Spring would split a `DO` block at its semicolons.
     private static ResourceDatabasePopulator unsplit(String script) {
         var populator = new ResourceDatabasePopulator(new ClassPathResource(script));
         populator.setSeparator(ScriptUtils.EOF_STATEMENT_SEPARATOR);
         return populator;
     }
 
-    /// Tables that are in use get a transaction each: a listener locks them in the other order.
+    /// Uses separate transactions for tables that are in use, because a listener locks them in the opposite order.
     @Override
     public boolean canHandleInTransaction(Event event, Context context) {
         return event != Event.AFTER_MIGRATE;

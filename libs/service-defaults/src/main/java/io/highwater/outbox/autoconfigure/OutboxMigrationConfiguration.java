@@ -4,7 +4,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/// Is apart from [ServiceAutoConfiguration], because test slices need the current tables too.
+/// Registers the Flyway callback. It is separate from [ServiceAutoConfiguration], because test slices need it too.
 @Configuration(proxyBeanMethods = false)
 final class OutboxMigrationConfiguration {
     @Bean

@@ -2,9 +2,9 @@ package io.highwater.outbox.autoconfigure;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 
-/// Configures nothing. An application may still name it, to exclude it or to come after it.
+/// An empty auto-configuration, kept because applications may exclude it or order themselves after it.
 ///
-/// @deprecated the metrics are those of [JdbcMetricsAutoConfiguration]
+/// @deprecated [JdbcMetricsAutoConfiguration] provides the metrics
 @Deprecated
 @AutoConfiguration
 public final class PipelineAutoConfiguration {

@@ -12,11 +12,11 @@ import org.flywaydb.core.api.FlywayException;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/// Migrates as soon as the database answers, and says once that it waits for it.
+/// Retries the Flyway migration until the database is available, and logs the outage once.
 final class RetryingMigrationStrategy implements FlywayMigrationStrategy {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /// On a busy machine a process that starts needs longer for its first connection than a request may wait.
+    /// The number of pool timeouts that are not logged, because a busy machine is slow to connect at startup.
     private static final int TIMEOUTS_OF_A_START = 3;
 
     private final DataSource database;
@@ -30,7 +30,7 @@ final class RetryingMigrationStrategy implements FlywayMigrationStrategy {
 
     @Override
     public void migrate(Flyway flyway) {
-        // The context cannot be closed while it starts; a shutdown has to wake this thread up itself.
+        // The context cannot be closed during startup, so a shutdown hook must interrupt this thread.
         var waiting = Thread.currentThread();
         var wakeUp = new Thread(waiting::interrupt);
         Runtime.getRuntime().addShutdownHook(wakeUp);
@@ -62,8 +62,8 @@ final class RetryingMigrationStrategy implements FlywayMigrationStrategy {
         }
     }
 
-    /// A statement of a migration may take hours on a large table. With the time limit of the other connections it
-    /// would be cut off at every start.
+    /// Disables the network timeout. A migration statement may take hours on a large table, and would otherwise be
+    /// aborted at every start.
     private Flyway withoutTimeout(Flyway flyway) {
         return Flyway.configure(flyway.getConfiguration().getClassLoader())
                 .configuration(flyway.getConfiguration())
@@ -71,19 +71,19 @@ final class RetryingMigrationStrategy implements FlywayMigrationStrategy {
                     @Override
                     public Connection getConnection() throws SQLException {
                         var connection = super.getConnection();
-                        connection.setNetworkTimeout(Runnable::run, 0); // The pool sets it again for the next user.
+                        connection.setNetworkTimeout(Runnable::run, 0); // The pool restores the timeout afterwards.
                         return connection;
                     }
                 })
                 .load();
     }
 
-    /// Also false while the server starts, or before the service's role and database were created.
+    /// Returns whether a connection succeeds, which needs a started server and the service's role and database.
     private boolean isThere() {
         try (var _ = database.getConnection()) {
             return true;
         } catch (SQLException e) {
-            // The pool gives a cause as soon as an attempt to connect has failed.
+            // The pool sets a cause once a connection attempt has failed. Without one, connecting is just slow.
             boolean isSlow = e instanceof SQLTransientConnectionException && e.getCause() == null;
             if (!isSlow || ++timeouts > TIMEOUTS_OF_A_START) {
                 outages.down(String.valueOf(e.getMessage()));

@@ -11,21 +11,21 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/// Gives every service a clock, scheduling, and a migration that waits for the database.
+/// Auto-configures a clock, scheduling, and a Flyway migration that waits for the database.
 @AutoConfiguration(beforeName = "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration")
 @EnableScheduling
 @Import(OutboxMigrationConfiguration.class)
 public final class ServiceAutoConfiguration {
     ServiceAutoConfiguration() {}
 
-    /// Ticks in microseconds, as the database stores them: a time reads back as it was written.
+    /// Ticks in microseconds, the database's precision, so that a stored time reads back unchanged.
     @Bean
     @ConditionalOnMissingBean
     Clock clock() {
         return Clock.tick(Clock.systemUTC(), Duration.ofNanos(1_000));
     }
 
-    /// Waits for the database instead of giving up when it is not there yet.
+    /// Waits for the database instead of failing if it is not available yet.
     @Bean
     @ConditionalOnMissingBean
     FlywayMigrationStrategy patientMigration(DataSource database, Environment environment) {

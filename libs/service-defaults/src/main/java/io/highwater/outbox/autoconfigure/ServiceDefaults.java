@@ -15,8 +15,8 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.ResourcePropertySource;
 
-/// Settings that every service shares, below all others in precedence: a service's own configuration
-/// holds only what is particular to it. It has to name its `highwater.database`.
+/// Adds the default settings of all services at the lowest precedence, so that a service configures only its own
+/// specifics. Each service must set `highwater.database`.
 public final class ServiceDefaults implements EnvironmentPostProcessor {
     private static final List<String> FILES = List.of("highwater-service.properties", "highwater-log.properties");
     private static final String ACCESS = "highwater.kafka";
@@ -33,7 +33,7 @@ public final class ServiceDefaults implements EnvironmentPostProcessor {
         }
     }
 
-    /// How to get into the cluster, for every client that Spring makes.
+    /// Maps `highwater.kafka.*` to `spring.kafka.properties.*`, which apply to every client that Spring creates.
     private static Map<String, Object> kafkaAccess(ConfigurableEnvironment environment) {
         var settings = new LinkedHashMap<String, String>();
         Binder.get(environment)

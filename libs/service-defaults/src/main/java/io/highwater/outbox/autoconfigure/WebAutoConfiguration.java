@@ -27,7 +27,7 @@ import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.type.LogicalType;
 
-/// The REST side of a service that has one: problems, and bodies read strictly.
+/// Auto-configures problem detail responses and strict parsing of request bodies, for servlet applications.
 @AutoConfiguration(
         beforeName = {
             "org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration",
@@ -53,8 +53,8 @@ public class WebAutoConfiguration {
         return new WholeNumbers();
     }
 
-    /// An unknown field, a duplicate one or a number for a text is a mistake that its sender should
-    /// know. Only in requests: messages and what is stored may come from a newer version of us.
+    /// Rejects unknown fields, duplicate fields, and numbers in place of strings. This applies only to requests,
+    /// because messages and stored data may come from a newer version of the service.
     @Bean
     @Order(Ordered.LOWEST_PRECEDENCE)
     ServerHttpMessageConvertersCustomizer strictBodies(JsonMapper json) {
@@ -70,18 +70,17 @@ public class WebAutoConfiguration {
         return converters -> converters.withJsonConverter(new JacksonJsonHttpMessageConverter(strict));
     }
 
-    /// For services that run in Tomcat.
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass({ErrorReportValve.class, TomcatServletWebServerFactory.class})
     static class TomcatProblems {
-        /// An id of a user may contain a slash, which is `%2F` in a path.
+        /// Allows `%2F` in paths, because a user id may contain a slash.
         @Bean
         WebServerFactoryCustomizer<TomcatServletWebServerFactory> slashesInIds() {
             return tomcat -> tomcat.addConnectorCustomizers(
                     connector -> connector.setEncodedSolidusHandling(EncodedSolidusHandling.PASS_THROUGH.getValue()));
         }
 
-        /// After Spring Boot's own, so that this report stands before its HTML.
+        /// Runs after Spring Boot's customizer, so that this valve takes precedence over the HTML error report.
         @Bean
         @Order(Ordered.LOWEST_PRECEDENCE)
         WebServerFactoryCustomizer<TomcatServletWebServerFactory> problemReport(JsonMapper json) {

@@ -1,4 +1,4 @@
-/// Applies the defaults of a service: having them on the class path is enough.
+/// Auto-configures the service defaults, which apply as soon as they are on the class path.
 @NullMarked
 package io.highwater.outbox.autoconfigure;
 

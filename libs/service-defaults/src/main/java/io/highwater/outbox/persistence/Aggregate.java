@@ -6,8 +6,8 @@ import jakarta.persistence.PostPersist;
 import jakarta.persistence.Transient;
 import org.springframework.data.domain.Persistable;
 
-/// An entity whose id is given by the application. Tells Spring Data that a new one is to be inserted: without
-/// this, it would look in the database first.
+/// Base class for an entity with an application-assigned id. It tracks whether the entity is new, so that Spring Data
+/// inserts it without querying the database first.
 @MappedSuperclass
 public abstract class Aggregate<ID> implements Persistable<ID> {
     @Transient

@@ -7,28 +7,27 @@ import java.util.function.Predicate;
 import org.hibernate.LockMode;
 import org.hibernate.Session;
 
-/// Finds the entities that the current transaction has locked for writing or has added, without a query. A listener
-/// with `PreparesBatches` has locked the rows of its whole batch, so its handlers ask here before they query. Each
-/// call looks through the whole persistence context.
+/// Finds the entities that the current transaction has write-locked or added, without a query. A listener with
+/// `PreparesBatches` locks the rows of its whole batch, so its handlers check here before they query. Each call scans
+/// the whole persistence context.
 ///
-/// Do not use it after a rollback to a savepoint: PostgreSQL then releases later locks, and Hibernate does not learn of
-/// that.
+/// Do not use it after a rollback to a savepoint: PostgreSQL then releases later locks without Hibernate noticing.
 ///
 /// Thread-safety: any thread, inside a transaction.
 public final class LockedEntities {
     private final EntityManager entityManager;
 
-    /// @param entityManager Spring's shared one
+    /// @param entityManager Spring's shared entity manager proxy
     public LockedEntities(EntityManager entityManager) {
         this.entityManager = entityManager;
     }
 
-    /// @param type of the entity itself; subclasses are not found
+    /// @param type the exact entity class; subclasses are not found
     public <E> Optional<E> find(Class<E> type, Predicate<? super E> condition) {
         return findAll(type, condition).stream().findAny();
     }
 
-    /// As [#find], in no particular order.
+    /// Returns all matches of [#find], in no particular order.
     public <E> List<E> findAll(Class<E> type, Predicate<? super E> condition) {
         var session = entityManager.unwrap(Session.class);
         // Hibernate 7.4 throws a NullPointerException when it lists an empty persistence context.

@@ -9,10 +9,9 @@ import java.lang.annotation.Target;
 import org.hibernate.jpa.HibernateHints;
 import org.springframework.data.jpa.repository.QueryHints;
 
-/// On a query method of a repository: what the transaction has changed so far is not written first, so that the
-/// changes of a batch are written together at its end. The query still returns entities as the transaction has
-/// changed them. It does not find those that the transaction has added; a second one is then refused by its primary
-/// key.
+/// Disables the automatic flush before a repository query, so that the changes of a batch are written together at its
+/// end. The query still returns entities with their pending changes. It does not find entities that the transaction has
+/// added; the primary key then rejects a duplicate.
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,4 +1,4 @@
-/// For entities of Spring Data JPA.
+/// Support for Spring Data JPA entities.
 @NullMarked
 package io.highwater.outbox.persistence;
 

@@ -13,22 +13,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import javax.net.SocketFactory;
 
-/// Sockets for PostgreSQL's driver (`socketFactory`) that count round trips: each time that a client has written and
-/// then waits for the answer. So logins and the pool's checks count too, with and without TLS.
+/// A `socketFactory` for PostgreSQL's driver that counts round trips, which are reads that follow a write. Logins and
+/// the pool's connection checks count too, with or without TLS.
 ///
 /// Thread-safety: any thread.
 public final class CountingSockets extends SocketFactory {
-    /// The driver makes its factories itself, from the name of the class and one string.
+    /// The counters by name. Static, because the driver creates factories from a class name and one string.
     private static final Map<String, LongAdder> COUNTERS = new ConcurrentHashMap<>();
 
     private final LongAdder roundTrips;
 
-    /// @param counter its name, the driver's `socketFactoryArg`
+    /// @param counter the counter's name, passed as the driver's `socketFactoryArg`
     public CountingSockets(String counter) {
         this.roundTrips = roundTrips(counter);
     }
 
-    /// The counter of this name.
+    /// Returns the round trip counter with this name, creating it if needed.
     public static LongAdder roundTrips(String counter) {
         return COUNTERS.computeIfAbsent(counter, _ -> new LongAdder());
     }
@@ -70,7 +70,7 @@ public final class CountingSockets extends SocketFactory {
         }
     }
 
-    /// The driver and TLS read and write whole buffers.
+    /// Overrides only the bulk methods, because the driver and TLS read and write whole buffers.
     private static final class CountingSocket extends Socket {
         private final LongAdder roundTrips;
         private volatile boolean asked;

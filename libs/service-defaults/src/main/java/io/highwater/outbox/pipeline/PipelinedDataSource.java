@@ -6,16 +6,16 @@ import java.util.concurrent.atomic.LongAdder;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/// Hands out the connections of its target as they are.
+/// A data source that returns its target's connections unchanged.
 ///
 /// Thread-safety: any thread.
 ///
-/// @deprecated use the target
+/// @deprecated use the target data source
 @Deprecated
 public final class PipelinedDataSource extends DelegatingDataSource {
     private final LongAdder transactions;
 
-    /// @param transactions counts the connections that are asked for
+    /// @param transactions incremented for each requested connection
     public PipelinedDataSource(DataSource target, LongAdder transactions) {
         super(target);
         this.transactions = transactions;

@@ -12,7 +12,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// A number within a range, with one message for both ends and for every locale. Null is valid.
+/// Requires a number within a range, with the same message for both bounds and every locale. Null is valid.
 @Documented
 @Target({ElementType.FIELD, ElementType.PARAMETER})
 @Retention(RetentionPolicy.RUNTIME)
@@ -21,11 +21,11 @@ import java.lang.annotation.Target;
 @Min(0)
 @Max(0)
 public @interface Between {
-    /// Inclusive.
+    /// The inclusive minimum.
     @OverridesAttribute(constraint = Min.class, name = "value")
     long min();
 
-    /// Inclusive.
+    /// The inclusive maximum.
     @OverridesAttribute(constraint = Max.class, name = "value")
     long max();
 

@@ -3,20 +3,20 @@ package io.highwater.outbox.web;
 import java.util.Arrays;
 import org.springframework.http.HttpStatus;
 
-/// Conditional updates (RFC 9110, 13.1): a client that sends the ETag of what it has read as `If-Match`
-/// does not overwrite a later change of another client.
+/// Supports conditional updates (RFC 9110, 13.1): a client that sends the ETag it has read as `If-Match` does not
+/// overwrite another client's later change.
 public final class EntityTags {
-    /// Version of what does not exist.
+    /// The version of a resource that does not exist.
     public static final String ABSENT = "";
 
     private static final String HEADER = "If-Match";
 
     private EntityTags() {}
 
-    /// Whether a request may change what has this version now.
+    /// Returns whether a request may change a resource that currently has this version.
     ///
-    /// @param ifMatch the header; empty when there was none
-    /// @param version as it was given to `ResponseEntity.eTag`, without quotes; [#ABSENT] when there is nothing yet
+    /// @param ifMatch the `If-Match` header; empty if the request has none
+    /// @param version the unquoted value passed to `ResponseEntity.eTag`; [#ABSENT] if there is no resource yet
     public static boolean allow(String ifMatch, String version) {
         return ifMatch.isEmpty()
                 || Arrays.stream(ifMatch.split(","))
@@ -24,7 +24,7 @@ public final class EntityTags {
                         .anyMatch(tag -> tag.equals("*") ? !version.isEmpty() : tag.equals('"' + version + '"'));
     }
 
-    /// The refusal of a request that [#allow] did not let through.
+    /// Returns the `412` exception for a request that [#allow] rejected.
     public static RefusedRequestException refusal(String ifMatch) {
         return new RefusedRequestException(
                 HttpStatus.PRECONDITION_FAILED,

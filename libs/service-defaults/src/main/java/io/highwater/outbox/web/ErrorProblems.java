@@ -10,7 +10,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/// Answers what a filter or the servlet itself refused, such as `TRACE`, with a problem.
+/// Responds with a problem detail to requests that a filter or the servlet itself rejected, such as `TRACE`.
 @Controller
 public final class ErrorProblems implements ErrorController {
     @RequestMapping("${server.error.path:${error.path:/error}}")

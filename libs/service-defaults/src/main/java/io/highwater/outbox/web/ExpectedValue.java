@@ -12,7 +12,7 @@ import org.springframework.beans.TypeMismatchException;
 import org.springframework.core.ResolvableType;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 
-/// What a value should have been, in the terms of the request.
+/// Describes the expected format of a request value, without Java terms.
 final class ExpectedValue {
     private static final Set<Class<?>> WHOLE_NUMBERS =
             Set.of(int.class, Integer.class, long.class, Long.class, short.class, Short.class);
@@ -20,7 +20,7 @@ final class ExpectedValue {
 
     private ExpectedValue() {}
 
-    /// By a parameter of a controller's method; `Optional` and collections stand for what they hold.
+    /// Describes a controller parameter. For an `Optional` or a collection, it describes the element type.
     static String by(TypeMismatchException e) {
         if (e instanceof MethodArgumentTypeMismatchException argument) {
             var type = ResolvableType.forMethodParameter(argument.getParameter());

@@ -2,13 +2,13 @@ package io.highwater.outbox.web;
 
 import org.springframework.http.HttpStatus;
 
-/// How much of a list one request may ask for.
+/// Validates the page size of a list request.
 public final class Limits {
     private Limits() {}
 
-    /// The same limit.
+    /// Returns `limit` if it is valid.
     ///
-    /// @throws RefusedRequestException when it is not from 1 to `most`
+    /// @throws RefusedRequestException if `limit` is not from 1 to `most`
     public static int valid(int limit, int most) {
         if (limit < 1 || limit > most) {
             throw new RefusedRequestException(

@@ -14,13 +14,13 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Answers what the servlet container refuses before any controller sees it, such as `/orders/%00`, with a problem.
+/// Responds with a problem detail to requests that Tomcat rejects before any controller, such as `/orders/%00`.
 public final class ProblemReport extends ErrorReportValve {
     private static final Logger LOG = LoggerFactory.getLogger(ProblemReport.class);
 
     private final JsonMapper json;
 
-    /// @param json writes problems as the controllers' advice does
+    /// @param json the mapper that also writes the problem details of the controller advice
     public ProblemReport(JsonMapper json) {
         this.json = json;
     }

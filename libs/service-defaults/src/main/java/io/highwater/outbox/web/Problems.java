@@ -27,8 +27,8 @@ import org.springframework.web.method.annotation.MethodArgumentTypeMismatchExcep
 import org.springframework.web.servlet.mvc.method.annotation.ResponseEntityExceptionHandler;
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 
-/// Answers failed requests with `application/problem+json`; `violations` lists the fields at fault. A service that has
-/// more to say adds an advice of its own, of any higher precedence.
+/// Responds to failed requests with `application/problem+json`, in which `violations` lists the invalid fields. A
+/// service can handle further exceptions in its own advice, of any higher precedence.
 @RestControllerAdvice
 @Order(Ordered.LOWEST_PRECEDENCE)
 public class Problems extends ResponseEntityExceptionHandler {
@@ -36,7 +36,7 @@ public class Problems extends ResponseEntityExceptionHandler {
     private static final boolean HAS_CONSTRAINTS =
             ClassUtils.isPresent("jakarta.validation.ConstraintViolation", Problems.class.getClassLoader());
 
-    /// A problem that names the fields at fault.
+    /// Creates a problem detail that lists the invalid fields.
     public static ProblemDetail of(HttpStatus status, String detail, List<Violation> violations) {
         var problem = ProblemDetail.forStatusAndDetail(status, detail);
         problem.setProperty("violations", violations);
@@ -48,8 +48,8 @@ public class Problems extends ResponseEntityExceptionHandler {
         return of(e.status(), String.valueOf(e.getMessage()), e.violations());
     }
 
-    /// The last line of defence: an outage is told apart from a defect, and neither shows what is inside. An
-    /// exception with `@ResponseStatus` is neither.
+    /// Handles all other exceptions: 503 for an outage and 500 for a defect, without exposing internals. An
+    /// exception with `@ResponseStatus` gets its declared status.
     @ExceptionHandler
     ProblemDetail failed(RuntimeException e) {
         var declared = AnnotatedElementUtils.findMergedAnnotation(e.getClass(), ResponseStatus.class);
@@ -104,7 +104,7 @@ public class Problems extends ResponseEntityExceptionHandler {
                 : super.handleHandlerMethodValidationException(e, headers, status, request);
     }
 
-    /// Spring would speak of a missing static resource.
+    /// Replaces Spring's message, which refers to a missing static resource.
     @Override
     protected @Nullable ResponseEntity<Object> handleNoResourceFoundException(
             NoResourceFoundException e, HttpHeaders headers, HttpStatusCode status, WebRequest request) {

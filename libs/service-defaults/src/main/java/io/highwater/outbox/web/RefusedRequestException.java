@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.springframework.http.HttpStatus;
 
-/// A request that is refused because of its fields; leaves as a problem that names each of them.
+/// Rejects a request because of invalid fields. The response is a problem detail that lists each of them.
 public class RefusedRequestException extends RuntimeException {
     private final HttpStatus status;
     private final transient List<Violation> violations;
@@ -21,12 +21,11 @@ public class RefusedRequestException extends RuntimeException {
         this(status, List.of(new Violation(field, reason)));
     }
 
-    /// Refused as `400 Bad Request`.
+    /// Creates an exception with the status `400 Bad Request`.
     public RefusedRequestException(String field, String reason) {
         this(HttpStatus.BAD_REQUEST, field, reason);
     }
 
-    /// Refused because of this one field.
     public RefusedRequestException(HttpStatus status, Violation violation) {
         this(status, List.of(violation));
     }

@@ -12,23 +12,23 @@ import java.lang.annotation.Target;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Free text that the database can hold, as [Texts] describes it. Null is valid.
+/// Requires free text that the database can store, as checked by [Texts]. Null is valid.
 @Documented
 @Target({ElementType.FIELD, ElementType.PARAMETER})
 @Retention(RetentionPolicy.RUNTIME)
 @Constraint(validatedBy = Text.Validator.class)
 public @interface Text {
-    /// In UTF-16 units.
+    /// The maximum length, in UTF-16 code units.
     int max();
 
-    /// Not used: a text that is too long and one with a NUL each have their own.
+    /// Unused: excessive length and a NUL character each have a fixed message.
     String message() default "";
 
     Class<?>[] groups() default {};
 
     Class<? extends Payload>[] payload() default {};
 
-    /// Called by Jakarta Validation.
+    /// The Jakarta Validation validator of [Text].
     final class Validator implements ConstraintValidator<Text, String> {
         private int maxChars;
 
@@ -42,7 +42,7 @@ public @interface Text {
             var violation = Optional.ofNullable(text).flatMap(given -> Texts.violationOf("", given, maxChars));
             violation.ifPresent(found -> {
                 context.disableDefaultConstraintViolation();
-                // A template is interpolated. The reason holds nothing of the text.
+                // Templates are interpolated, which is safe because the reason contains none of the input.
                 context.buildConstraintViolationWithTemplate(found.reason()).addConstraintViolation();
             });
             return violation.isEmpty();

@@ -3,24 +3,24 @@ package io.highwater.outbox.web;
 import java.util.Optional;
 import org.springframework.http.HttpStatus;
 
-/// Free text of a request, as far as the database can hold it.
+/// Validates that the free text of a request fits the database: a maximum length, and no NUL character.
 public final class Texts {
     private Texts() {}
 
-    /// What is wrong with this text; empty when nothing is.
+    /// Returns the violation in `text`, or empty if it is valid.
     public static Optional<Violation> violationOf(String field, String text, int maxChars) {
         if (text.length() > maxChars) {
             return Optional.of(new Violation(field, "must have at most %s characters".formatted(maxChars), text));
         }
-        // The one character that PostgreSQL's text does not take.
+        // NUL is the only character that PostgreSQL's text type cannot store.
         return text.indexOf('\0') < 0
                 ? Optional.empty()
                 : Optional.of(new Violation(field, "must not hold a NUL character", text));
     }
 
-    /// The same text.
+    /// Returns `text` if it is valid.
     ///
-    /// @throws RefusedRequestException when something is wrong with it
+    /// @throws RefusedRequestException if `text` is too long or contains a NUL character
     public static String valid(String field, String text, int maxChars) {
         violationOf(field, text, maxChars).ifPresent(violation -> {
             throw new RefusedRequestException(HttpStatus.BAD_REQUEST, violation);

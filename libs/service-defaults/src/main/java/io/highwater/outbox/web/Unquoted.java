@@ -2,5 +2,5 @@ package io.highwater.outbox.web;
 
 import jakarta.validation.Payload;
 
-/// As the `payload` of a constraint: its [Violation] does not repeat the value.
+/// A constraint `payload` that omits the rejected value from the [Violation].
 public interface Unquoted extends Payload {}

@@ -13,9 +13,9 @@ import tools.jackson.databind.exc.InvalidFormatException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
-/// Why a body could not be read.
+/// The reason why a request body could not be read.
 ///
-/// @param violations the field at fault; none when it is the body as a whole
+/// @param violations the invalid field; empty if the body as a whole is invalid
 record UnreadableBody(String detail, List<Violation> violations) {
     static UnreadableBody of(HttpMessageNotReadableException e) {
         return switch (e.getCause()) {
@@ -43,7 +43,7 @@ record UnreadableBody(String detail, List<Violation> violations) {
                 : new UnreadableBody(field + " " + reason, List.of(new Violation(field, reason, valueOf(e))));
     }
 
-    /// As far as Jackson kept it.
+    /// Returns the rejected value, or null if Jackson's exception does not carry it.
     private static @Nullable Object valueOf(JacksonException e) {
         return e instanceof InvalidFormatException malformed ? malformed.getValue() : null;
     }
@@ -61,7 +61,7 @@ record UnreadableBody(String detail, List<Violation> violations) {
         return names.stream().map(String::valueOf).sorted().collect(Collectors.joining(", "));
     }
 
-    /// `lines[0].quantity`
+    /// Returns the field path, such as `lines[0].quantity`.
     private static String pathOf(JacksonException e) {
         return e.getPath().stream()
                 .map(step -> step.getPropertyName() == null

@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.springframework.http.HttpStatus;
 
-/// What a user's id looks like; the same for every service, so that an id that can order can also pay and be notified.
+/// Validates user ids. All services share the format, so that a user who can order can also pay and be notified.
 ///
-/// Ids are what login providers make them: `auth0|5f7c8e`, `anna.mueller+shop@example.com`, `us-east-1:9f0a`. They are
-/// never taken apart.
+/// Ids come from identity providers, such as `auth0|5f7c8e`, `anna.mueller+shop@example.com` or `us-east-1:9f0a`. They
+/// are never parsed.
 public final class UserIds {
-    /// Letters and digits of any script, and what may stand in a mail address, a URI or in Base64. Not what ends an id
-    /// in a log line or looks like nothing: space, quotes, brackets, invisible marks.
+    /// Allows letters and digits of any script, and the punctuation of email addresses, URIs and Base64. Excludes
+    /// spaces, quotes, brackets and format characters, which delimit an id in a log line or are invisible.
     static final String REGEX = "^[\\p{L}\\p{M}\\p{Nd}._@+|:~!#$%&'*/=?^{}-]{1,128}$";
 
     private static final Pattern FORM = Pattern.compile(REGEX);
@@ -21,14 +21,14 @@ public final class UserIds {
 
     private UserIds() {}
 
-    /// What is wrong with this id; empty when nothing is.
+    /// Returns the violation in `userId`, or empty if it is valid.
     public static Optional<Violation> violationOf(String userId) {
         return FORM.matcher(userId).matches() ? Optional.empty() : Optional.of(new Violation(FIELD, RULE, userId));
     }
 
-    /// The same id.
+    /// Returns `userId` if it is valid.
     ///
-    /// @throws RefusedRequestException when it is none
+    /// @throws RefusedRequestException if `userId` is invalid
     public static String valid(String userId) {
         violationOf(userId).ifPresent(violation -> {
             throw new RefusedRequestException(HttpStatus.BAD_REQUEST, violation);
@@ -36,7 +36,7 @@ public final class UserIds {
         return userId;
     }
 
-    /// As [#valid], for an id from the query of a URL. There a `+` that is not encoded means a space, which no id has.
+    /// Calls [#valid] for an id from a URL query, after restoring each unencoded `+` that was decoded as a space.
     public static String validInQuery(String userId) {
         return valid(userId.replace(' ', '+'));
     }

@@ -3,14 +3,14 @@ package io.highwater.outbox.web;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
-/// What is wrong with one field of a request: `lines[1].quantity`, `must be between 1 and 1000`, `0`.
+/// A validation error in one request field, such as `lines[1].quantity`, `must be between 1 and 1000`, `0`.
 ///
-/// @param reason what it must be instead
-/// @param value  as it was sent, long texts shortened; absent when there was none
+/// @param reason the rule that the field violates
+/// @param value the rejected value, truncated if long; absent if none was sent
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Violation(
         String field, String reason, @Nullable Object value) {
-    /// Enough to recognise it; a problem is no echo of a megabyte.
+    /// Enough to recognise a value, without echoing a large one in the response.
     private static final int MAX_VALUE_CHARS = 100;
 
     public Violation {
@@ -19,7 +19,7 @@ public record Violation(
                 : shortened(String.valueOf(value));
     }
 
-    /// Of a field that was not sent, or whose value is too large to be shown.
+    /// Creates a violation without a value, for a field that was not sent or is too large to show.
     public Violation(String field, String reason) {
         this(field, reason, null);
     }

@@ -22,11 +22,11 @@ import org.springframework.validation.method.ParameterErrors;
 import org.springframework.validation.method.ParameterValidationResult;
 import org.springframework.web.bind.annotation.ResponseStatus;
 
-/// Turns what Jakarta Validation has found into [Violation]s. A validator reports in any order; these are in the order
-/// of the request's record. A request is refused with `400`, or with the `@ResponseStatus` of its record.
+/// Converts Jakarta Validation errors into [Violation]s, sorted in the order of the request record's components. A
+/// request is rejected with `400`, or with the `@ResponseStatus` of its record.
 ///
-/// [Problems] does this for every `@Valid` body. A controller that must check something else first, such as its
-/// caller, takes the body's [Errors] as a parameter and calls [#refuse] afterwards.
+/// [Problems] does this for every `@Valid` body. A controller that must check something else first, such as its caller,
+/// declares the body's [Errors] as a parameter and calls [#refuse] afterwards.
 public final class Violations {
     private static final Pattern STEP = Pattern.compile("\\[(\\d{1,9})]|[^.\\[\\]]+");
     private static final Comparator<Violation> MISSING_FIRST = Comparator.comparing(
@@ -35,16 +35,16 @@ public final class Violations {
 
     private Violations() {}
 
-    /// @throws RefusedRequestException with everything that is wrong, if anything is
+    /// @throws RefusedRequestException with all violations, if there are any
     public static void refuse(Errors errors) {
         if (errors.hasErrors()) {
             throw refusal(errors);
         }
     }
 
-    /// For a controller that adds violations of its own.
+    /// Returns the sorted violations, for a controller that adds its own.
     ///
-    /// @param errors of a body, as Spring MVC passes them
+    /// @param errors the errors of a request body, as Spring MVC passes them
     public static List<Violation> of(Errors errors) {
         var body = typeOf(errors);
         return errors.getAllErrors().stream()
@@ -54,7 +54,7 @@ public final class Violations {
                 .toList();
     }
 
-    /// Whether constraints have found all of them. The errors of Spring's own binding speak of Java types.
+    /// Returns whether all errors are constraint violations. Spring's binding errors would mention Java types.
     static boolean explains(Errors errors) {
         return errors.getAllErrors().stream().allMatch(error -> error.contains(ConstraintViolation.class));
     }
@@ -64,7 +64,7 @@ public final class Violations {
         return new RefusedRequestException(declared == null ? HttpStatus.BAD_REQUEST : declared.code(), of(errors));
     }
 
-    /// Names the first parameter at fault, as the controller's method names it.
+    /// Reports the first invalid parameter, under its name in the controller method.
     static Optional<RefusedRequestException> refusal(List<ParameterValidationResult> parameters) {
         return parameters.stream()
                 .min(Comparator.comparingInt(
@@ -90,7 +90,7 @@ public final class Violations {
                 : new Violation("body", cause.getMessage());
     }
 
-    /// A list is quoted by its size: `51 lines`.
+    /// Reports a collection by its size instead of its content, such as `51 lines`.
     private static Violation violation(String field, @Nullable Object value, ConstraintViolation<?> cause) {
         if (cause.getConstraintDescriptor().getPayload().contains(Unquoted.class)) {
             return new Violation(field, cause.getMessage());
@@ -99,7 +99,7 @@ public final class Violations {
                 field, cause.getMessage(), value instanceof Collection<?> list ? list.size() + " " + field : value);
     }
 
-    /// `lines[3].sku` is at `[1, 3, 0]` if `lines` is the second component of the body, and `sku` the first of a line.
+    /// Returns a sort key: `[1, 3, 0]` for `lines[3].sku` if `lines` is the second component and `sku` the first.
     private static int[] position(Class<?> body, ObjectError error) {
         var position = new ArrayList<Integer>();
         var type = ResolvableType.forClass(body);
@@ -121,7 +121,7 @@ public final class Violations {
                     ? ResolvableType.NONE
                     : ResolvableType.forType(components.get(index).getGenericType());
         }
-        // What a rule of a list says of one entry comes after the entry's own faults.
+        // Sorts a list constraint's error about an element after that element's own errors.
         if (error.unwrap(ConstraintViolation.class).getInvalidValue() instanceof Collection<?> && position.size() > 2) {
             position.set(position.size() - 1, Integer.MAX_VALUE);
         }

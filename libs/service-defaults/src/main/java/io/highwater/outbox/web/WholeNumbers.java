@@ -13,7 +13,7 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.LogicalType;
 import tools.jackson.databind.util.TokenBuffer;
 
-/// JSON has one kind of numbers: `2.0` and `2e0` are 2. Some languages write whole numbers so. `2.5` is none.
+/// A Jackson module that accepts `2.0` and `2e0` as the integer 2, as some languages write it, but not `2.5`.
 public final class WholeNumbers extends SimpleModule {
     private static final int MOST_DIGITS = 19;
 
@@ -38,7 +38,7 @@ public final class WholeNumbers extends SimpleModule {
             return new Reader(usual);
         }
 
-        /// The usual way refuses what is not whole, or too large.
+        /// Converts a whole decimal to an integer. The delegate rejects fractions and overflows.
         @Override
         public Object deserialize(JsonParser json, DeserializationContext context) {
             if (json.hasToken(JsonToken.VALUE_NUMBER_FLOAT) && isWhole(json.getDecimalValue())) {
@@ -52,7 +52,7 @@ public final class WholeNumbers extends SimpleModule {
             return super.deserialize(json, context);
         }
 
-        /// Looks at the size first: `1e999999999` has a billion digits.
+        /// Checks the magnitude first, because `1e999999999` has a billion digits.
         private static boolean isWhole(BigDecimal number) {
             return (long) number.precision() - number.scale() <= MOST_DIGITS
                     && number.stripTrailingZeros().scale() <= 0;

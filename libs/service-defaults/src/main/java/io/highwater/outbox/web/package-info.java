@@ -1,5 +1,5 @@
-/// What the REST sides of the services have in common: how a request is refused, and how that is told. Only for
-/// services that bring Spring MVC; the starter does not.
+/// Request validation and error responses shared by the services' REST APIs. Requires Spring MVC, which the starter
+/// does not include.
 @NullMarked
 package io.highwater.outbox.web;
 

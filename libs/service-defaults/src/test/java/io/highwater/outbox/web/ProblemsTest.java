@@ -237,7 +237,7 @@ class ProblemsTest {
             throw new DataAccessResourceFailureException("no route to 10.0.0.1");
         }
 
-        /// As Spring does when it has looked for a file of this name.
+        /// Throws the exception that Spring throws when no static resource matches the path.
         @GetMapping("/nowhere")
         void nowhere() throws NoResourceFoundException {
             throw new NoResourceFoundException(HttpMethod.GET, "/nowhere", "nowhere");
