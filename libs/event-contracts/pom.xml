@@ -20,7 +20,7 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <!-- For the package ledger. -->
+      <!-- Only the package io.highwater.ledger needs this dependency. -->
       <optional>true</optional>
     </dependency>
     <dependency>

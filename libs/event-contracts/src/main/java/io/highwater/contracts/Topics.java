@@ -2,7 +2,7 @@ package io.highwater.contracts;
 
 import java.util.List;
 
-/// The topics of the platform and, in each comment, their key.
+/// Names of the platform's topics. Each constant documents the record key of its topic.
 public final class Topics {
     /// Key: user id, so that one user's events and one order's events stay in order.
     public static final String ORDERS_EVENTS = "orders_events";
@@ -25,18 +25,18 @@ public final class Topics {
     /// Key: saga id.
     public static final String SAGA_REPLIES = "saga_replies";
 
-    /// Key: user id. Deliveries that failed and will be tried again later.
+    /// Key: user id. Notification deliveries that failed and will be retried later.
     public static final String NOTIFICATIONS_DLQ = "notifications_dlq";
 
-    /// Key: user id. Deliveries that were given up, with their whole history.
+    /// Key: user id. Notification deliveries that were abandoned, with the history of their attempts.
     public static final String NOTIFICATIONS_PARKED = "notifications_parked";
 
-    /// Key: user id. It exists only with `highwater.reviews.enabled=true`.
+    /// Key: user id. The topic exists only with `highwater.reviews.enabled=true`.
     public static final String REVIEW_REQUESTS = "review_requests";
 
     private Topics() {}
 
-    /// The topics that every platform has, which leaves out [#REVIEW_REQUESTS].
+    /// Returns the topics that always exist, which excludes [#REVIEW_REQUESTS].
     public static List<String> all() {
         return List.of(
                 ORDERS_EVENTS,

@@ -1,6 +1,5 @@
-/// What crosses between services: events (past tense) and commands (imperative) as records, one package per owning
-/// service. A type's name and major version travel in the `ce_type` header; consumers ignore fields they do not
-/// know.
+/// Messages between services: events (past tense) and commands (imperative) as records, in one package per owning
+/// service. The `ce_type` header carries a type's name and major version. Consumers ignore unknown fields.
 @NullMarked
 package io.highwater.contracts;
 

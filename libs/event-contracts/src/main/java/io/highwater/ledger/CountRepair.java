@@ -2,9 +2,9 @@ package io.highwater.ledger;
 
 import java.time.Instant;
 
-/// Applies a count of an item again, unless there was a later one.
+/// Reapplies an item's stock count, unless a later count exists.
 ///
-/// @param pieces those on hand and those shipped. No order changes this sum
+/// @param pieces the units on hand plus the units shipped, a sum that no order changes
 public record CountRepair(String sku, long pieces, Instant countedAt) implements Repair {
     @Override
     public String key() {

@@ -2,9 +2,9 @@ package io.highwater.ledger;
 
 import java.time.Instant;
 
-/// A customer's credit, beside the sums of the customer's stored payments. All amounts are cents.
+/// A customer's credit, with the totals of the customer's stored payments. All amounts are in cents.
 ///
-/// @param limitSetAt of the last request that this database has stored; the epoch without one
+/// @param limitSetAt the time of the last limit request that this database stored; the epoch if there is none
 public record CreditEntry(
         String userId,
         long limitCents,

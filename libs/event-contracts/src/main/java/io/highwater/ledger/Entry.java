@@ -1,7 +1,7 @@
 package io.highwater.ledger;
 
-/// What one service has stored about one order, customer or item, at one moment.
+/// A ledger entry: a snapshot of one service's stored state for one order, customer or item.
 public interface Entry {
-    /// The order id, user id or SKU. It is unique in its ledger.
+    /// Returns the order id, user id or SKU, which is unique within the ledger.
     String key();
 }

@@ -1,14 +1,14 @@
 package io.highwater.ledger;
 
-/// Headers of `CreditChanged` and `StockChanged`, from which a repair repeats a request and finds what came after it.
+/// Headers of `CreditChanged` and `StockChanged` that let a repair replay a request and detect later requests.
 public final class LedgerHeaders {
-    /// When the limit was set or the item counted, in RFC 3339.
+    /// The time at which the credit limit or stock count was set, in RFC 3339 format.
     public static final String SET_AT = "set-at";
 
-    /// The [#SET_AT] that the customer or item had before a request, a shipment or a return, or else the epoch.
+    /// The [#SET_AT] of the customer or item before this request, shipment or return; the epoch if there was none.
     public static final String PREVIOUS_SET_AT = "previous-set-at";
 
-    /// With a count, the pieces of the item that were shipped and not returned.
+    /// The item's units that were shipped and not returned. Sent with a stock count.
     public static final String SHIPPED = "shipped";
 
     private LedgerHeaders() {}

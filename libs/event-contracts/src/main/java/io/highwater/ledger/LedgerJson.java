@@ -6,9 +6,9 @@ import java.util.List;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The JSON of entries, repairs and messages.
+/// The JSON mapping of ledger entries, repairs and messages.
 public final class LedgerJson {
-    /// Refuses a field that is null or absent, unless it is an `Optional`. Thread-safe.
+    /// A thread-safe mapper that rejects null or absent fields, unless they are of type `Optional`.
     public static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)

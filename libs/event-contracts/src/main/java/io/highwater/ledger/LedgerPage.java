@@ -3,10 +3,10 @@ package io.highwater.ledger;
 import java.time.Instant;
 import java.util.List;
 
-/// Entries in the order of their keys.
+/// A page of ledger entries, sorted by key.
 ///
-/// @param keptSince the clean-up may have deleted the rows of orders that were placed earlier; the epoch if it is off
+/// @param keptSince clean-up may have deleted the rows of orders placed before this time; the epoch if clean-up is off
 public record LedgerPage<E>(List<E> items, Instant keptSince) {
-    /// The most entries of one request.
+    /// The maximum number of entries per request.
     public static final int MAX_ITEMS = 1_000;
 }

@@ -3,7 +3,7 @@ package io.highwater.ledger;
 import java.util.List;
 import java.util.Optional;
 
-/// One of the shop's ledgers, which its service has at `/ledgers/{name}`.
+/// One of the shop's ledgers, which its service exposes at `/ledgers/{name}`.
 public record LedgerType<E extends Entry, R extends Repair>(
         String service, String name, Class<E> entry, Class<R> repair) {
     public static final LedgerType<OrderEntry, OrderRepair> ORDERS =

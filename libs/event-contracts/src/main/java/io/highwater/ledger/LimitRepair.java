@@ -2,7 +2,7 @@ package io.highwater.ledger;
 
 import java.time.Instant;
 
-/// Sets a credit limit again, unless a later one was set.
+/// Reapplies a credit limit, unless a later limit was set.
 public record LimitRepair(String userId, long limitCents, Instant setAt) implements Repair {
     @Override
     public String key() {

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
-/// An event, command or reply, as the log has it.
+/// An event, command or reply as recorded in the Kafka log.
 ///
-/// @param type        such as `OrderPlaced.v1`
-/// @param causationId id of the message that led to it; empty if none did
-/// @param payload     JSON
+/// @param type the message type, such as `OrderPlaced.v1`
+/// @param causationId the id of the message that caused this one; empty if there is none
+/// @param payload the JSON payload
 public record LoggedMessage(UUID id, String type, String causationId, Instant time, String payload) {
     private static final Map<String, Class<?>> CLASSES = Stream.of(
                     OrderEvent.class,
@@ -31,7 +31,7 @@ public record LoggedMessage(UUID id, String type, String causationId, Instant ti
             .collect(Collectors.toUnmodifiableMap(
                     type -> type.getAnnotation(MessageType.class).value(), type -> type));
 
-    /// @param kind a message of the shop's sagas, or its sealed interface
+    /// Returns whether this message is a `kind`: a saga message class, or its sealed interface.
     public boolean is(Class<?> kind) {
         var own = CLASSES.get(type);
         return own != null && kind.isAssignableFrom(own);
@@ -39,7 +39,7 @@ public record LoggedMessage(UUID id, String type, String causationId, Instant ti
 
     /// Decodes the payload.
     ///
-    /// @throws IllegalArgumentException when it is not of that kind, or cannot be decoded
+    /// @throws IllegalArgumentException if the message is not of that kind, or cannot be decoded
     public <T> T as(Class<T> kind) {
         try {
             var body = is(kind) ? LedgerJson.MAPPER.readValue(payload, CLASSES.get(type)) : null;

@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 
-/// An order.
+/// The ledger entry of an order.
 ///
-/// @param quantities pieces by SKU
-/// @param changedAt  when it reached its status
+/// @param quantities the units by SKU
+/// @param changedAt when the order reached its status
 public record OrderEntry(
         UUID orderId,
         String userId,
@@ -17,7 +17,7 @@ public record OrderEntry(
         boolean cancellationRequested,
         Instant changedAt)
         implements Entry {
-    /// Those of order-service, and one for an order that is not stored.
+    /// The order statuses of order-service, plus `MISSING` for an order that is not stored.
     public enum Status {
         MISSING,
         PENDING,
@@ -28,7 +28,7 @@ public record OrderEntry(
         RETURNED,
         RETURN_REJECTED;
 
-        /// Whether an order in this status is in the other one, or has been.
+        /// Returns whether this status is `other` or comes after it in an order's life cycle.
         public boolean hasReached(Status other) {
             return this == other
                     || switch (this) {

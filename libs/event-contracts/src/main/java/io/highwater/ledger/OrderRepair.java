@@ -3,7 +3,7 @@ package io.highwater.ledger;
 import java.util.List;
 import java.util.UUID;
 
-/// Applies the events that an order lacks, with their ids and times. They are not announced again.
+/// Applies an order's missing events with their original ids and times, without publishing them again.
 public record OrderRepair(UUID orderId, List<LoggedMessage> events) implements Repair {
     public OrderRepair {
         events = List.copyOf(events);

@@ -3,12 +3,12 @@ package io.highwater.ledger;
 import java.time.Instant;
 import java.util.UUID;
 
-/// The payment of an order.
+/// The ledger entry of an order's payment.
 ///
-/// @param userId empty if it was voided before it was authorized
+/// @param userId empty if the payment was voided before it was authorized
 public record PaymentEntry(UUID orderId, UUID sagaId, String userId, long amountCents, State state, Instant changedAt)
         implements Entry {
-    /// Those of payment-service, and one for a payment that is not stored.
+    /// The payment states of payment-service, plus `MISSING` for a payment that is not stored.
     public enum State {
         MISSING,
         AUTHORIZED,

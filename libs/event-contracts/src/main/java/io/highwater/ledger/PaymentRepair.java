@@ -2,10 +2,10 @@ package io.highwater.ledger;
 
 import java.util.List;
 
-/// Sets a payment, and books the difference on the customer's credit.
+/// Overwrites a payment, and applies the difference to the customer's credit.
 ///
-/// @param from    the state that it must still have
-/// @param replies are stored, so that a command that comes again is not decided again
+/// @param from the state that the payment must still have
+/// @param replies the replies to store, so that a redelivered command is not executed again
 public record PaymentRepair(PaymentEntry.State from, PaymentEntry to, List<LoggedMessage> replies) implements Repair {
     public PaymentRepair {
         if (to.state() == PaymentEntry.State.MISSING) {

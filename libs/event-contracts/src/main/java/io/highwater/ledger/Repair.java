@@ -1,11 +1,11 @@
 package io.highwater.ledger;
 
-/// Brings one [Entry] to what the log says. A repair that is sent twice takes effect once, except that each
-/// retry of a saga sends its command again.
+/// A correction that makes one [Entry] consistent with the Kafka log. Repairs are idempotent, except that each retry of
+/// a saga resends its command.
 public interface Repair {
-    /// That of its entry.
+    /// Returns the key of the entry to repair.
     String key();
 
-    /// What it does, for the operator and the audit.
+    /// Describes the repair's effect, for the operator and the audit log.
     String describe();
 }

@@ -1,6 +1,6 @@
 package io.highwater.ledger;
 
-/// A [Repair] does not fit what is stored. Its transaction is rolled back, and the operator reads the message.
+/// Thrown when a [Repair] conflicts with the stored state. Its transaction rolls back; the operator sees the message.
 @SuppressWarnings("serial")
 public final class RepairRefusedException extends RuntimeException {
     public RepairRefusedException(String why) {

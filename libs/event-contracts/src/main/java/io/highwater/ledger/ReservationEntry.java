@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 
-/// The reservation of an order.
+/// The ledger entry of an order's stock reservation.
 ///
-/// @param quantities pieces by SKU; empty if it never held any
+/// @param quantities the units by SKU; empty if the reservation never held any
 public record ReservationEntry(
         UUID orderId, UUID sagaId, Map<String, Integer> quantities, State state, Instant changedAt) implements Entry {
-    /// Those of inventory-service, and one for a reservation that is not stored.
+    /// The reservation states of inventory-service, plus `MISSING` for a reservation that is not stored.
     public enum State {
         MISSING,
         RESERVED,

@@ -3,10 +3,10 @@ package io.highwater.ledger;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Sets a reservation, and books the difference on the stock of its items.
+/// Overwrites a reservation, and applies the difference to the stock of its items.
 ///
-/// @param from    the state that it must still have
-/// @param replies are stored, so that a command that comes again is not decided again
+/// @param from the state that the reservation must still have
+/// @param replies the replies to store, so that a redelivered command is not executed again
 public record ReservationRepair(ReservationEntry.State from, ReservationEntry to, List<LoggedMessage> replies)
         implements Repair {
     public ReservationRepair {

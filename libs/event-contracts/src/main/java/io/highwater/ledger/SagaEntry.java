@@ -3,12 +3,12 @@ package io.highwater.ledger;
 import java.util.Set;
 import java.util.UUID;
 
-/// The saga of an order, or of its return.
+/// The ledger entry of an order saga or a return saga.
 ///
-/// @param state           as `GET /sagas` names it
-/// @param step            the one that it waits for; empty when it has ended
-/// @param failed          whether it compensates, or has done so
-/// @param awaitedCommands ids of the commands whose replies it lacks
+/// @param state the saga's state, as reported by `GET /sagas`
+/// @param step the step that the saga is waiting for; empty if the saga has ended
+/// @param failed whether the saga is compensating or has compensated
+/// @param awaitedCommands the ids of the commands whose replies are outstanding
 public record SagaEntry(UUID orderId, UUID sagaId, String state, String step, boolean failed, Set<UUID> awaitedCommands)
         implements Entry {
     public boolean hasEnded() {

@@ -4,21 +4,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/// Sets a saga going again, or ends it as the log does.
+/// Resumes a saga, or ends it as recorded in the Kafka log.
 ///
-/// @param from     what it must still be like, unless the messages lead to its end
-/// @param sagaId   for [Action#REBUILD], the id that its commands have in the log
-/// @param messages those of its order
+/// @param from the state that the saga must still have, unless `messages` lead to its end
+/// @param sagaId for [Action#REBUILD], the saga id that the logged commands carry
+/// @param messages the logged messages of the saga's order
 public record SagaRepair(
         UUID orderId, Action action, Optional<SagaEntry> from, Optional<UUID> sagaId, List<LoggedMessage> messages)
         implements Repair {
-    /// What the saga needs.
+    /// The kind of saga repair.
     public enum Action {
-        /// It was lost before its first command reached the log.
+        /// Starts a saga that was lost before its first command reached the log.
         START,
-        /// It lacks what the log has.
+        /// Rebuilds a saga whose stored state is behind the log.
         REBUILD,
-        /// Its command may be a dead letter, and its next attempt minutes away.
+        /// Resends the saga's command, which may be a dead letter while the next attempt is minutes away.
         RETRY
     }
 

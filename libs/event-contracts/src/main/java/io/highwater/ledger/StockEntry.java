@@ -2,9 +2,9 @@ package io.highwater.ledger;
 
 import java.time.Instant;
 
-/// The stock of an item, beside the sums of its stored reservations. All numbers are pieces.
+/// An item's stock, with the totals of its stored reservations. All quantities are in units.
 ///
-/// @param countedAt of the last request that this database has stored; the epoch without one
+/// @param countedAt the time of the last stock count that this database stored; the epoch if there is none
 public record StockEntry(
         String sku,
         int onHand,

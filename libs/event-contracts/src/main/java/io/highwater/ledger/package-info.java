@@ -1,4 +1,4 @@
-/// What the services and `./highwater reconcile` exchange: the entries of ledgers, and repairs. Needs no Spring.
+/// Ledger entries and repairs, which the services exchange with `./highwater reconcile`. Needs no Spring.
 @NullMarked
 package io.highwater.ledger;
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/// Holds `docs/asyncapi.yaml` and `docs/events.md` against the contracts. The system tests look at what is really sent.
+/// Checks `docs/asyncapi.yaml` and `docs/events.md` against the contracts. The system tests check the actual records.
 class AsyncApiTest {
     private static final Path DOCS = Path.of("../../docs");
 
@@ -53,7 +53,7 @@ class AsyncApiTest {
                     DOCS.resolve(String.valueOf(at(message, "payload", "schema").get("$ref")));
 
             assertThat(schema).isRegularFile().hasFileName(type + ".json");
-            // Without it, AsyncAPI takes each schema for one of draft 07.
+            // Without `schemaFormat`, AsyncAPI treats each schema as draft 07.
             assertThat(at(message, "payload")).containsEntry("schemaFormat", DIALECT);
             assertThat(schema).content().contains("\"$schema\": \"https://json-schema.org/draft/2020-12/schema\"");
         });
@@ -93,7 +93,7 @@ class AsyncApiTest {
         }
     }
 
-    @SuppressWarnings("unchecked") // A YAML mapping; its keys are names here.
+    @SuppressWarnings("unchecked") // The keys of these YAML mappings are strings.
     private static Map<String, Object> at(Object mapping, String... path) {
         var found = (Map<String, Object>) mapping;
         for (var name : List.of(path)) {

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Holds the published schemas against the records, both ways.
+/// Checks the published schemas against the records, in both directions.
 class SchemasTest {
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -57,7 +57,7 @@ class SchemasTest {
         }
     }
 
-    /// A consumer ignores what it does not know, so a schema must not forbid it.
+    /// Consumers ignore unknown fields, so a schema must allow them.
     @ParameterizedTest
     @MethodSource("messages")
     void aSchemaAllowsFieldsToBeAdded(Class<?> message) throws IOException {

@@ -4,6 +4,6 @@ import io.highwater.contracts.MessageType;
 import java.util.List;
 import java.util.UUID;
 
-/// Set stock aside for an order: all lines or none. Answered by [StockReserved] or [StockRejected].
+/// Reserves stock for all lines of an order, or for none. The reply is [StockReserved] or [StockRejected].
 @MessageType("ReserveStock.v1")
 public record ReserveStock(UUID sagaId, UUID orderId, List<StockLine> lines) implements InventoryCommand {}

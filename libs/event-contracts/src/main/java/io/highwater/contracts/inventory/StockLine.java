@@ -1,4 +1,4 @@
 package io.highwater.contracts.inventory;
 
-/// Pieces of one item.
+/// A quantity of one item.
 public record StockLine(String sku, int quantity) {}

@@ -3,6 +3,6 @@ package io.highwater.contracts.inventory;
 import io.highwater.contracts.MessageType;
 import java.util.UUID;
 
-/// All lines are set aside.
+/// Stock is reserved for all lines of the order.
 @MessageType("StockReserved.v1")
 public record StockReserved(UUID sagaId, UUID orderId) implements InventoryReply {}

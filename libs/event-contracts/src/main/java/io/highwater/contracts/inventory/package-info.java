@@ -1,4 +1,4 @@
-/// Stock: what the inventory service can be told to do, and what it answers and announces.
+/// Commands, replies and events of the inventory service.
 @NullMarked
 package io.highwater.contracts.inventory;
 

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/// A delivery was given up, on [io.highwater.contracts.Topics#NOTIFICATIONS_PARKED].
+/// A notification delivery was abandoned. Published on [io.highwater.contracts.Topics#NOTIFICATIONS_PARKED].
 ///
-/// @param history each attempt's cause, oldest first
+/// @param history the failure cause of each attempt, oldest first
 @MessageType("DeliveryParked.v1")
 public record DeliveryParked(
         UUID deliveryId, UUID orderId, String userId, String channel, List<String> history, Instant parkedAt) {}

@@ -1,4 +1,4 @@
-/// Notifications that could not be delivered.
+/// Events about notifications that could not be delivered.
 @NullMarked
 package io.highwater.contracts.notifications;
 

@@ -3,6 +3,6 @@ package io.highwater.contracts.orders;
 import io.highwater.contracts.MessageType;
 import java.util.UUID;
 
-/// Confirm a pending order; answered by [OrderConfirmed].
+/// Confirms a pending order. The reply is [OrderConfirmed].
 @MessageType("ConfirmOrder.v1")
 public record ConfirmOrder(UUID sagaId, UUID orderId) implements OrderCommand {}

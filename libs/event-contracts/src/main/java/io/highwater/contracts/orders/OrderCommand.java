@@ -2,7 +2,7 @@ package io.highwater.contracts.orders;
 
 import java.util.UUID;
 
-/// What the order service can be told on [io.highwater.contracts.Topics#ORDER_COMMANDS].
+/// A command to the order service, sent on [io.highwater.contracts.Topics#ORDER_COMMANDS].
 public sealed interface OrderCommand permits ConfirmOrder, ShipOrder, RejectOrder, CompleteReturn, RejectReturn {
     UUID sagaId();
 

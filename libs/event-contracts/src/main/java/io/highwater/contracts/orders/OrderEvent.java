@@ -2,7 +2,7 @@ package io.highwater.contracts.orders;
 
 import java.util.UUID;
 
-/// What the order service announces on [io.highwater.contracts.Topics#ORDERS_EVENTS].
+/// An event of the order service, published on [io.highwater.contracts.Topics#ORDERS_EVENTS].
 public sealed interface OrderEvent
         permits OrderPlaced,
                 OrderConfirmed,

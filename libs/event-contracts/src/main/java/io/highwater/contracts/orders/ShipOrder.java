@@ -3,6 +3,6 @@ package io.highwater.contracts.orders;
 import io.highwater.contracts.MessageType;
 import java.util.UUID;
 
-/// Ship a confirmed order; answered by [OrderShipped].
+/// Ships a confirmed order. The reply is [OrderShipped].
 @MessageType("ShipOrder.v1")
 public record ShipOrder(UUID sagaId, UUID orderId) implements OrderCommand {}

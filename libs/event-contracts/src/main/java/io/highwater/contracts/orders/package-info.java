@@ -1,4 +1,4 @@
-/// Orders: what the order service announces, and what it can be told to do.
+/// Commands and events of the order service.
 @NullMarked
 package io.highwater.contracts.orders;
 

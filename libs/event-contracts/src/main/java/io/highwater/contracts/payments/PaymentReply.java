@@ -2,7 +2,7 @@ package io.highwater.contracts.payments;
 
 import java.util.UUID;
 
-/// What the payment service answers on [io.highwater.contracts.Topics#SAGA_REPLIES]; causation is the command.
+/// A payment service reply on [io.highwater.contracts.Topics#SAGA_REPLIES], with the command's id as causation id.
 public sealed interface PaymentReply
         permits PaymentAuthorized, PaymentDeclined, PaymentCaptured, PaymentVoided, PaymentRefunded, RefundDeclined {
     UUID sagaId();

@@ -1,4 +1,4 @@
-/// Payments: what the payment service can be told to do, and what it answers and announces.
+/// Commands, replies and events of the payment service.
 @NullMarked
 package io.highwater.contracts.payments;
 

@@ -4,26 +4,25 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The time of a credit limit or a stock count serves as its version, whatever the clocks of the instances say.
+/// Treats the timestamp of a credit limit or stock count as its version, despite clock skew between instances.
 public final class SetTimes {
-    /// Is expected by a repair that no request can have followed, and matches every version.
+    /// An expected version that matches every version, for a repair that no request can have followed.
     public static final Instant ANY = Instant.parse("9999-12-31T00:00:00Z");
 
     private SetTimes() {}
 
-    /// The time of a request, which is after that of the previous one. A clock that is behind gains whole seconds, so
-    /// that the fraction still tells the request from one that a restore has lost.
+    /// Returns a request timestamp that is later than `previous`. A lagging clock is advanced by whole seconds, so
+    /// that the fractional part still distinguishes the request from one that was lost in a restore.
     public static Instant next(Instant previous, Instant now) {
         return now.isAfter(previous)
                 ? now
                 : now.plusSeconds(Duration.between(now, previous).toSeconds() + 1);
     }
 
-    /// Whether a request has set the row after the limit, count or shipment that a repair applies.
+    /// Returns whether a request updated the row after the limit, count or shipment that a repair applies.
     ///
-    /// @param expected the version that the row has if no request did. Null where the log does not tell, as for a
-    ///                 repair by hand
-    /// @param repaired the time that the repair names, which counts only then
+    /// @param expected the row's version if no request updated it; null if unknown, as for a manual repair
+    /// @param repaired the repair's timestamp, used only if `expected` is null
     public static boolean isSetLater(Instant stored, @Nullable Instant expected, Instant repaired) {
         return expected == null ? stored.isAfter(repaired) : !stored.equals(expected) && !expected.equals(ANY);
     }

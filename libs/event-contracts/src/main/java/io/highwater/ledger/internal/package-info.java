@@ -1,4 +1,4 @@
-/// What the shop's services share to keep their ledgers.
+/// Ledger support that the shop's services share.
 @NullMarked
 package io.highwater.ledger.internal;
 
