@@ -8,18 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/// Settings of every client of the cluster: `highwater.kafka.*`, in the environment `HIGHWATER_KAFKA_*`.
+/// Converts the settings `highwater.kafka.*` (environment: `HIGHWATER_KAFKA_*`) into Kafka client properties.
 ///
 /// | setting | meaning |
 /// |---|---|
-/// | `username`, `password` | become `sasl.jaas.config` for the mechanism; `security.protocol` is
-/// SASL_SSL then |
-/// | `properties.file` | a file with client properties, such as `--command-config` of Apache Kafka's
-/// tools takes |
-/// | `ssl.truststore.certificates`, `ssl.keystore.key` | PEM as text, where there are no files; the
-/// store's type is PEM then |
-/// | anything else | a client property as it is called in Apache Kafka:
-/// `HIGHWATER_KAFKA_SSL_TRUSTSTORE_LOCATION` |
+/// | `username`, `password` | become `sasl.jaas.config`; `security.protocol` then defaults to `SASL_SSL` |
+/// | `properties.file` | a file of client properties, as for `--command-config` of Apache Kafka's tools |
+/// | `ssl.truststore.certificates`, `ssl.keystore.key` | inline PEM; the store type then defaults to `PEM` |
+/// | anything else | the Kafka client property of that name, such as `HIGHWATER_KAFKA_SSL_TRUSTSTORE_LOCATION` |
 public final class AccessSettings {
     private static final String PREFIX = "HIGHWATER_KAFKA_";
     private static final String FILE = "properties.file";
@@ -31,7 +27,7 @@ public final class AccessSettings {
 
     private AccessSettings() {}
 
-    /// Client properties from environment variables.
+    /// Returns the client properties for the environment variables `HIGHWATER_KAFKA_*`.
     public static Map<String, String> ofEnvironment(Map<String, String> environment) {
         var settings = new LinkedHashMap<String, String>();
         environment.forEach((name, value) -> {
@@ -43,11 +39,10 @@ public final class AccessSettings {
         return clientProperties(settings);
     }
 
-    /// Client properties from `highwater.kafka.*`, without that prefix. With SCRAM, the JVM formats numbers in Latin
-    /// digits from then on.
+    /// Returns the client properties for the settings `highwater.kafka.*`, given without that prefix. With SCRAM,
+    /// this also switches the JVM's default format locale to Latin digits.
     ///
-    /// @throws IllegalArgumentException when the settings contradict each other or the file cannot be
-    ///     read; the message says what to do
+    /// @throws IllegalArgumentException if settings conflict or the file is unreadable; the message has the remedy
     public static Map<String, String> clientProperties(Map<String, String> settings) {
         var properties = new LinkedHashMap<String, String>();
         if (settings.containsKey(FILE)) {
@@ -71,8 +66,8 @@ public final class AccessSettings {
         return Map.copyOf(properties);
     }
 
-    /// Apache Kafka's client signs the number of SCRAM iterations in the digits of the JVM's locale. With Arabic or
-    /// Persian digits, every broker takes that for a wrong password.
+    /// Works around Apache Kafka's client, which signs the SCRAM iteration count in the digits of the JVM's locale.
+    /// With Arabic or Persian digits, every broker rejects the login as a wrong password.
     private static void useLatinDigits() {
         Locale locale = Locale.getDefault(Locale.Category.FORMAT);
         if (DecimalFormatSymbols.getInstance(locale).getZeroDigit() != '0') {

@@ -8,11 +8,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.errors.TopicExistsException;
 
-/// A topic that keeps what operators did: in one order, and for ever.
+/// Creates audit topics for operator actions: one partition for total order, and unlimited retention.
 public final class AuditTopic {
     private AuditTopic() {}
 
-    /// Does nothing when it exists.
+    /// Creates the topic unless it exists.
     public static void create(Admin admin, String name) throws InterruptedException, ExecutionException {
         if (admin.listTopics().names().get().contains(name)) {
             return;

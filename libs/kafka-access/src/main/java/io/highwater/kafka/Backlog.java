@@ -12,8 +12,8 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/// Measures the lag of a consumer group. Offsets alone do not tell when it has caught up: the end of a partition may be
-/// markers of transactions and aborted records, which Kafka Streams and Connect do not always commit.
+/// Measures the lag of a consumer group. Offsets alone do not show whether it has caught up: a partition may end with
+/// transaction markers and aborted records, whose offsets Kafka Streams and Connect do not always commit.
 ///
 /// Not thread-safe.
 public final class Backlog implements AutoCloseable {
@@ -23,7 +23,7 @@ public final class Backlog implements AutoCloseable {
     private final Admin admin;
     private final KafkaConsumer<byte[], byte[]> probe;
 
-    /// @param client properties with the address of the cluster and a login
+    /// @param client the client properties, with bootstrap servers and credentials
     public Backlog(Admin admin, Map<String, Object> client) {
         this.admin = admin;
         var settings = new HashMap<>(client);
@@ -41,7 +41,7 @@ public final class Backlog implements AutoCloseable {
         this.probe = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    /// The offsets that a group has committed.
+    /// Returns the group's committed offsets.
     public Map<TopicPartition, Long> positions(String group) throws ExecutionException, InterruptedException {
         var positions = new HashMap<TopicPartition, Long>();
         admin.listConsumerGroupOffsets(group)
@@ -60,20 +60,20 @@ public final class Backlog implements AutoCloseable {
         return offsets(partitions, OffsetSpec.earliest());
     }
 
-    /// Records of open transactions are included.
+    /// Returns the end offsets, including records of open transactions.
     public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions)
             throws ExecutionException, InterruptedException {
         return offsets(partitions, OffsetSpec.latest());
     }
 
-    /// The number of offsets from the positions to the ends; 0 if no record is among them. A missing position is 0.
+    /// Counts the offsets from `positions` to `ends`; 0 if they hold no record. A missing position is 0.
     public long between(Map<TopicPartition, Long> positions, Map<TopicPartition, Long> ends) {
         var ahead = new HashMap<>(ends);
         ahead.entrySet().removeIf(end -> end.getValue() <= positions.getOrDefault(end.getKey(), 0L));
         return ahead.isEmpty() || hasNoRecords(positions, ahead) ? 0 : distance(positions, ahead);
     }
 
-    /// The number of offsets by which `to` is ahead of `from`, over all partitions.
+    /// Returns the number of offsets by which `to` is ahead of `from`, summed over all partitions.
     public static long distance(Map<TopicPartition, Long> from, Map<TopicPartition, Long> to) {
         return to.entrySet().stream()
                 .mapToLong(end -> Math.max(0, end.getValue() - from.getOrDefault(end.getKey(), 0L)))

@@ -20,11 +20,11 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.TopicExistsException;
 
-/// Asks a cluster what a process will ask of it later, and puts into words what is missing. Takes some
-/// seconds at most.
+/// Checks that a cluster is reachable and grants the access that a process will need, and describes any problem. A
+/// check takes seconds at most.
 public final class ClusterProbe {
     private static final int CONNECT_WITHIN_MS = 2_000;
-    /// A busy machine needs some of them only to start the client.
+    /// The default request timeout. On a busy machine, starting the client alone takes seconds.
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(10);
 
     private static final String TOPIC_OF_THE_SHOP = "orders_events";
@@ -32,12 +32,12 @@ public final class ClusterProbe {
     private final String bootstrapServers;
     private final Map<String, Object> client;
 
-    /// @param clientProperties as [AccessSettings] gives them
+    /// @param clientProperties the properties returned by [AccessSettings]
     public ClusterProbe(String bootstrapServers, Map<String, ?> clientProperties) {
         this(bootstrapServers, clientProperties, ANSWER_WITHIN);
     }
 
-    /// @param answerWithin how long the cluster may take for one answer
+    /// @param answerWithin the timeout of each request
     public ClusterProbe(String bootstrapServers, Map<String, ?> clientProperties, Duration answerWithin) {
         this.bootstrapServers = bootstrapServers;
         this.client = new HashMap<>(clientProperties);
@@ -46,19 +46,19 @@ public final class ClusterProbe {
         client.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) answerWithin.toMillis());
     }
 
-    /// As [#complaint(Optional)], for a platform with the shop.
+    /// Calls [#complaint(Optional)] with a topic of the shop.
     public Optional<String> complaint() throws InterruptedException {
         return complaint(Optional.of(TOPIC_OF_THE_SHOP));
     }
 
-    /// The same for addresses and the login alone, for a user with the ACLs of one service.
+    /// Checks only the addresses and the login, for a user that has the ACLs of a single service.
     public Optional<String> connectionComplaint() throws InterruptedException {
         return complaint(Optional.empty());
     }
 
-    /// What keeps a platform from running on this cluster and what to do about it; empty when nothing does.
+    /// Returns why the platform cannot use this cluster, with the remedy; empty if there is no problem.
     ///
-    /// @param topic stands for all of the platform's: it must exist, or the user must be allowed to create it
+    /// @param topic a representative platform topic, which must exist or be creatable by the user
     public Optional<String> complaint(Optional<String> topic) throws InterruptedException {
         List<String> unreachable = unreachable(addresses());
         if (unreachable.size() == addresses().size()) {
@@ -89,7 +89,7 @@ public final class ClusterProbe {
         return List.of(bootstrapServers.strip().split("\\s*,\\s*"));
     }
 
-    /// A client believes what the cluster says about itself, and then talks to those addresses only.
+    /// Reports if no advertised address is reachable. After bootstrapping, clients use only those addresses.
     private Optional<String> hiddenNodes(Collection<Node> nodes) {
         var addresses =
                 nodes.stream().map(node -> node.host() + ":" + node.port()).toList();

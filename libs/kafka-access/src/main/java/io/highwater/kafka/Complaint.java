@@ -16,12 +16,12 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/// Converts an exception of the Kafka client into a message that names the solution.
+/// Converts a Kafka client exception into a message that names the remedy.
 public final class Complaint {
     private Complaint() {}
 
-    /// @param thrown   what a client threw; wrappers are taken off
-    /// @param cluster  its address, for the text
+    /// @param thrown the client's exception, which is unwrapped first
+    /// @param cluster the cluster's address, for the message
     /// @param protocol the `security.protocol` that was tried
     public static String of(Throwable thrown, String cluster, String protocol) {
         Throwable cause = telling(thrown);
@@ -70,14 +70,14 @@ public final class Complaint {
         };
     }
 
-    /// The clients wrap: futures in `ExecutionException`, failed constructors in `KafkaException`.
+    /// Unwraps the `ExecutionException` of a future and the `KafkaException` of a failed client constructor.
     private static Throwable telling(Throwable thrown) {
         Throwable cause = thrown;
         while (cause.getCause() != null
                 && (cause instanceof ExecutionException || cause.getClass() == KafkaException.class)) {
             cause = cause.getCause();
         }
-        // A time-out that has a better reason underneath.
+        // Prefer an authorization failure to the timeout that wraps it.
         return cause instanceof TimeoutException && cause.getCause() instanceof AuthorizationException better
                 ? better
                 : cause;
@@ -91,7 +91,7 @@ public final class Complaint {
         return cause;
     }
 
-    /// A message and, where it only says that something failed, what did: some messages are no more than a name.
+    /// Describes an exception with its class and root cause, because some messages are vague or only a name.
     private static String wholeStory(Throwable cause) {
         String story = "%s: %s".formatted(cause.getClass().getSimpleName(), cause.getMessage());
         return cause.getCause() == null ? story : "%s (%s)".formatted(story, root(cause));

@@ -6,18 +6,18 @@ import static org.apache.kafka.clients.CommonClientConfigs.SOCKET_CONNECTION_SET
 
 import java.util.Map;
 
-/// How long a client tries to connect. The address of a machine that is gone does not refuse, and by default a client
-/// waits 10 to 30 seconds for it before it asks another broker. The time doubles with each failure (KIP-601).
+/// Shortens the connection setup timeouts of Kafka clients. A dead host does not refuse connections, so by default a
+/// client waits 10 to 30 seconds before it tries another broker. The timeout doubles with each failure (KIP-601).
 public final class ConnectTimeouts {
     private static final Map<String, String> PLAINTEXT = Map.of(
             SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, "500", SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, "1500");
 
-    /// The time includes TLS and the login, which can take seconds. So Kafka's maximum stays.
+    /// Keeps Kafka's default maximum, because the timeout includes TLS and the login, which can take seconds.
     private static final Map<String, String> SECURED = Map.of(SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, "5000");
 
     private ConnectTimeouts() {}
 
-    /// Completes a client's settings, unless they have the first or the longest time, also with a prefix.
+    /// Adds the timeouts, unless `client` sets the initial or maximum timeout, with or without a prefix.
     public static void addDefaults(Map<String, Object> client) {
         if (client.keySet().stream().noneMatch(name -> name.contains("socket.connection.setup.timeout"))) {
             var protocol = String.valueOf(client.getOrDefault(SECURITY_PROTOCOL_CONFIG, "PLAINTEXT"));

@@ -10,12 +10,12 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/// Reads ranges of partitions without a group, and keeps no record.
+/// Reads offset ranges of partitions without a consumer group, and without retaining the records.
 ///
-/// @param consumer made with [#SETTINGS]; a scan replaces its assignment
-/// @param patience after which a scan ends with what it has
+/// @param consumer a consumer created with [#SETTINGS]; a scan replaces its assignment
+/// @param patience the timeout after which a scan ends incomplete
 public record Scan(Consumer<byte[], byte[]> consumer, Duration patience) {
-    /// A fetch that waits at the end of a log would delay the next scan on its connection.
+    /// Consumer settings. Fetches do not wait at the log end, which would delay the next scan on the connection.
     public static final Map<String, Object> SETTINGS = Map.of(
             "isolation.level",
             "read_committed",
@@ -28,14 +28,14 @@ public record Scan(Consumer<byte[], byte[]> consumer, Duration patience) {
 
     private static final Duration POLL = Duration.ofMillis(10);
 
-    /// Offsets from `start` up to, and without, `end`.
+    /// The offsets from `start`, inclusive, to `end`, exclusive.
     public record Range(long start, long end) {
         public boolean isEmpty() {
             return start >= end;
         }
     }
 
-    /// All that these topics have now; nothing for a topic that does not exist.
+    /// Returns the current offset range of each partition of these topics, skipping topics that do not exist.
     public Map<TopicPartition, Range> wholeOf(Collection<String> topics) {
         var partitions = topics.stream()
                 .flatMap(topic -> consumer.partitionsFor(topic).stream())
@@ -48,9 +48,9 @@ public record Scan(Consumer<byte[], byte[]> consumer, Duration patience) {
         return ranges;
     }
 
-    /// Returns what was not read in time; empty when the scan is complete.
+    /// Reads the ranges, and returns those left unread at the timeout; empty if the scan is complete.
     ///
-    /// @param visitor says whether it wants more of the record's partition
+    /// @param visitor returns whether to continue with the record's partition
     public Map<TopicPartition, Range> read(
             Map<TopicPartition, Range> ranges, Predicate<ConsumerRecord<byte[], byte[]>> visitor) {
         long deadlineNs = System.nanoTime() + patience.toNanos();
@@ -77,7 +77,7 @@ public record Scan(Consumer<byte[], byte[]> consumer, Duration patience) {
             Predicate<ConsumerRecord<byte[], byte[]>> visitor) {
         boolean wantsMore =
                 records.stream().filter(record -> record.offset() < range.end).allMatch(visitor);
-        // The position also passes the markers of transactions, which no poll returns.
+        // The position also advances past transaction markers, which no poll returns.
         var rest = new Range(wantsMore ? consumer.position(id) : range.end, range.end);
         if (rest.isEmpty()) {
             consumer.pause(List.of(id));

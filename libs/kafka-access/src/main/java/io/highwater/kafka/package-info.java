@@ -1,5 +1,4 @@
-/// The way to a Kafka cluster, the same for services, relay and runner: settings, and words for what is
-/// wrong with it.
+/// Kafka client settings and connection diagnostics, shared by the services, the relay and the runner.
 @NullMarked
 package io.highwater.kafka;
 

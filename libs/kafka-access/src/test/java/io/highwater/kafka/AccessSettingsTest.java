@@ -56,7 +56,7 @@ class AccessSettingsTest {
         assertThat(properties.get("sasl.jaas.config")).contains("PlainLoginModule");
     }
 
-    /// Otherwise the client would connect in plain text.
+    /// If a byte order mark hid the first key, the client would connect in plain text.
     @Test
     void theFirstKeyCountsInAFileSavedByWindows(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("client.properties"), "\uFEFFsecurity.protocol=SSL\r\n");

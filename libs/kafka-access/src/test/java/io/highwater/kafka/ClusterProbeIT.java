@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Against one real node with users and ACLs: ann may do everything, bob nothing.
+/// Runs against one real broker with users and ACLs: ann may do everything, bob nothing.
 @Tag("full")
 @Timeout(60)
 class ClusterProbeIT {
@@ -80,7 +80,7 @@ class ClusterProbeIT {
 
     @Test
     void aClientWithoutLoginIsToldThatOneMayBeWanted() throws InterruptedException {
-        // No answer will ever come.
+        // The broker never responds, so a short timeout suffices.
         var probe = new ClusterProbe(kafka.bootstrapServers(), Map.of(), Duration.ofSeconds(1));
 
         assertThat(probe.complaint())

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Against one real node that wants all there is: TLS, a client's certificate, and a user with a password (PLAIN).
+/// Runs against one real broker that requires TLS, a client certificate, and a SASL/PLAIN login.
 @Timeout(60)
 @Tag("full")
 class ClusterProbeTlsIT {
@@ -76,7 +76,7 @@ class ClusterProbeTlsIT {
         assertThat(complaintWithout()).isEmpty();
     }
 
-    /// As a container gets them, which has no files but those of its image.
+    /// Inline PEM suits a container, which has only the files of its image.
     @Test
     void certificatesAndKeyMayBeText() throws GeneralSecurityException, IOException, InterruptedException {
         var keys = store("ssl.keystore");
@@ -136,7 +136,7 @@ class ClusterProbeTlsIT {
                 .formatted(what, Base64.getMimeEncoder().encodeToString(encoded), what);
     }
 
-    /// "" when there is nothing to complain of.
+    /// Returns an empty string if the probe finds no problem.
     private static String complaintWithout(String... settings) throws InterruptedException {
         var client = new HashMap<>(complete);
         for (String setting : settings) {

@@ -11,57 +11,56 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A record that a service could not handle, as its listener left it: bytes and headers as they were, the cause beside
-/// them.
+/// A record in a dead letter topic: the original key, value and headers, plus headers that describe the failure.
 public record DeadLetter(ConsumerRecord<byte[], byte[]> message) {
     private static final String ADDED = "kafka_dlt-";
     private static final String CAUSE = ADDED + "exception-message";
     private static final String REDRIVES = "highwater_redrives";
     private static final int MAX_NOTE_CHARS = 2_000;
 
-    /// A letter that comes back this often does not fail for a temporary reason.
+    /// The maximum number of redrives. A record that fails this often does not fail for a transient reason.
     private static final int MOST_TIMES = 3;
 
-    /// The topic that it comes from.
+    /// Returns the topic from which the record was originally consumed.
     public String origin() {
         return DeadLetterTopics.origin(message.topic());
     }
 
-    /// Whether it is not to be written back any more.
+    /// Returns whether the record has reached the redrive limit, and must not be redriven again.
     public boolean staysForGood() {
         return redrives() >= MOST_TIMES;
     }
 
-    /// Where it lies: `orders_events-dlt-2@15`.
+    /// Returns the record's topic, partition and offset, such as `orders_events-dlt-2@15`.
     public String place() {
         return "%s-%s@%s".formatted(message.topic(), message.partition(), message.offset());
     }
 
-    /// How often it was written back before, and could not be handled again.
+    /// Returns how many times the record was redriven and failed again.
     public int redrives() {
         var times = header(REDRIVES);
         return times.matches("[0-9]{1,9}") ? Integer.parseInt(times) : 0;
     }
 
-    /// Whether its type, id, key or cause contains the text.
+    /// Returns whether the record's type, id, key or failure cause contains `text`.
     public boolean mentions(String text) {
         var key = message.key() == null ? "" : new String(message.key(), UTF_8);
         return Stream.of(header("ce_type"), header("ce_id"), key, header(CAUSE)).anyMatch(it -> it.contains(text));
     }
 
-    /// For people.
+    /// Returns the position, type, id and failure cause in human-readable form.
     public String summary() {
         return "%s %s %s: %s".formatted(place(), header("ce_type"), header("ce_id"), header(CAUSE));
     }
 
-    /// Returns when it is in its origin again, and a note about that in [DeadLetterTopics#AUDIT].
+    /// Sends the record to its original topic, then an audit note to [DeadLetterTopics#AUDIT], and waits for both.
     public void writeBack(Producer<byte[], byte[]> producer, String operator, String reason)
             throws InterruptedException, ExecutionException {
         producer.send(again()).get();
         note(producer, "redrive", operator, reason);
     }
 
-    /// Returns when a note in [DeadLetterTopics#AUDIT] says that it is discarded. The record stays in its topic.
+    /// Sends a discard note to [DeadLetterTopics#AUDIT], and waits for it. The dead letter stays in its topic.
     public void discard(Producer<byte[], byte[]> producer, String operator, String reason)
             throws InterruptedException, ExecutionException {
         note(producer, "discard", operator, reason);
@@ -81,7 +80,7 @@ public record DeadLetter(ConsumerRecord<byte[], byte[]> message) {
                 reason,
                 "action",
                 action);
-        // A note counts only if it is not older than its letter, whose writer's clock may be ahead.
+        // A note older than its dead letter is ignored, and the clock of the letter's producer may be ahead.
         long timestamp = Math.max(System.currentTimeMillis(), message.timestamp());
         producer.send(new ProducerRecord<>(
                         DeadLetterTopics.AUDIT,
@@ -92,7 +91,7 @@ public record DeadLetter(ConsumerRecord<byte[], byte[]> message) {
                 .get();
     }
 
-    /// As it came the first time, but for a note of how often it has come. Its key leads it to the same partition.
+    /// Rebuilds the original record, with an incremented redrive count. Its key maps it to the same partition.
     private ProducerRecord<byte[], byte[]> again() {
         var again = new ProducerRecord<>(origin(), message.key(), message.value());
         for (var header : message.headers()) {

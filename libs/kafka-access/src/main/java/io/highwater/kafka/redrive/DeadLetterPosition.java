@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/// Where a dead letter lies. Its text is that of [DeadLetter#place], and the key of a note.
+/// The partition and offset of a dead letter. Its string form, as in [DeadLetter#place], is the key of an audit note.
 record DeadLetterPosition(TopicPartition partition, long offset) {
     private static final Pattern TEXT = Pattern.compile("([-.\\w]{1,245}-dlt)-(\\d{1,9})@(\\d{1,18})");
 
-    /// Empty for a record that is no note.
+    /// Parses the key of an audit note. Returns empty if the key is not a position.
     static Optional<DeadLetterPosition> of(ConsumerRecord<byte[], byte[]> note) {
         return Optional.ofNullable(note.key())
                 .map(key -> TEXT.matcher(new String(key, UTF_8)))

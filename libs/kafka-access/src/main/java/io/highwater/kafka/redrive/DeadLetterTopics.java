@@ -16,15 +16,15 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/// The topics `<origin>-dlt`. A letter in them waits until the topic [#AUDIT] has a note about it.
+/// The dead letter topics, `<origin>-dlt`. A dead letter is waiting until the topic [#AUDIT] has a note about it.
 ///
-/// @param consumer made with [Scan#SETTINGS]
-/// @param patience for the notes, and again for the letters
+/// @param consumer a consumer created with [Scan#SETTINGS]
+/// @param patience the timeout of each scan, of the notes and of the dead letters
 public record DeadLetterTopics(Consumer<byte[], byte[]> consumer, Duration patience) {
     public static final String AUDIT = "dead_letter_redrives";
     public static final String SUFFIX = "-dlt";
 
-    /// The topics that have a dead letter topic among these, sorted.
+    /// Returns the sorted origins of the dead letter topics among `topics`.
     public static List<String> origins(Collection<String> topics) {
         return topics.stream()
                 .filter(topic -> topic.endsWith(SUFFIX))
@@ -37,9 +37,9 @@ public record DeadLetterTopics(Consumer<byte[], byte[]> consumer, Duration patie
         return topic.substring(0, topic.length() - SUFFIX.length());
     }
 
-    /// Returns false when the time did not suffice for all letters.
+    /// Visits the waiting dead letters of these topics. Returns false if a scan timed out.
     ///
-    /// @param visitor says whether it wants more of the letter's partition
+    /// @param visitor returns whether to continue with the dead letter's partition
     public boolean visitWaiting(List<String> origins, Predicate<DeadLetter> visitor) {
         var scan = new Scan(consumer, patience);
         var letters =
@@ -58,11 +58,11 @@ public record DeadLetterTopics(Consumer<byte[], byte[]> consumer, Duration patie
         return unread.isEmpty();
     }
 
-    /// Deletes the notes from before a time, and the letters that they settled. A log loses only its beginning, so a
-    /// letter that waits keeps the later ones of its partition, and their notes.
+    /// Deletes the audit notes older than `before`, and the dead letters that they settled. Kafka deletes only a
+    /// prefix of a partition, so a waiting dead letter retains the later ones of its partition, and their notes.
     ///
-    /// @param admin needs DELETE on the topics
-    /// @throws ExecutionException when the cluster refuses; no settled letter waits again because of that
+    /// @param admin a client with DELETE permission on the topics
+    /// @throws ExecutionException if the cluster rejects a deletion; settled dead letters remain settled
     public void trim(Admin admin, Instant before) throws InterruptedException, ExecutionException {
         var scan = new Scan(consumer, patience);
         var notes = scan.wholeOf(List.of(AUDIT));
@@ -91,7 +91,7 @@ public record DeadLetterTopics(Consumer<byte[], byte[]> consumer, Duration patie
                                 .isEmpty());
     }
 
-    /// A note from before the letter is about the one that had its place before the topic was deleted.
+    /// Ignores a note older than the dead letter: it refers to that offset in a deleted, earlier topic.
     private static boolean isSettled(ConsumerRecord<byte[], byte[]> letter, Map<String, Long> notedAtMs) {
         return notedAtMs.getOrDefault(new DeadLetter(letter).place(), Long.MIN_VALUE) >= letter.timestamp();
     }

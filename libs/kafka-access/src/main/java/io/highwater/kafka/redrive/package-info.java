@@ -1,4 +1,4 @@
-/// Dead letters of the services' listeners: found, and written back to where they came from.
+/// Finds the dead letters of the services' listeners, and redrives them to their original topics.
 @NullMarked
 package io.highwater.kafka.redrive;
 
