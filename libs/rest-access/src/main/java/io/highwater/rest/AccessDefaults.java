@@ -12,8 +12,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
-/// A service listens on loopback unless it is told otherwise, and is reachable from elsewhere only with tokens.
-/// Tokens must name the audience `highwater`, unless others are set.
+/// Applies secure defaults: a service listens on loopback unless configured otherwise, and other addresses require
+/// tokens. Tokens must have the audience `highwater`, unless other audiences are configured.
 public final class AccessDefaults implements EnvironmentPostProcessor {
     private static final String JWT = "spring.security.oauth2.resourceserver.jwt.";
 
@@ -30,7 +30,7 @@ public final class AccessDefaults implements EnvironmentPostProcessor {
         Tokenless.noteStart(needsTokens(environment));
         if (needsTokens(environment)) {
             requireAudience(environment);
-            // Details quote errors, and an error may quote a row.
+            // Health details contain error messages, which may quote a database row.
             environment
                     .getPropertySources()
                     .addFirst(new MapPropertySource(
@@ -42,7 +42,7 @@ public final class AccessDefaults implements EnvironmentPostProcessor {
                                     Caller.OPERATOR)));
             return;
         }
-        // A container listens on all of its addresses. What counts is where its port is published.
+        // A container listens on all of its addresses, so check the address at which its port is published.
         String address = environment.getProperty(
                 "highwater.published-address", environment.getRequiredProperty("server.address"));
         if (!address.matches("localhost|127(\\.\\d+){3}|\\[?::1]?")
@@ -55,7 +55,7 @@ public final class AccessDefaults implements EnvironmentPostProcessor {
         }
     }
 
-    /// Without an audience, or with an empty one, Spring Security accepts the issuer's tokens for any application.
+    /// Sets the default audience. Without one, Spring Security accepts the issuer's tokens for any application.
     private static void requireAudience(ConfigurableEnvironment environment) {
         List<String> audiences = Binder.get(environment)
                 .bind(JWT + "audiences", Bindable.listOf(String.class))

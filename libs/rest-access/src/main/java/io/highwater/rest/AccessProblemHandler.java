@@ -17,13 +17,13 @@ import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.security.web.access.AccessDeniedHandler;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Refuses a request with a problem (RFC 9457) and a challenge (RFC 6750). Nothing of the token is repeated.
+/// Rejects a request with a problem detail (RFC 9457) and a challenge (RFC 6750). No part of the token is echoed.
 final class AccessProblemHandler
         implements AuthenticationEntryPoint, AccessDeniedHandler, ObjectPostProcessor<BearerTokenAuthenticationFilter> {
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure the log level by it.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.rest.Refusals");
 
-    /// By itself the filter would answer an outage of the issuer with a stack trace.
+    /// Routes the filter's failures here. By default, an outage of the issuer would produce a stack trace.
     @Override
     public <F extends BearerTokenAuthenticationFilter> F postProcess(F filter) {
         filter.setAuthenticationEntryPoint(this);

@@ -13,8 +13,8 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/// Applies the [BrowserRules] to a service without tokens. One with tokens needs none: a browser adds no token to a
-/// request by itself. A bean with the name `browserGuard` replaces the filter.
+/// Applies the [BrowserRules] to a service without tokens. A service with tokens does not need them, because browsers
+/// do not attach tokens automatically. A bean named `browserGuard` replaces the filter.
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @Conditional(BrowserGuardAutoConfiguration.WithoutTokens.class)
@@ -24,11 +24,11 @@ public class BrowserGuardAutoConfiguration {
     CrossSiteRequestFilter browserGuard(Environment environment, List<OwnHost> ownHosts) {
         var settings = RestSettings.of(environment);
         var hosts = new HashSet<>(settings.hosts());
-        // The names of a gateway are not known here unless the settings list them.
+        // Allows any host, because a gateway's host names are unknown unless the settings list them.
         if (settings.open() && hosts.isEmpty()) {
             hosts.add(BrowserRules.ANY);
         }
-        // Under this name its container is found by the others.
+        // Other containers reach this service by its application name.
         hosts.add(environment.getProperty("spring.application.name", "localhost"));
         ownHosts.forEach(own -> hosts.add(own.name()));
         return new CrossSiteRequestFilter(new BrowserRules(hosts, Set.copyOf(settings.origins())));

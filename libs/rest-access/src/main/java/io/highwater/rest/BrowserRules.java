@@ -8,17 +8,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps other sites away from a port without logins. Any page that a user visits can send a form to localhost, or
-/// point its own name there and read the answers (DNS rebinding).
+/// Protects a port without authentication from other websites. Any page that a user visits can post a form to
+/// localhost, or point its own host name there and read the responses (DNS rebinding).
 ///
 /// Needs only the JDK, so that Kafka Connect can use it. Thread-safe.
 ///
-/// @param hosts   the names of the server besides `localhost` and IP addresses, without a port; `*` is any name
-/// @param origins sites whose pages may send changes, as `https://shop.example`
+/// @param hosts the allowed host names besides `localhost` and IP addresses, without a port; `*` allows any
+/// @param origins the origins that may send state-changing requests, such as `https://shop.example`
 public record BrowserRules(Set<String> hosts, Set<String> origins) {
     public static final String ANY = "*";
 
-    /// No site can point these elsewhere: browsers do not look them up.
+    /// Hosts that are immune to DNS rebinding, because browsers do not look them up in the DNS.
     private static final Pattern FIXED = Pattern.compile("(.+\\.)?localhost|\\d{1,3}(\\.\\d{1,3}){3}|\\[[^]]+]");
 
     private static final Pattern PORT = Pattern.compile(":\\d*$");
@@ -29,9 +29,9 @@ public record BrowserRules(Set<String> hosts, Set<String> origins) {
         origins = origins.stream().map(BrowserRules::site).collect(Collectors.toUnmodifiableSet());
     }
 
-    /// Why a request is refused, in a sentence that names the setting; empty when it may pass.
+    /// Returns why the request is rejected, as a sentence that names the setting; empty if the request is allowed.
     ///
-    /// @param headers gives a header by its name, or `null`
+    /// @param headers returns a header's value by name, or `null`
     public Optional<String> refusal(String method, Function<String, @Nullable String> headers) {
         String host = headers.apply("Host");
         if (host != null && !isOwn(name(host))) {
@@ -51,7 +51,7 @@ public record BrowserRules(Set<String> hosts, Set<String> origins) {
                 || FIXED.matcher(name).matches();
     }
 
-    /// Browsers send at least one of these headers with a change, and pages cannot alter them.
+    /// Checks `Origin` and `Sec-Fetch-Site`. Browsers send at least one with a write, and pages cannot alter them.
     private boolean isFromElsewhere(Function<String, @Nullable String> headers) {
         String origin = headers.apply("Origin");
         if (origin != null && (origins.contains(ANY) || origins.contains(site(origin)))) {
@@ -68,7 +68,7 @@ public record BrowserRules(Set<String> hosts, Set<String> origins) {
         return PORT.matcher(host.strip()).replaceFirst("").toLowerCase(Locale.ROOT);
     }
 
-    /// An address that is copied from a browser ends with a slash; an `Origin` never does.
+    /// Normalizes an origin. A URL copied from a browser ends with a slash, but an `Origin` header never does.
     private static String site(String origin) {
         return origin.strip().replaceFirst("/$", "").toLowerCase(Locale.ROOT);
     }

@@ -9,37 +9,37 @@ import org.springframework.web.server.ResponseStatusException;
 
 /// The sender of the current request.
 ///
-/// @param customer the subject of its token; empty for an operator, and in a service without tokens
+/// @param customer the token's subject; empty for an operator, and in a service without tokens
 public record Caller(Optional<String> customer) {
     static final String OPERATOR = "SCOPE_operator";
 
-    /// Of the columns in which audits keep a name.
+    /// Width of the audit columns that store a caller's name.
     private static final int MAX_NAME_CHARS = 128;
 
-    /// To be called on the thread of the request, by a route that needs a token.
+    /// Returns the current caller. Call it on the request thread, from a route that requires a token.
     ///
-    /// @throws ResponseStatusException with 401 when this thread has no login, in a service with tokens
+    /// @throws ResponseStatusException with 401 if the service uses tokens and this thread is not authenticated
     public static Caller current() {
         return new Caller(login().filter(login -> !isOperator(login)).map(Caller::subject));
     }
 
-    /// Who acts, for an audit: the subject of the token, cut to 128 characters. It throws as [#current] does.
+    /// Returns the caller's name for an audit: the token's subject, cut to 128 characters. Throws like [#current].
     ///
-    /// @param claimed the name that the request gives, which counts only in a service without tokens
+    /// @param claimed the name stated in the request, which is used only in a service without tokens
     public static String name(String claimed) {
         return login().map(Caller::subject)
                 .map(name -> name.substring(0, Math.min(name.length(), MAX_NAME_CHARS)))
                 .orElse(claimed);
     }
 
-    /// Whether the caller may see and change what belongs to a user.
+    /// Returns whether the caller may read and change this user's data.
     public boolean actsFor(String userId) {
         return customer.map(userId::equals).orElse(true);
     }
 
-    /// The same id.
+    /// Returns `userId` if the caller may act for that user.
     ///
-    /// @throws ResponseStatusException with 403 when it is that of another customer
+    /// @throws ResponseStatusException with 403 if the id belongs to another customer
     public String own(String userId) {
         if (!actsFor(userId)) {
             throw new ResponseStatusException(HttpStatus.FORBIDDEN, "The token is that of another user");
@@ -47,7 +47,7 @@ public record Caller(Optional<String> customer) {
         return userId;
     }
 
-    /// The user that a list is limited to: the one that was asked for, and for a customer always that customer.
+    /// Returns the user by which to filter a list: the requested user, or for a customer always that customer.
     public Optional<String> limit(Optional<String> asked) {
         return asked.map(this::own).or(() -> customer);
     }

@@ -18,12 +18,12 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Answers 403 to what the [BrowserRules] refuse.
+/// Responds with 403 to requests that the [BrowserRules] reject.
 final class CrossSiteRequestFilter extends OncePerRequestFilter implements Ordered {
-    /// Applications set the level under this name.
+    /// The logger name is fixed, because applications configure the log level by it.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.rest.BrowserGuard");
 
-    /// Probes and Prometheus use any name, and would not show the reason of a refusal.
+    /// Exempt paths. Health probes and Prometheus may use any host name, and would not show why they were rejected.
     private static final Pattern MONITORING = Pattern.compile("/actuator/(prometheus|health(/[a-zA-Z]+)?)");
 
     private static final int MAX_WARNINGS = 20;
@@ -35,7 +35,7 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter implements Order
         this.rules = rules;
     }
 
-    /// After metrics and tracing, and before the filters that read a body.
+    /// Runs after the metrics and tracing filters, and before the filters that read the request body.
     @Override
     public int getOrder() {
         return HIGHEST_PRECEDENCE + 10;
@@ -64,7 +64,7 @@ final class CrossSiteRequestFilter extends OncePerRequestFilter implements Order
                         Map.of("title", status.getReasonPhrase(), "status", status.value(), "detail", refusal.get()));
     }
 
-    /// For callers that drop the answer. Once for each, because any page can send requests without end.
+    /// Logs the rejection, as clients may discard the response. Logs once per sender, to prevent flooding.
     private void warn(HttpServletRequest request, String refusal) {
         String sender = "Host %s, Origin %s"
                 .formatted(request.getHeader(HttpHeaders.HOST), request.getHeader(HttpHeaders.ORIGIN));

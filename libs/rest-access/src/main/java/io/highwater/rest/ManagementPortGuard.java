@@ -6,7 +6,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 
-/// A `management.server.port` of its own has none of the service's filters, and the relay's actions are there.
+/// Guards a separate `management.server.port`, which has none of the service's filters but serves the relay's actions.
 @ManagementContextConfiguration(value = ManagementContextType.CHILD, proxyBeanMethods = false)
 @ConditionalOnBean(CrossSiteRequestFilter.class)
 class ManagementPortGuard {

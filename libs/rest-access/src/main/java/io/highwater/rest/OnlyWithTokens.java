@@ -9,8 +9,8 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/// Leaves Spring Security out of a service without tokens: it would ask for a generated password, and slow the start.
-/// As a `@Conditional`, it does the same for a configuration of the service.
+/// Disables Spring Security in a service without tokens, where it would require a generated password and slow startup.
+/// As a `@Conditional`, it also disables a configuration class of the service.
 public final class OnlyWithTokens implements AutoConfigurationImportFilter, Condition, EnvironmentAware {
     private boolean needsTokens = true;
 

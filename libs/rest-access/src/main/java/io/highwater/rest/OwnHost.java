@@ -1,4 +1,4 @@
 package io.highwater.rest;
 
-/// As a bean, a name that a service gives out for itself. It answers to it, whatever `highwater.rest.hosts` says.
+/// A bean that declares a host name that the service advertises, and accepts regardless of `highwater.rest.hosts`.
 public record OwnHost(String name) {}

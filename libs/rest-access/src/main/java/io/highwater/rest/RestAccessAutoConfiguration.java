@@ -16,8 +16,8 @@ import org.springframework.security.web.firewall.StrictHttpFirewall;
 import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
-/// Every route is for operators, unless the service lists it in `highwater.rest.public-routes` or
-/// `highwater.rest.customer-routes`. The controller of a route for customers asks the [Caller] whose data it may show.
+/// Restricts every route to operators, unless it is listed in `highwater.rest.public-routes` or
+/// `highwater.rest.customer-routes`. A customer route's controller uses [Caller] to decide whose data to return.
 @AutoConfiguration(
         beforeName = {
             "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration",
@@ -33,7 +33,7 @@ public class RestAccessAutoConfiguration {
     SecurityFilterChain routes(HttpSecurity http, RestSettings settings) {
         var refusals = new AccessProblemHandler();
         return http.authorizeHttpRequests(routes -> {
-                    // The request that led to them was checked.
+                    // The original request of an error or async dispatch was already authorized.
                     routes.dispatcherTypeMatchers(DispatcherType.ERROR, DispatcherType.ASYNC)
                             .permitAll();
                     routes.requestMatchers(any(ALWAYS_PUBLIC), any(settings.publicRoutes()))
@@ -45,14 +45,14 @@ public class RestAccessAutoConfiguration {
                         server -> server.jwt(Customizer.withDefaults()).withObjectPostProcessor(refusals))
                 .exceptionHandling(
                         errors -> errors.authenticationEntryPoint(refusals).accessDeniedHandler(refusals))
-                // There are no cookies that a browser would send by itself.
+                // CSRF protection is unnecessary, because there are no cookies for a browser to send.
                 .sessionManagement(sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .csrf(AbstractHttpConfigurer::disable)
                 .logout(AbstractHttpConfigurer::disable)
                 .build();
     }
 
-    /// @param routes each `/path/**` or `METHOD /path/**`
+    /// @param routes patterns of the form `/path/**` or `METHOD /path/**`
     private static RequestMatcher any(List<String> routes) {
         var matchers = routes.stream()
                 .map(route -> route.strip().split(" +"))
@@ -62,7 +62,7 @@ public class RestAccessAutoConfiguration {
         return request -> matchers.stream().anyMatch(matcher -> matcher.matches(request));
     }
 
-    /// Ids of users may have `/`, `%` and `.`. Rules and controllers split a path the same way, before it is decoded.
+    /// Allows `/`, `%` and `.` in user ids. Rules and controllers split a path alike, before decoding it.
     @Bean
     StrictHttpFirewall firewall() {
         var firewall = new StrictHttpFirewall();

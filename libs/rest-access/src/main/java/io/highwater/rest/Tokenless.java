@@ -9,7 +9,7 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.servlet.support.RequestContextUtils;
 
-/// Whether code runs in a service that asks for no tokens. In doubt it does not. Thread-safe.
+/// Determines whether the calling code runs in a service without tokens. In doubt, tokens are required. Thread-safe.
 final class Tokenless {
     private enum Started {
         NOTHING,
@@ -17,10 +17,10 @@ final class Tokenless {
         SOME_WITH_TOKENS
     }
 
-    /// A thread without a request cannot tell its service, and a JVM may hold several.
+    /// The kinds of service started in this JVM, which may host several. Used by threads that have no request.
     private static final AtomicReference<Started> STARTED = new AtomicReference<>(Started.NOTHING);
 
-    /// Looking for a missing property goes through all sources, which is too slow for each request.
+    /// A cache, because looking up a missing property searches all property sources, too slow for each request.
     private static final Map<ApplicationContext, Boolean> BY_SERVICE = Collections.synchronizedMap(new WeakHashMap<>());
 
     private Tokenless() {}

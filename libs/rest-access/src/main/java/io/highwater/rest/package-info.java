@@ -1,4 +1,4 @@
-/// Makes a service a resource server for JWTs as soon as it knows an issuer or a key.
+/// Makes a service a resource server for JWTs if an issuer or a key is configured.
 @NullMarked
 package io.highwater.rest;
 

@@ -33,7 +33,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// One service without tokens, and one that knows only the key of an issuer.
+/// Tests one service without tokens, and one that is configured with only an issuer's public key.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RestAccessIT {
     private RSAKey key;
@@ -142,7 +142,7 @@ class RestAccessIT {
         assertThatThrownBy(Caller::current).hasMessageContaining("The caller is not known");
     }
 
-    /// The JDK's client does not let a caller choose the `Host`.
+    /// Uses a raw socket, because the JDK's HTTP client does not allow setting `Host`.
     private static String send(
             ConfigurableApplicationContext service, String server, String request, String host, @Nullable String header)
             throws IOException {
