@@ -11,13 +11,13 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/// Why the system refused to open, create or change a file. Its exceptions often name nothing but the path.
+/// Explains why a file could not be opened, created or changed. The JDK's exceptions often contain only the path.
 public final class FileFault {
     private FileFault() {}
 
-    /// The reason as the end of a sentence, such as "it is a file, not a folder".
+    /// Returns the reason as the end of a sentence, such as "it is a file, not a folder".
     ///
-    /// @param path what was to be used; the cause may lie in a folder above it
+    /// @param path the path of the failed operation; the cause may be in a parent directory
     public static String reason(Path path, IOException fault) {
         Path nearest = nearest(path.toAbsolutePath().normalize());
         boolean isItself = nearest.equals(path.toAbsolutePath().normalize());
@@ -37,12 +37,12 @@ public final class FileFault {
         };
     }
 
-    /// By its type, because the system's words are in the user's language.
+    /// Decides by exception type, because the operating system's message is localized.
     private static boolean wantedFolder(FileSystemException fault) {
         return fault instanceof FileAlreadyExistsException || fault instanceof NotDirectoryException;
     }
 
-    /// The path itself, or the innermost folder above it that is there.
+    /// Returns the path if it exists, otherwise its nearest existing ancestor.
     private static Path nearest(Path path) {
         Path nearest = path;
         while (!Files.exists(nearest, LinkOption.NOFOLLOW_LINKS) && nearest.getParent() != null) {
@@ -61,7 +61,7 @@ public final class FileFault {
 
     private static String denied(Path path, String what) {
         String name = System.getProperty("user.name");
-        // So Java calls one that is only a number, as in containers.
+        // Java reports "?" for a user id without a name, as in containers.
         String user = name.equals("?") ? "this user" : "user " + name;
         try {
             return "%s may not do that; %s belongs to %s and has the permissions %s"

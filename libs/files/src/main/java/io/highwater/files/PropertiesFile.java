@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/// Settings or texts that a person wrote as `key=value`, in the form of [Properties].
+/// Reads a hand-edited `key=value` file in the format of [Properties].
 public final class PropertiesFile {
     private static final Pattern COMMENT = Pattern.compile("\\s*[#!].*", Pattern.DOTALL);
     private static final Pattern BROKEN_ESCAPE = Pattern.compile("(?<!\\\\)(?:\\\\\\\\)*\\\\u(?![0-9A-Fa-f]{4})");
 
-    /// Blanks and invisible marks, which come with text that was copied from a page.
+    /// Leading and trailing whitespace and invisible format characters, as in text copied from a web page.
     private static final Pattern INVISIBLE = Pattern.compile("^[\\p{Z}\\p{Cf}]+|[\\p{Z}\\p{Cf}]+$");
 
     private PropertiesFile() {}
 
-    /// The values by key, sorted by key.
+    /// Returns the file's properties, sorted by key.
     ///
-    /// @throws IOException when the file cannot be read; the message names it, says why and what to do
+    /// @throws IOException if the file cannot be read; the message names the file, the reason and the remedy
     public static Map<String, String> read(Path file) throws IOException {
         String text = TextFile.read(file, line -> COMMENT.matcher(line).matches());
         var properties = new Properties();

@@ -15,21 +15,21 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A text that a person wrote, in the encoding that the editor chose.
+/// Reads a hand-edited text file in UTF-8 or UTF-16.
 public final class TextFile {
-    /// Also where files with a mark were joined.
+    /// Matches at the start of every line, because concatenated files can contain several byte order marks.
     private static final Pattern BYTE_ORDER_MARKS = Pattern.compile("(?m)^\uFEFF+");
 
     private TextFile() {}
 
-    /// The text without byte order marks.
+    /// Returns the file's content without byte order marks.
     ///
-    /// @throws IOException when the file cannot be read; the message names it, says why and what to do
+    /// @throws IOException if the file cannot be read; the message names the file, the reason and the remedy
     public static String read(Path file) throws IOException {
         return read(file, text -> false);
     }
 
-    /// @param isIgnored whether a line may have any encoding, because it is not read
+    /// @param isIgnored selects the lines that the caller ignores, which may have any encoding
     static String read(Path file, Predicate<String> isIgnored) throws IOException {
         byte[] content;
         try {
@@ -42,7 +42,7 @@ public final class TextFile {
         return BYTE_ORDER_MARKS.matcher(text).replaceAll("");
     }
 
-    /// UTF-16 in either order, told by its mark or by the zero that half of the first letter is; null for any other.
+    /// Detects UTF-16 by its byte order mark or a zero byte in the first character; otherwise returns null.
     private static @Nullable Charset wideCharset(byte[] content) {
         if (content.length < 2) {
             return null;
@@ -77,7 +77,7 @@ public final class TextFile {
         return text.toString();
     }
 
-    /// The start of the next line.
+    /// Returns the index at which the next line starts.
     private static int endOfLine(byte[] content, int start) {
         int end = start;
         while (end < content.length && content[end] != '\n') {

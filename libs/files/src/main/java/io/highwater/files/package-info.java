@@ -1,4 +1,4 @@
-/// Files that people write: how they are read, and why one cannot be used.
+/// Reads hand-edited files, and explains file system errors.
 @NullMarked
 package io.highwater.files;
 
