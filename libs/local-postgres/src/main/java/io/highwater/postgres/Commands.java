@@ -5,13 +5,13 @@ import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Runs short programs to their end.
+/// Runs short-lived programs to completion.
 final class Commands {
     private Commands() {}
 
-    /// Returns what the program printed.
+    /// Runs the command and returns its output.
     ///
-    /// @throws IOException if it is missing or fails; the message has what it printed
+    /// @throws IOException if the program is missing or fails; the message contains its output
     static String run(List<String> command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (var stream = process.getInputStream()) {

@@ -8,21 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
-/// The user that PostgreSQL runs as. It refuses to run as root.
+/// The operating system user that runs PostgreSQL, which refuses to run as root.
 enum ServerUser {
     /// The user of this JVM.
     CURRENT,
-    /// A user namespace takes root's identity away, not its files. Docker's default seccomp profile refuses it.
+    /// Root in a user namespace: another uid, but the same files. Docker's default seccomp profile forbids it.
     ROOT_IN_NAMESPACE,
-    /// The system account of that name. It keeps one capability of root, to reach files below `/root`.
+    /// The system account `nobody`, with the capability `dac_override` to access files below `/root`.
     NOBODY;
 
     private static final int ROOT_ID = 0;
     private static final int NOBODY_ID = 65_534;
 
-    /// The first that works on this machine, and can write to the directory.
+    /// Returns the first user that works on this machine and can write to the directory.
     ///
-    /// @throws IOException if root cannot become another user
+    /// @throws IOException if root cannot switch to another user
     static ServerUser find(Path directory) throws IOException {
         if (!Commands.run(List.of("id", "-u")).equals(String.valueOf(ROOT_ID))) {
             return CURRENT;
@@ -30,7 +30,7 @@ enum ServerUser {
         var refusals = new StringJoiner("; ");
         for (ServerUser user : List.of(ROOT_IN_NAMESPACE, NOBODY)) {
             try {
-                // initdb needs the user's name. In a namespace, root cannot pass the closed folders of other users.
+                // initdb needs a user name. In a namespace, root cannot enter other users' private directories.
                 Commands.run(user.command(
                         List.of("sh", "-c", "id -un >/dev/null && test -w \"$1\"", "sh", directory.toString())));
                 return user;
@@ -43,7 +43,7 @@ enum ServerUser {
                         .formatted(refusals));
     }
 
-    /// Each program in front replaces itself with the next, so signals reach the last.
+    /// Wraps `program` to run as this user. Each wrapper calls `exec`, so signals reach the program.
     List<String> command(List<String> program) {
         var command = new ArrayList<String>(
                 switch (this) {
@@ -57,7 +57,7 @@ enum ServerUser {
                                 "--clear-groups",
                                 "--inh-caps=+dac_override",
                                 "--ambient-caps=+dac_override",
-                                // Otherwise access(2), with which PostgreSQL checks its programs, ignores the
+                                // Without this bit, access(2), which PostgreSQL uses on its binaries, ignores the
                                 // capability.
                                 "--securebits=+no_setuid_fixup");
                 });
@@ -65,7 +65,7 @@ enum ServerUser {
         return command;
     }
 
-    /// PostgreSQL must own its data. Root may have started it in the other way before.
+    /// Makes this user own the data directory, as PostgreSQL requires. An earlier run may have used the other user.
     void takeOver(Path data) throws IOException {
         switch (this) {
             case CURRENT -> {}
@@ -74,7 +74,7 @@ enum ServerUser {
         }
     }
 
-    /// The folder itself comes last, so that the next start completes an interrupted change.
+    /// Changes the top directory last, so that the next start completes an interrupted change.
     private static void changeOwner(Path folder, int from, int to) throws IOException {
         if (Files.exists(folder) && Files.getAttribute(folder, "unix:uid").equals(from)) {
             try (var files = Files.walk(folder.toRealPath())) {

@@ -1,4 +1,4 @@
-/// PostgreSQL as a process of this machine, on Linux and macOS.
+/// Runs PostgreSQL as a local process, on Linux and macOS.
 @NullMarked
 package io.highwater.postgres;
 
