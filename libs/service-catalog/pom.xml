@@ -25,7 +25,7 @@
 
   <build>
     <plugins>
-      <!-- The jar has a copy of the list. Not a resource folder: IDEs refuse one that contains the module. -->
+      <!-- Copies services.yml into the jar. IDEs reject a resource folder that contains the module. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>

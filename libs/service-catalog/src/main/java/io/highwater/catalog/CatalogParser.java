@@ -17,9 +17,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/// Reads and checks `services.yml`. It works on YAML's nodes, because they know their line.
+/// Parses and validates `services.yml`. It works on YAML nodes, because they carry line numbers.
 ///
-/// @param file names it in errors
+/// @param file the file name, for error messages
 record CatalogParser(String file) {
     private static final List<String> KEYS = List.of(
             "port",
@@ -40,11 +40,11 @@ record CatalogParser(String file) {
             new Format("(?!.*-\\d*$)[a-z][a-z0-9-]{0,62}", "a name such as gift-cards, without -NUMBER at its end");
     private static final Format PORT = new Format("[1-9]\\d{0,4}", "a port from 1 to 65535");
     private static final Format HEAP = new Format("[1-9]\\d*[mg]", "a size such as 128m");
-    /// The name of its replication slot is seven characters longer, and may have 63.
+    /// Allows 56 characters: the replication slot's name is seven characters longer, and is limited to 63.
     private static final Format DATABASE =
             new Format("(?!pg_|(postgres|relay|template[01])$)[a-z][a-z0-9_]{0,55}", "a database such as gift_cards");
     private static final Format TOPIC = new Format("[\\w.-]{1,249}", "the name of a topic");
-    /// As Spring Boot's YAML has them.
+    /// The spellings of true that Spring Boot accepts in YAML.
     private static final String TRUE = "(?i:true|yes|on)";
 
     private static final Format BOOLEAN = new Format(TRUE + "|(?i:false|no|off)", "true or false");

@@ -15,7 +15,7 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
     public static final String FILE = "services.yml";
     public static final String FILE_VARIABLE = "HIGHWATER_SERVICES_FILE";
 
-    // The platform's own programs. A list may lack any of them.
+    // Names of the platform's own programs. A catalog may omit any of them.
     public static final String RELAY = "outbox-relay";
     public static final String CONSOLE = "console";
     public static final String CONNECT = "connect-worker";
@@ -27,10 +27,10 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
         services = List.copyOf(services);
     }
 
-    /// The [#givenFile], or else the list that this program was built with. It is read once.
-    /// `HIGHWATER_EXTERNAL_SERVICES=false` leaves out the external services.
+    /// Returns the catalog in the [#givenFile], or else the one packaged at build time. It is read once.
+    /// `HIGHWATER_EXTERNAL_SERVICES=false` excludes the external services.
     ///
-    /// @throws ServiceCatalogException if it is unreadable or invalid
+    /// @throws ServiceCatalogException if the catalog is unreadable or invalid
     public static synchronized ServiceCatalog current() {
         if (current == null) {
             var listed = givenFile().map(ServiceCatalog::read).orElseGet(ServiceCatalog::packed);
@@ -39,13 +39,13 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
         return current;
     }
 
-    /// Makes this file the [#givenFile] of the JVM, whatever the environment says.
+    /// Makes this file the [#givenFile] of the JVM, overriding the environment.
     public static synchronized void use(Path file) {
         used = file.toString();
         current = null;
     }
 
-    /// The absolute path of the file that [#use] or else [#FILE_VARIABLE] names.
+    /// Returns the absolute path of the file set by [#use], or else by [#FILE_VARIABLE].
     public static synchronized Optional<Path> givenFile() {
         return Optional.ofNullable(used != null ? used : System.getenv(FILE_VARIABLE))
                 .filter(file -> !file.isBlank())
@@ -97,12 +97,12 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
                 .toList();
     }
 
-    /// The first topic that a service writes.
+    /// Returns the first topic that any service writes.
     public Optional<String> firstTopic() {
         return services.stream().flatMap(service -> service.writes().stream()).findFirst();
     }
 
-    /// For each database the first service that names it, which creates its outbox.
+    /// Returns, for each database, the first service that uses it. That service creates the database's outbox.
     public List<ServiceDefinition> databaseOwners() {
         return databases().stream()
                 .flatMap(database -> services.stream()
@@ -111,7 +111,7 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
                 .toList();
     }
 
-    /// The Spring Boot applications, in the order of their start: the relay waits for the outboxes.
+    /// Returns the Spring Boot applications in start order: database owners first, as the relay waits for outboxes.
     public List<ServiceDefinition> applications() {
         return Stream.concat(databaseOwners().stream(), services.stream())
                 .distinct()
@@ -119,7 +119,7 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
                 .toList();
     }
 
-    /// The names of the applications that read a topic.
+    /// Returns the names of the applications that read the topic.
     public List<String> readersOf(String topic) {
         return applications().stream()
                 .filter(service -> service.reads().contains(topic))
@@ -127,7 +127,7 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
                 .toList();
     }
 
-    /// The Maven modules of all services that are not external.
+    /// Returns the Maven modules of all services that are not external.
     public List<String> modules() {
         return withoutExternal().services.stream()
                 .map(ServiceDefinition::module)

@@ -1,6 +1,6 @@
 package io.highwater.catalog;
 
-/// The list of services cannot be used. The message names the file and says what to correct.
+/// Thrown when the service catalog is unreadable or invalid. The message names the file and the remedy.
 public final class ServiceCatalogException extends RuntimeException {
     ServiceCatalogException(String message) {
         super(message);

@@ -3,21 +3,21 @@ package io.highwater.catalog;
 import java.util.List;
 import java.util.Map;
 
-/// One entry of `services.yml`. A text that the entry leaves out is empty, unless it has a default.
+/// One entry of `services.yml`. An omitted string is empty, unless it has a default.
 ///
-/// @param name     also that of its container, its Kafka user and its consumer group
-/// @param port     for HTTP on this machine, from 1 to 65535
-/// @param heap     as the JVM's `-Xmx` takes it
-/// @param database also the name of the role that owns it, and of its source in the relay
-/// @param redis    whether it gets the password of Redis
-/// @param reads    topics; first the one that brings most of its work
-/// @param writes   topics, through its outbox
-/// @param prefix   of the topics, groups and transactional ids that it names itself, as Kafka Streams does
-/// @param module   the folder of its Maven module, and the name of its jar; by default its own name
-/// @param settings Spring properties that the runner starts it with
-/// @param external whether its user builds and starts it
-/// @param label    its name in the short log; by default its name without `-service`
-/// @param page     the path that `status` shows
+/// @param name the name of the service, its container, its Kafka user and its consumer group
+/// @param port the HTTP port on this machine, from 1 to 65535
+/// @param heap the heap size, in the format of `-Xmx`
+/// @param database the name of the database, of the role that owns it, and of its source in the relay
+/// @param redis whether the service receives the Redis password
+/// @param reads the topics that the service consumes, the busiest first
+/// @param writes the topics that the service writes through its outbox
+/// @param prefix the prefix of topics, groups and transactional ids that the service generates, as Kafka Streams does
+/// @param module the directory of the Maven module, and the name of its jar; defaults to `name`
+/// @param settings the Spring properties with which the runner starts the service
+/// @param external whether the user builds and starts the service
+/// @param label the name in the short log; defaults to `name` without `-service`
+/// @param page the URL path that the `status` command shows
 public record ServiceDefinition(
         String name,
         int port,
@@ -46,12 +46,12 @@ public record ServiceDefinition(
         return !database.isEmpty();
     }
 
-    /// The consumer groups of its listeners and, by the saga library's default, of its sagas.
+    /// Returns the consumer groups of the service's listeners and, by the saga library's default, of its sagas.
     public List<String> groups() {
         return List.of(name, name + "-sagas");
     }
 
-    /// Whether a consumer group is its own.
+    /// Returns whether the consumer group belongs to this service.
     public boolean usesGroup(String group) {
         return groups().contains(group) || (!prefix.isEmpty() && group.startsWith(prefix));
     }
