@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zipkin2.reporter.BytesMessageSender;
 
-/// Drops the spans that Zipkin does not take, and says so once. The exporter would log a stack trace for each batch.
+/// Drops spans that Zipkin does not accept, and logs that once. The exporter would log a stack trace for each batch.
 ///
 /// Thread-safety: safe.
 final class DroppingSender extends BytesMessageSender.Base {
@@ -23,7 +23,7 @@ final class DroppingSender extends BytesMessageSender.Base {
 
     @Override
     public void send(List<byte[]> spans) {
-        // A batch of routine alone says nothing about Zipkin.
+        // A batch is empty if all of its spans were filtered out, and does not show whether Zipkin is up.
         if (spans.isEmpty()) {
             return;
         }

@@ -19,8 +19,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import zipkin2.reporter.urlconnection.URLConnectionSender;
 
-/// Sends spans to the Zipkin that `OTEL_EXPORTER_ZIPKIN_ENDPOINT` names. Spring Boot itself sends only OTLP, which
-/// Zipkin does not take.
+/// Exports spans to the Zipkin server at `OTEL_EXPORTER_ZIPKIN_ENDPOINT`. Spring Boot itself exports only OTLP, which
+/// Zipkin does not accept.
 @AutoConfiguration
 @ConditionalOnEnabledTracingExport("zipkin")
 @Conditional(TraceExportAutoConfiguration.ZipkinIsChosen.class)
@@ -32,7 +32,7 @@ public final class TraceExportAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(value = ZipkinSpanExporter.class, name = "zipkinSpanExporter")
-    @SuppressWarnings("deprecation") // in favour of OTLP
+    @SuppressWarnings("deprecation") // The Zipkin exporter is deprecated in favour of OTLP.
     SpanExporter zipkinSpanExporter(Environment environment) {
         String endpoint = environment.getRequiredProperty(ENDPOINT).strip();
 
@@ -50,13 +50,13 @@ public final class TraceExportAutoConfiguration {
                 .build();
     }
 
-    /// Health checks, scrapes, the platform's timers and lone cache reads would bury the orders. A failure is sent.
+    /// Drops successful health checks, scrapes, platform timers and parentless cache reads, which bury orders.
     @Bean
     SpanExportingPredicate highwaterWithoutRoutine() {
         return span -> span.getError() != null || !isRoutine(span);
     }
 
-    /// Spring Security's spans would be left behind by every routine request, each as a trace without a root.
+    /// Disables Spring Security's spans, which each filtered-out request would leave as a trace without a root.
     @Bean
     ObservationPredicate highwaterWithoutSecurityFilters() {
         return (name, _) -> !name.startsWith("spring.security.");
@@ -71,7 +71,7 @@ public final class TraceExportAutoConfiguration {
                 || ("redis".equals(tags.get("db.system")) && !SpanId.isValid(span.getParentId()));
     }
 
-    /// For OpenTelemetry an empty variable is not set.
+    /// Matches if a Zipkin endpoint is set and selected. As in OpenTelemetry, an empty variable counts as unset.
     static final class ZipkinIsChosen implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {

@@ -1,4 +1,4 @@
-/// Where the spans of the services and the relay go.
+/// Exports the spans of the services and the relay.
 @NullMarked
 package io.highwater.tracing;
 
