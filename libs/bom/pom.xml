@@ -154,7 +154,7 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
         <configuration>
-          <!-- Not what the parents manage: Spring Boot, Kafka and Netty stay at the application's versions. -->
+          <!-- Omits the parents' managed versions, so Spring Boot, Kafka and Netty stay at the application's. -->
           <pomElements>
             <dependencyManagement>interpolate</dependencyManagement>
             <dependencies>remove</dependencies>
