@@ -55,7 +55,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
-      <!-- Named again, so that it runs after the three above. -->
+      <!-- The install plugin is declared again, so that it runs after the three plugins above. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
