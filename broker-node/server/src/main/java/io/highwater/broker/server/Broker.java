@@ -52,8 +52,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A whole broker in this process. Several may run side by side; nothing is shared and nothing is left behind
-/// after [#close].
+/// An embedded broker. Several can run in one JVM: they share no state, and [#close] releases all resources.
 ///
 /// ```java
 /// try (var broker = Broker.start(BrokerConfig.of(Map.of("listeners", "PLAINTEXT://127.0.0.1:0", "log.dirs", dir)))) {
@@ -66,7 +65,7 @@ public final class Broker implements AutoCloseable {
 
     private final BrokerConfig config;
     private final Disk disk;
-    /// What has been started, the newest first; closed in this order.
+    /// The started components, newest first, which is the order of closing.
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
     private final MetricRegistry registry = new MetricRegistry();
@@ -84,20 +83,19 @@ public final class Broker implements AutoCloseable {
         this.disk = disk;
     }
 
-    /// Starts a broker and returns when clients can use it.
+    /// Starts a broker and returns when it is ready for clients.
     ///
-    /// @throws RuntimeException when it cannot start; the message says why and what to do, and nothing
-    /// keeps running
+    /// @throws RuntimeException if startup fails; the message gives cause and remedy, and nothing keeps running
     public static Broker start(BrokerConfig config) {
         return start(config, new SystemDisk());
     }
 
-    /// As above, for tests that inject faults: `interceptor` wraps the dispatcher of every new connection.
+    /// Starts a broker for fault injection tests: `interceptor` wraps the dispatcher of every new connection.
     public static Broker start(BrokerConfig config, UnaryOperator<Dispatcher> interceptor) {
         return start(config, new SystemDisk(), interceptor);
     }
 
-    /// As above, on a disk with faults of its own.
+    /// Starts a broker on the given disk, which may inject faults.
     static Broker start(BrokerConfig config, Disk disk) {
         return start(config, disk, UnaryOperator.identity());
     }
@@ -113,45 +111,45 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    /// Where clients connect, as `host:port` between commas.
+    /// Returns the advertised client addresses, as a comma-separated list of `host:port`.
     public String bootstrapServers() {
         return advertised.stream()
                 .map(endpoint -> endpoint.host() + ":" + endpoint.port())
                 .collect(Collectors.joining(","));
     }
 
-    /// Where the node is bound.
+    /// Returns the bound endpoints of all listeners, including the controller's.
     public List<Endpoint> listeners() {
         return bound;
     }
 
-    /// The id of the cluster, random unless it was configured.
+    /// Returns the cluster id, which is random unless it was configured.
     public String clusterId() {
         return clusterId;
     }
 
-    /// The node's role in its cluster, the voters and the leader, as one readable line.
+    /// Returns a one-line description of the node's role, the voters and the quorum leader at startup.
     public String role() {
         return role;
     }
 
-    /// Port of the page with metrics and health; empty when there is none.
+    /// Returns the port of the metrics and health endpoints; empty if they are not served.
     public OptionalInt httpPort() {
         return statusPage == null ? OptionalInt.empty() : OptionalInt.of(statusPage.port());
     }
 
-    /// Completes with the reason when the node could not go on, because its metadata directory or all log directories
-    /// failed; it is closing then. Never completes otherwise.
+    /// Returns a stage that completes with the reason when the node shuts itself down because its metadata
+    /// directory or all log directories failed. It never completes otherwise.
     public CompletionStage<String> failure() {
         return failure.minimalCompletionStage();
     }
 
-    /// Offers the metrics as Apache Kafka's MBeans until the node is closed. For a node that has its JVM to itself.
+    /// Exposes the metrics as Apache Kafka's MBeans until the node is closed. Only one node per JVM can do so.
     public synchronized void showMBeans() {
         keep(MBeans.show(registry, startNs));
     }
 
-    /// Ends everything in good order: answers are sent away, logs are made durable and closed.
+    /// Shuts down gracefully: sends pending responses, then flushes and closes the logs.
     @Override
     public synchronized void close() {
         while (!started.isEmpty()) {
@@ -192,7 +190,7 @@ public final class Broker implements AutoCloseable {
         node.start(addresses(config.listeners()), addresses(controllers()), listeners::open);
         role = node.describeQuorum();
         node.compact();
-        // Others take over while this node still serves.
+        // Closed before the listeners, so that other nodes take over leadership while this one still serves.
         AutoCloseable farewell = node::leave;
         keep(farewell);
         registry.kafka(new KafkaGauges(node.parts())::read);
@@ -203,7 +201,8 @@ public final class Broker implements AutoCloseable {
         node.ended().thenAccept(this::giveUp);
     }
 
-    /// A follower must take all that it asks for, and the largest batch, which may be older than today's limit.
+    /// Returns the limit for peer responses: a full replica fetch plus the largest batch, which may predate the
+    /// limit.
     private static int maxAnswerBytes(BrokerConfig config) {
         long largestBatch = Math.max(config.get(Settings.REQUEST_MAX_BYTES), Settings.REQUEST_MAX_BYTES.defaultValue());
         return (int) Math.min(largestBatch + config.get(Settings.REPLICA_FETCH_RESPONSE_MAX_BYTES), Integer.MAX_VALUE);
@@ -239,7 +238,7 @@ public final class Broker implements AutoCloseable {
         return anyHost ? endpoint.withHost(ANY_HOST_IS_CALLED) : endpoint;
     }
 
-    /// What Apache Kafka tells clients where no host is named.
+    /// Returns the canonical host name, which Apache Kafka advertises when no host is configured.
     private static String hostName() {
         try {
             return InetAddress.getLocalHost().getCanonicalHostName();
@@ -248,7 +247,7 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    /// The controller shares a listener with brokers unless it has its own.
+    /// Returns the controller's listeners, or the broker's if the controller has none of its own.
     private List<Endpoint> controllers() {
         return config.controllerListeners().isEmpty() ? config.listeners() : config.controllerListeners();
     }
@@ -266,7 +265,7 @@ public final class Broker implements AutoCloseable {
                 .toList();
     }
 
-    /// Not on the thread that found out: it is one of those that closing waits for.
+    /// Closes the node on a new thread, because closing waits for the thread that detected the failure.
     private void giveUp(String reason) {
         LOG.atError().log("the node stops: {}", reason);
         var thread = new Thread(this::close, "give-up");
@@ -285,7 +284,7 @@ public final class Broker implements AutoCloseable {
         new ReplicationGauges(node).register(registry);
         Supplier<Optional<String>> health = () -> Stream.concat(quorum.problem().stream(), gauges.problem().stream())
                 .reduce((one, other) -> one + "; " + other);
-        // Stalls do not count: an object store that is down stalls all nodes at once, and they still serve.
+        // Readiness ignores stalls: an object store outage stalls all nodes at once, and they still serve.
         Supplier<Optional<String>> readiness = () -> quorum.problem()
                 .or(() -> config.isBroker()
                         ? BrokerReadiness.problem(node.metadata().image(), config.get(Settings.NODE_ID))
@@ -304,7 +303,7 @@ public final class Broker implements AutoCloseable {
             if (config.written(Settings.HTTP_PORT.name()).isPresent()) {
                 throw new UncheckedIOException(problem, e);
             }
-            // The operator did not ask for this port, and another broker of this machine may have it.
+            // The default port is optional: another broker on this machine may be using it.
             LOG.warn("{}", problem);
         }
     }

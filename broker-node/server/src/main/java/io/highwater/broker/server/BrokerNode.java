@@ -97,10 +97,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A node without its sockets: everything between the bytes of a request and the disk, wired up. [Broker] puts it on
-/// event loops and files; a simulation puts it in virtual time on a disk in memory.
+/// A node without its sockets: all components between request bytes and the disk. [Broker] runs it on event loops and
+/// files; the simulation runs it in virtual time on an in-memory disk.
 ///
-/// Thread-safety: one thread opens, starts and closes it, and may be blocked by that, so it is none of the shards.
+/// Thread-safety: one thread opens, starts and closes it. These calls block, so that thread must not be a shard.
 public final class BrokerNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerNode.class);
 
@@ -122,14 +122,14 @@ public final class BrokerNode implements AutoCloseable {
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final LogMaintenance logMaintenance;
     private final ServiceGate gate = new ServiceGate();
-    /// What has been started, the newest first; closed in this order.
+    /// The started components, newest first, which is the order of closing.
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
-    /// What a node reaches the world through.
+    /// The node's access to threads, time, disk and network.
     ///
-    /// @param shards     the threads, with the time
-    /// @param background where it may block
-    /// @param store      for tiered storage
+    /// @param shards the event loop threads and their clock
+    /// @param background the executor for blocking work
+    /// @param store the object store for tiered storage
     public record Environment(
             Shards shards,
             Background background,
@@ -233,7 +233,7 @@ public final class BrokerNode implements AutoCloseable {
         return gate;
     }
 
-    /// What handlers work with.
+    /// Returns the components that request handlers use.
     public Node parts() {
         return node;
     }
@@ -493,7 +493,7 @@ public final class BrokerNode implements AutoCloseable {
         return rack.isEmpty() ? null : rack;
     }
 
-    /// What looks after the logs and the replicas, from now on.
+    /// Starts log maintenance, the disk space monitor and the replica lag check.
     private void maintain(QuorumController host, BrokerLifecycleManager member) {
         var closer = new PartitionCloser(
                 node.shards(),

@@ -3,17 +3,17 @@ package io.highwater.broker.server;
 import io.highwater.broker.server.cli.CommandLine;
 import io.highwater.broker.server.logging.LineLogging;
 
-/// Where the JVM begins; [CommandLine] does the work.
+/// Entry point of the broker's jar; delegates to [CommandLine].
 public final class Main {
     private Main() {}
 
-    /// Exits with 0 after a stop, 1 when the node cannot start, 2 when the command line makes no sense, 3 when the
-    /// node could not go on because its disks failed.
+    /// Runs the broker. The exit code is 0 after a normal shutdown, 1 if the node cannot start, 2 for an invalid
+    /// command line, and 3 if the node stopped because its disks failed.
     public static void main(String[] arguments) throws InterruptedException {
         LineLogging.install();
-        // Flight recorder events of every buffer would cost a third of a second at the start.
+        // Netty's flight recorder events for buffers would add a third of a second to startup.
         System.setProperty("io.netty.jfr.enabled", System.getProperty("io.netty.jfr.enabled", "false"));
-        // Watched buffers are of another class, so the compiler could inline no access to any buffer.
+        // Leak detection wraps buffers in another class, which keeps the JIT from inlining any buffer access.
         System.setProperty(
                 "io.netty.leakDetection.level", System.getProperty("io.netty.leakDetection.level", "disabled"));
         int status = new CommandLine(System.out, System.err, System.getenv()).run(arguments);

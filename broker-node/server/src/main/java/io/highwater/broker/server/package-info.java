@@ -1,4 +1,4 @@
-/// The broker as a whole: [Broker] to embed it, [Main] to run it.
+/// The broker's entry points: [Broker] to embed it, [Main] to run it standalone.
 @NullMarked
 package io.highwater.broker.server;
 

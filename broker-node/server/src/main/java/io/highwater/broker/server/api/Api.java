@@ -16,13 +16,13 @@ import io.highwater.broker.protocol.wire.MessageReader;
 public record Api<Q extends Message, R extends Message>(
         ApiKey key, short minVersion, short maxVersion, RequestReader<Q> reader) {
 
-    /// The generated `read` of a request.
+    /// The generated `read` method of a request class.
     public interface RequestReader<Q> {
         /// Reads one body; throws `MalformedMessageException` when it is not one.
         Q read(MessageReader in, short version);
     }
 
-    /// As the constructor, with versions as plain numbers.
+    /// Creates an API with `int` versions, which saves callers the casts.
     public static <Q extends Message, R extends Message> Api<Q, R> of(
             ApiKey key, int minVersion, int maxVersion, RequestReader<Q> reader) {
         return new Api<>(key, (short) minVersion, (short) maxVersion, reader);

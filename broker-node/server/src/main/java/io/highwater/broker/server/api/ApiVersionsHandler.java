@@ -12,11 +12,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// Tells clients what is served. The first request of nearly every connection.
+/// Handles ApiVersions, the first request of nearly every connection.
 ///
-/// Two things look odd and are deliberate: Produce is announced from version 0 although only later versions are
-/// served, because librdkafka concludes from it which formats the broker understands (KAFKA-18659); and features whose
-/// lowest level is 0 are left out below version 4, which cannot express them (KAFKA-17011).
+/// Two oddities are deliberate. Produce is advertised from version 0 although only later versions are served, because
+/// librdkafka infers the supported formats from it (KAFKA-18659). Features with minimum level 0 are omitted below
+/// version 4, which cannot express them (KAFKA-17011).
 public final class ApiVersionsHandler implements Handler<ApiVersionsRequest, ApiVersionsResponse> {
     private static final Api<ApiVersionsRequest, ApiVersionsResponse> API =
             Api.of(ApiKey.API_VERSIONS, 0, 5, ApiVersionsRequest::read);

@@ -16,16 +16,13 @@ import io.highwater.broker.server.runtime.shard.Shard;
 import io.highwater.broker.server.security.Rights;
 import java.util.Optional;
 
-/// One request as its handler sees it: the client, the version, and where errors are counted.
+/// The context of one request, as passed to its handler.
 ///
-/// @param connection   where it came from
-/// @param api          what is asked
-/// @param version      in which version
-/// @param clientId     what the client calls itself; may be empty
-/// @param rights       what it may do
-/// @param metrics      counts the errors that go out
-/// @param releaseFrame gives back the memory of the request before its response; its records are invalid from then on
-/// @param scale        for an answer that may be much larger than its request
+/// @param clientId the client id from the request header; may be empty
+/// @param rights the client's permissions
+/// @param metrics counts the error codes in the response
+/// @param releaseFrame releases the request's buffer before the response is sent, which invalidates its records
+/// @param scale accounts for the memory of a response that may be much larger than its request
 public record Call(
         ClientConnection connection,
         ApiKey api,
@@ -49,7 +46,7 @@ public record Call(
         return rights.allow(operation, type, name);
     }
 
-    /// Where the client's names are stored. Requests and responses hold stored names.
+    /// Returns the client's namespace. Request and response objects hold names in their stored, qualified form.
     public Namespace namespace() {
         return rights.namespace();
     }
@@ -64,7 +61,7 @@ public record Call(
         return metadata.topicName(id).filter(namespace()::contains);
     }
 
-    /// Whose share of the node's tables the request takes: the tenant's, or else the user's.
+    /// Returns the owner that the request's use of node limits is charged to: the tenant, or else the user.
     public String owner() {
         return rights.tenant().map(Tenant::owner).orElse(connection.user().name());
     }

@@ -7,16 +7,16 @@ import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// The client: one accepted connection as the handlers see it.
+/// An accepted client connection, as seen by request handlers.
 ///
-/// @param id       unique while the node runs
-/// @param shard    owns the connection; answers are written there
-/// @param listener name of the listener it came in by
-/// @param address  of the client
-/// @param user     anonymous until a certificate or a login says otherwise
-/// @param closed   completes when it is closed, from whichever side
-/// @param memory   what it holds
-/// @param isJavaClient whether it has named itself as Apache Kafka's Java client
+/// @param id unique while the node runs
+/// @param shard the shard that owns the connection and writes its responses
+/// @param listener the name of the listener that accepted it
+/// @param address the client's address
+/// @param user the principal; anonymous until authenticated by a certificate or SASL
+/// @param closed completes when either side closes the connection
+/// @param memory the account of the memory that the connection holds
+/// @param isJavaClient whether the client has identified itself as Apache Kafka's Java client
 public record ClientConnection(
         long id,
         Shard shard,
@@ -26,7 +26,7 @@ public record ClientConnection(
         CompletableFuture<Void> closed,
         ConnectionMemory.Account memory,
         AtomicBoolean isJavaClient) {
-    /// Of a client that has not named its software.
+    /// Creates a connection whose client software is still unknown.
     public ClientConnection(
             long id,
             Shard shard,
@@ -50,7 +50,7 @@ public record ClientConnection(
                 new ConnectionMemory.Account());
     }
 
-    /// The same connection with the user that it has proved to be.
+    /// Returns a copy with the authenticated principal.
     public ClientConnection as(Principal proven) {
         return new ClientConnection(id, shard, listener, address, proven, closed, memory, isJavaClient);
     }

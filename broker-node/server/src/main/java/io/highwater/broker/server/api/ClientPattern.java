@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A client's regular expression, for transactional ids (KIP-1152) or topics (KIP-848). Its syntax is RE2, which
-/// matches in linear time. It must match a whole name.
+/// A client's regular expression for transactional ids (KIP-1152) or topics (KIP-848). It uses RE2, which matches in
+/// linear time, and must match the whole name.
 public final class ClientPattern {
     /// Above the longest text of the protocol, so that only repetitions and Unicode classes can exceed it.
     private static final int MAX_SIZE = 40_000;
 
-    /// For all names of one search together.
+    /// Time limit for matching all names of one search.
     private static final Duration MAX_TIME = Duration.ofSeconds(30);
 
     private ClientPattern() {}
 
-    /// A search was given up for lack of time or stack.
+    /// Thrown when a search exceeds its time limit or overflows the stack.
     public static final class TooComplexException extends RuntimeException {
         private static final long serialVersionUID = 1;
 

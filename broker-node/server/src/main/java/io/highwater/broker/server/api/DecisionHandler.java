@@ -7,15 +7,15 @@ import io.highwater.broker.server.runtime.controller.QuorumController;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
-/// Answers an API that is nothing but a decision of the controller; answered when the decision is committed and in
-/// force here.
+/// Handles an API that consists of one controller operation. Responds once the operation's records are committed and
+/// applied on this node.
 ///
-/// @param noRoom refuses in the response what the disk has no room for; see [DiskFullResponses]
+/// @param noRoom sets the errors in the response if the disk is full; see [DiskFullResponses]
 public record DecisionHandler<Q extends Message, R extends Message>(
         Api<Q, R> api, QuorumController host, Decision<Q, R> decision, BiConsumer<R, String> noRoom)
         implements Handler<Q, R> {
 
-    /// What the controller decides on the newest image.
+    /// Computes the controller's records and response from the latest metadata image.
     public interface Decision<Q, R> {
         /// On the controller's shard.
         ControllerResult<R> decide(MetadataImage image, Call call, Q request);

@@ -20,8 +20,8 @@ import io.highwater.broker.protocol.message.UnregisterBrokerResponse;
 import io.highwater.broker.protocol.message.UpdateFeaturesResponse;
 import java.util.List;
 
-/// Turns the controller's response into errors when the disk has no room for its decision: nothing has changed, so
-/// every entry that promises a change is refused. Those that were refused anyway keep their reason.
+/// Rewrites a controller response when the disk is too full for its records. Nothing was changed, so every entry that
+/// reports a change gets an error. Entries that had already failed keep theirs.
 public final class DiskFullResponses {
     private static final short NONE = ErrorCode.NONE.code();
     private static final short ERROR = ErrorCode.KAFKA_STORAGE_ERROR.code();

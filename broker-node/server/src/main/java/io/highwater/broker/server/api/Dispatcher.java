@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 
-/// What the network knows of the rest of the broker: it hands in frames and writes out replies.
+/// The network layer's interface to the rest of the broker: turns request frames into replies.
 public interface Dispatcher {
     /// Starts to answer one frame, on the shard of the connection. The frame stays valid until the reply is complete;
     /// the caller releases it then. May complete on any shard.
@@ -12,8 +12,8 @@ public interface Dispatcher {
     /// @throws RefusedRequestException when the connection must be closed instead
     CompletionStage<Reply> dispatch(ClientConnection connection, ByteBuf frame);
 
-    /// As above, but a request that needs its frame no more and may wait long for its reply runs `releaseFrame`, on any
-    /// shard. The frame is invalid from then on.
+    /// Dispatches a frame that may be released early. A request that may wait long and no longer needs its frame
+    /// runs `releaseFrame`, on any shard, which invalidates the frame.
     default CompletionStage<Reply> dispatch(ClientConnection connection, ByteBuf frame, Runnable releaseFrame) {
         return dispatch(connection, frame);
     }
@@ -23,7 +23,7 @@ public interface Dispatcher {
         return OptionalInt.empty();
     }
 
-    /// One that may release a frame early.
+    /// A dispatcher that may release a frame before its reply is ready.
     interface Releasing extends Dispatcher {
         @Override
         CompletionStage<Reply> dispatch(ClientConnection connection, ByteBuf frame, Runnable releaseFrame);

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
 
-/// Keeps an answer from growing faster than its request.
+/// Keeps the memory of a response proportional to its request, by deduplicating entries or building them lazily.
 public final class Entries {
     private Entries() {}
 

@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers requests that another node passes on for its clients; see [ForwardingManager]. Passed on once, they are not
-/// passed on again: the sender finds the active controller by itself.
+/// Handles Envelope: client requests that another node has forwarded; see [ForwardingManager]. They are never forwarded
+/// again, because the sender locates the active controller itself.
 public final class EnvelopeHandler implements Handler<EnvelopeRequest, EnvelopeResponse> {
     private static final Api<EnvelopeRequest, EnvelopeResponse> API =
             Api.of(ApiKey.ENVELOPE, 0, 0, EnvelopeRequest::read);

@@ -13,13 +13,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Sees to it that the first batch of an idempotent producer is the first in the log.
+/// Ensures that an idempotent producer's first batch is also its first in the log.
 ///
-/// A producer does not wait for one answer before it sends its next batches. If the first is refused, because this node
-/// does not know the topic yet or the partition has no leader here, the next may arrive when that has changed. A log
-/// takes a producer that it does not know at any sequence number, since retention may have taken its past away
-/// (KIP-360): it would take the second batch, and refuse the first for ever after. Apache Kafka has this gap
-/// (KAFKA-14359, KAFKA-15591).
+/// Producers pipeline their batches. If the first is rejected because this node does not know the topic or lead the
+/// partition yet, the next may arrive after that has changed. A log accepts any sequence number from an unknown
+/// producer, since retention may have removed its state (KIP-360). It would therefore append the second batch and
+/// permanently reject the first. Apache Kafka has this bug (KAFKA-14359, KAFKA-15591).
 ///
 /// Thread-safety: any thread.
 final class FirstBatches {
@@ -34,10 +33,10 @@ final class FirstBatches {
     private final Budget budget;
     private volatile long tidiedMs;
 
-    /// A producer that writes to a partition. The topic need not exist, so its name is not kept: two topics with the
-    /// same hash cost a producer that writes to both a retry at most.
+    /// A producer and its target partition. The topic need not exist, so its name is not stored; a hash collision
+    /// costs a producer that writes to both topics at most one retry.
     ///
-    /// @param topicHash of its name, or of its id where the request names it so
+    /// @param topicHash the hash of the topic name, or of the topic id if the request uses ids
     record Producer(Namespace namespace, int topicHash, int partition, long id, short epoch) {}
 
     private record Refusal(String user, long atMs) {}
@@ -66,8 +65,8 @@ final class FirstBatches {
         return new RecordBatch(records, records.readerIndex()).baseSequence() == 0;
     }
 
-    /// For records that are not the first: null when they may go to the log, otherwise why earlier ones have to come
-    /// before. A producer that the log knows has begun under another leader.
+    /// Returns an error for a later batch whose producer must first resend its first batch, or null if it may be
+    /// appended. A producer that the log already knows has started under another leader, and is accepted.
     @Nullable
     AppendOutcome refuse(Partition partition, Producer producer) {
         if (refused.isEmpty()

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/// Passes requests that only the active controller can answer on to it, as they are, and hands back its answer. So
-/// clients may ask any node for anything. Source: KIP-590.
+/// Forwards requests unchanged to the active controller and returns its response, so that clients can send any request
+/// to any node. Source: KIP-590.
 public final class ForwardingManager {
     private static final short VERSION = 0;
-    /// As long as clients usually wait themselves, less the time for a word of explanation.
+    /// Slightly less than the usual request timeout of clients, so that they still receive the error.
     private static final int TIMEOUT_MS = 25_000;
 
     private final QuorumController host;

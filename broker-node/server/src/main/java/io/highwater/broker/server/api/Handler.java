@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Answers one API. Stateless but for what the runtime keeps; runs on the shard of the connection and must not block.
+/// Handles the requests of one API. Keeps no state of its own, runs on the connection's shard, and must not block.
 public interface Handler<Q extends Message, R extends Message> {
     /// The API and versions answered here.
     Api<Q, R> api();

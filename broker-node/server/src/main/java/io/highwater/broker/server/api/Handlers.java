@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The table of everything this broker answers.
+/// The request handlers of this broker, by API key.
 public final class Handlers {
     private static final int SLOTS = 128;
 

@@ -6,11 +6,11 @@ import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Answers an API that only reads what the cluster agrees on.
+/// Handles an API that only reads the committed metadata image.
 public record ImageHandler<Q extends Message, R extends Message>(
         Api<Q, R> api, MetadataCache metadata, Reading<Q, R> reading) implements Handler<Q, R> {
 
-    /// What is read off the committed image.
+    /// Builds the response from the committed metadata image.
     public interface Reading<Q, R> {
         /// On the shard of the connection.
         R read(MetadataImage image, Call call, Q request);

@@ -6,10 +6,10 @@ import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.server.runtime.quorum.RaftRequestHandler;
 import java.util.List;
 
-/// Which requests a listener serves, as in Apache Kafka: each API says in its specification whether it is the broker's,
-/// the controller's or both.
+/// Decides which requests a listener serves. As in Apache Kafka, each API's specification assigns it to broker
+/// listeners, controller listeners or both.
 ///
-/// @param controllerListeners empty when the controller shares the listeners of the broker, which then serve everything
+/// @param controllerListeners empty if the controller shares the broker's listeners, which then serve every API
 public record ListenerRoles(List<String> controllerListeners) {
     /// Whether the API is served there at all.
     boolean serves(String listener, ApiKey api) {
@@ -21,7 +21,8 @@ public record ListenerRoles(List<String> controllerListeners) {
                                         : ApiKey.Listener.BROKER);
     }
 
-    /// Both fetch, but the controller only its own log.
+    /// Whether the listener serves this request: controller listeners serve the metadata log's fetches, and no
+    /// others.
     boolean serves(String listener, Message request) {
         return controllerListeners.isEmpty()
                 || !(request instanceof FetchRequest fetch)

@@ -11,17 +11,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
-/// The questions of one request about single partitions: each is answered on the shard of its partition, and the
-/// answers come back under their topics, in the order of the request.
+/// The per-partition queries of one request. Each runs on its partition's shard, and the results are grouped by topic,
+/// in request order.
 ///
-/// @param <P> what a request says about one partition
+/// @param <P> the request's entry for one partition
 public final class PartitionQueries<P> {
     private final List<String> topics = new ArrayList<>();
     private final List<Query<P>> questions = new ArrayList<>();
 
-    /// What is asked about one partition.
+    /// The query for one partition.
     ///
-    /// @param topic place of the topic in the request
+    /// @param topic the index of the topic in the request
     public record Query<P>(int topic, TopicPartition id, P asked) {}
 
     /// Begins the questions about a topic.
@@ -57,7 +57,7 @@ public final class PartitionQueries<P> {
                 call, node, (id, asked) -> CompletableFuture.completedFuture(answer.apply(id, asked)), topic);
     }
 
-    /// As [#answers], for answers that may take a while.
+    /// Runs the queries like [#answers], with asynchronous results.
     public <A, T> CompletionStage<List<T>> laterAnswers(
             Call call,
             Node node,

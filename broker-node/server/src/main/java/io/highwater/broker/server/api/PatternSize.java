@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Measures an RE2 expression before it is compiled. RE2/J writes counted repetitions out and has no limit of its own:
+/// Estimates the size of an RE2 expression before it is compiled. RE2/J expands counted repetitions without a limit:
 /// `((a{999}){999}){999}` would fill the heap.
 final class PatternSize {
     private static final String CHARACTER = "(?>\\\\x\\{\\w*+}|\\\\x..|\\\\[0-7]{1,3}|\\\\.|.)";

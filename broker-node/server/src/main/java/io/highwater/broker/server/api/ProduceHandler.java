@@ -31,8 +31,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Appends records. They are written to the log from the very buffer they arrived in, unless their topic wants
-/// another codec.
+/// Handles Produce. Records are written to the log directly from the request buffer, unless the topic requires another
+/// compression codec.
 public final class ProduceHandler implements Handler<ProduceRequest, ProduceResponse> {
     private static final Api<ProduceRequest, ProduceResponse> API = Api.of(ApiKey.PRODUCE, 3, 13, ProduceRequest::read);
     private static final short FIRST_VERSION_BY_TOPIC_ID = 13;
@@ -53,8 +53,8 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
 
     /// The records for one partition.
     ///
-    /// @param topicIndex place of the topic in the request
-    /// @param partition  null when the topic id is not known here
+    /// @param topicIndex the index of the topic in the request
+    /// @param partition null if this node does not know the topic id
     private record Target(
             int topicIndex,
             ProduceRequest.TopicProduceData topic,

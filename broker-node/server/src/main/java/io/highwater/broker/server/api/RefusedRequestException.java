@@ -1,7 +1,7 @@
 package io.highwater.broker.server.api;
 
-/// A frame that cannot be answered, not even with an error: its header or body is not what it claims to be. The
-/// connection is closed after one line in the log.
+/// Thrown for a request that cannot even get an error response, such as one with a malformed header or body. The broker
+/// logs one line and closes the connection.
 public final class RefusedRequestException extends RuntimeException {
     public RefusedRequestException(String message) {
         super(message);

@@ -12,13 +12,12 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 
-/// The answer to one frame, ready for the socket: buffers and slices of log files in order, the first buffer
-/// beginning with the size of the whole. No parts means that the client expects no answer (`acks=0`).
+/// A serialized response: buffers and log file slices in order, starting with the total size. It has no parts if the
+/// client expects no response (`acks=0`).
 ///
-/// @param parts      each a `ByteBuf`, `FileRecords` or `BufferRecords`; the connection releases them
-/// @param throttleMs how long the client is not listened to once it has the answer, because it exceeded a
-/// quota; 0 mostly
-/// @param isLast     whether the connection is closed after it
+/// @param parts each a `ByteBuf`, `FileRecords` or `BufferRecords`; the connection releases them
+/// @param throttleMs how long the connection is muted after the response, for a quota violation; usually 0
+/// @param isLast whether the connection is closed after this response
 public record Reply(List<Object> parts, int throttleMs, boolean isLast) {
     private static final int INITIAL_BYTES = 256;
 
@@ -43,9 +42,9 @@ public record Reply(List<Object> parts, int throttleMs, boolean isLast) {
         return of(key, version, correlationId, response, throttleMs, Integer.MAX_VALUE, Namespace.ROOT);
     }
 
-    /// As above, in bounded memory and with the names that the clients of a namespace use.
+    /// Serializes a response within a size limit, with the names that the namespace's clients use.
     ///
-    /// @throws IndexOutOfBoundsException when the response has more than `maxBytes` without its records
+    /// @throws IndexOutOfBoundsException if the response exceeds `maxBytes`, not counting its records
     static Reply of(
             ApiKey key,
             short version,
@@ -67,14 +66,14 @@ public record Reply(List<Object> parts, int throttleMs, boolean isLast) {
         return new Reply(writer.parts(), throttleMs);
     }
 
-    /// These bytes with their size.
+    /// Creates a reply from raw bytes, prefixed with their size.
     public static Reply of(byte[] data) {
         return new Reply(List.of(Unpooled.buffer(Integer.BYTES + data.length)
                 .writeInt(data.length)
                 .writeBytes(data)));
     }
 
-    /// How much of it is in memory.
+    /// Returns the bytes held in buffers, excluding log file slices.
     public long bytesInMemory() {
         long bytes = 0;
         for (Object part : parts) {
@@ -87,7 +86,7 @@ public record Reply(List<Object> parts, int throttleMs, boolean isLast) {
         return bytes;
     }
 
-    /// The same as the last answer of its connection.
+    /// Returns a copy that closes the connection once it is sent.
     public Reply thenClose() {
         return new Reply(parts, 0, true);
     }

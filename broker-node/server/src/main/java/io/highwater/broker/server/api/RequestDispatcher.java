@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Turns a frame into a call of its handler, and the handler's response into bytes.
+/// Parses a request frame, calls its handler, and serializes the response.
 public final class RequestDispatcher implements Dispatcher.Releasing {
     private static final int API_KEY_AT = 0;
     private static final int VERSION_AT = 2;

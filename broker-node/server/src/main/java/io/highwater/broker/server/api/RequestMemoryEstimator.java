@@ -5,8 +5,8 @@ import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.limit.Limits;
 import java.util.function.LongConsumer;
 
-/// Estimates the memory of one request: what it takes when it is read, and what its answer takes where that does not
-/// follow from the request. The weight counts for the connection until the answer is written.
+/// Estimates the memory of one request: its parsed form, and its response if that is not proportional to the request.
+/// The estimate is charged to the connection until the response is written.
 ///
 /// Thread-safety: any thread.
 public final class RequestMemoryEstimator implements LongConsumer {

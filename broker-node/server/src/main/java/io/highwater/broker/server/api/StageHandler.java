@@ -4,7 +4,7 @@ import io.highwater.broker.protocol.wire.Message;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// Answers an API that some part of the runtime answers as a whole.
+/// Handles an API by delegating the whole request to an asynchronous function.
 public record StageHandler<Q extends Message, R extends Message>(
         Api<Q, R> api, boolean isForController, Function<Q, CompletionStage<R>> answering) implements Handler<Q, R> {
     /// Answered by every node for itself.

@@ -7,12 +7,11 @@ import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 
-/// Charges an answered request to the quotas of its client and tells the client, in the answer, how long it has
-/// to wait. Handlers that know more (what is fetched, how many partitions are made) have said so in their
-/// response already; the longest wait counts.
+/// Charges a completed request to its client's quotas, and sets the throttle time in the response. If the handler has
+/// already set one (for fetched bytes or created partitions), the longer time applies.
 ///
-/// The time of a request is what its connection's shard spent on starting it, which is all of it on a node with
-/// one shard.
+/// The request time is the time that the connection's shard spent starting the request. On a node with one shard, that
+/// is all of its processing time.
 final class Throttle {
     private final ClientQuotaManager quotas;
 

@@ -9,10 +9,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// What a node asks the active controller is never passed on when it reaches another one: the node finds the controller
-/// by itself, and answers of a connection come in order, so that votes would wait behind it and no controller be found.
+/// Rejects a node's controller request instead of forwarding it. The sender locates the controller itself; responses
+/// are ordered per connection, so a forwarded request would block Vote requests and prevent an election.
 ///
-/// @param refusal the response with an error
+/// @param refusal creates the response for an error code
 public record UnforwardedHandler<Q extends Message, R extends Message>(
         Handler<Q, R> handler, Function<Short, R> refusal) implements Handler<Q, R> {
     @Override

@@ -1,5 +1,5 @@
-/// One handler per API, each with the versions it really serves beside it. Handlers run on the shard of the connection,
-/// ask the runtime, and answer; the table of handlers is also what ApiVersions tells the world.
+/// Request handlers, one per API, each declaring the versions that it supports. Handlers run on the connection's shard
+/// and call the runtime. ApiVersions advertises the registered handlers.
 @NullMarked
 package io.highwater.broker.server.api;
 

@@ -19,7 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// The command line: starts one node and runs until it is told to stop.
+/// Parses the command line, starts one node, and runs it until shutdown.
 public final class CommandLine {
     private static final int OK = 0;
     private static final int CANNOT_START = 1;

@@ -19,25 +19,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The settings of one node, complete and checked. Immutable.
+/// The validated configuration of one node. Immutable.
 ///
-/// As in Apache Kafka, a key without effect costs a warning. What looks like a typing error, a value that cannot be and
-/// a combination that cannot work throw [InvalidConfigurationException] with every problem in it.
+/// As in Apache Kafka, a key without effect only causes a warning. Likely typos, invalid values and invalid
+/// combinations throw an [InvalidConfigurationException] that lists every problem.
 public final class BrokerConfig {
 
-    /// Copies of the broker's own topics where there are enough nodes.
+    /// Default replication factor of the internal topics, if the cluster has enough nodes.
     private static final int COPIES = 3;
 
-    /// Apache Kafka compares names of listeners in upper case.
+    /// Settings that hold listener names, which Apache Kafka compares in upper case.
     private static final List<Setting<?>> NAMES_OF_LISTENERS =
             List.of(Settings.CONTROLLER_LISTENER_NAMES, Settings.INTER_BROKER_LISTENER_NAME);
 
-    /// What the first release took for "not set", or took although it says nothing.
+    /// Values that count as unset, because the first release used them as "not set" or accepted them without
+    /// effect.
     private static final Map<String, String> COUNTS_AS_NOT_SET =
             Map.of("log.retention.ms", "-2", "log.roll.ms", "-1", "compression.gzip.level", "0");
 
     private final Map<String, String> explicit;
-    /// What counts, by key: what the operator wrote, and what follows from it for a cluster.
+    /// Effective values by key: the configured ones, and the defaults derived from them.
     private final Map<String, String> values = new HashMap<>();
 
     private final List<String> warnings;
@@ -75,8 +76,8 @@ public final class BrokerConfig {
         checkStoragePlugIn(problems);
     }
 
-    /// In a cluster records are safe on several nodes, so a single one need not wait for its disk, and the offsets of
-    /// groups are kept as often as other data.
+    /// Applies the defaults of a cluster: replication makes records durable, so acknowledgements need no fsync, and
+    /// the internal topics are replicated.
     private void assumeCluster() {
         assume(Settings.FLUSH_MODE, "page-cache");
         boolean allServe = isBroker() && isController() && !voters.isEmpty();
@@ -94,7 +95,7 @@ public final class BrokerConfig {
         values.putIfAbsent(setting.name(), value);
     }
 
-    /// Reads what a properties file or a test says; keys that are absent take their defaults.
+    /// Parses and validates the properties; absent keys get their defaults.
     public static BrokerConfig of(Map<String, String> properties) {
         var problems = new ArrayList<String>();
         var config = new BrokerConfig(properties, problems);
@@ -104,64 +105,64 @@ public final class BrokerConfig {
         return config;
     }
 
-    /// Reads a `server.properties` and lays the overrides over it.
+    /// Reads a `server.properties` file and applies the overrides.
     ///
-    /// @throws IOException when the file cannot be read; the message names it, says why and what to do
+    /// @throws IOException if the file cannot be read; the message gives the path, the cause and a remedy
     public static BrokerConfig load(Path file, Map<String, String> overrides) throws IOException {
         var merged = new HashMap<>(PropertiesFile.read(file));
         merged.putAll(overrides);
         return of(merged);
     }
 
-    /// The value of a setting, its default when the operator did not say.
+    /// Returns the value of a setting, or its default if it is not configured.
     public <T> T get(Setting<T> setting) {
         return setting.in(values);
     }
 
-    /// The value of a setting, for programs that were written against the first release.
+    /// Returns the value of a setting, for programs written against the first release.
     ///
-    /// @deprecated take the settings of [io.highwater.broker.settings.Settings]
+    /// @deprecated use the settings of [io.highwater.broker.settings.Settings]
     @Deprecated(forRemoval = false)
     public <T> T get(io.highwater.broker.server.config.Setting<T> setting) {
         return setting.parser().apply(values.getOrDefault(setting.name(), setting.fallback()));
     }
 
-    /// What the operator wrote for a key, or what follows from what he wrote about the cluster, if anything.
+    /// Returns the configured or derived value of a key; empty if only the built-in default applies.
     public Optional<String> written(String key) {
         return Optional.ofNullable(explicit.getOrDefault(key, values.get(key)));
     }
 
-    /// All values that were written or follow from what was written about the cluster, by key.
+    /// Returns all configured and derived values by key, without built-in defaults.
     public Map<String, String> written() {
         return Map.copyOf(values);
     }
 
-    /// Where clients are served; none on a node that is a controller only.
+    /// Returns the client listeners: all that `controller.listener.names` does not name.
     public List<Endpoint> listeners() {
         return listeners;
     }
 
-    /// Where nodes and tools reach the controller, if that is another place.
+    /// Returns the controller's own listeners; empty if it shares those of the broker.
     public List<Endpoint> controllerListeners() {
         return controllerListeners;
     }
 
-    /// The configured voters.
+    /// Returns the entries of `controller.quorum.voters`.
     public List<QuorumVoter> voters() {
         return voters;
     }
 
-    /// Whether clients are served here.
+    /// Whether this node has the broker role and serves clients.
     public boolean isBroker() {
         return get(Settings.PROCESS_ROLES).contains("broker");
     }
 
-    /// Whether this node may vote, and lead the quorum.
+    /// Whether this node has the controller role, so that it may vote and lead the quorum.
     public boolean isController() {
         return get(Settings.PROCESS_ROLES).contains("controller");
     }
 
-    /// Whether the node works without others: it is the only voter, or no other node was named.
+    /// Whether this is a single-node cluster: the node has both roles, and no other node is configured.
     public boolean isAlone() {
         if (!isController() || !isBroker()) {
             return false;
@@ -171,7 +172,7 @@ public final class BrokerConfig {
                 : voters.size() == 1 && voters.getFirst().id() == get(Settings.NODE_ID);
     }
 
-    /// Where the quorum can be found; other nodes than this one.
+    /// Returns the entries of `controller.quorum.bootstrap.servers`, without this node.
     public List<Endpoint> bootstrapServers() {
         return bootstrapServers;
     }
@@ -191,7 +192,8 @@ public final class BrokerConfig {
         return List.copyOf(servers);
     }
 
-    /// Kafka's own file of a single node names the node itself.
+    /// Whether the address is this node's own. Kafka's single-node configuration lists the node as bootstrap
+    /// server.
     private boolean isOurs(Endpoint server) {
         String host = server.host();
         return Stream.concat(controllerListeners.stream(), listeners.stream())
@@ -199,13 +201,13 @@ public final class BrokerConfig {
                         && (host.equals(endpoint.host()) || host.equals("localhost") || host.equals("127.0.0.1")));
     }
 
-    /// The listener that other nodes ask the controller on: one of its own or that of the brokers.
+    /// Returns the name of the listener for controller requests, by default the inter-broker listener.
     public String controllerListener() {
         List<String> names = get(Settings.CONTROLLER_LISTENER_NAMES);
         return names.isEmpty() ? interBrokerListener() : names.getFirst();
     }
 
-    /// The listener that other brokers use.
+    /// Returns the name of the inter-broker listener.
     public String interBrokerListener() {
         String written = get(Settings.INTER_BROKER_LISTENER_NAME);
         if (!written.isEmpty() || listeners.isEmpty()) {
@@ -220,12 +222,12 @@ public final class BrokerConfig {
                 : first;
     }
 
-    /// The security settings of a listener, of this node or of those that it connects to.
+    /// Returns the security settings of a listener, whether it is this node's or one that this node connects to.
     public ListenerConfig listener(String name) {
         return new ListenerConfig(name, protocols.of(name), values);
     }
 
-    /// The listeners for clients, then those of the controller.
+    /// Returns the client listeners, followed by the controller listeners.
     public List<Endpoint> allListeners() {
         return Stream.concat(listeners.stream(), controllerListeners.stream()).toList();
     }
@@ -237,37 +239,37 @@ public final class BrokerConfig {
                         .anyMatch(endpoint -> protocols.of(endpoint.listener()) != SecurityProtocol.PLAINTEXT);
     }
 
-    /// Where clients are told to connect; empty when that is simply where the node is bound.
+    /// Returns the entries of `advertised.listeners`; empty if the bound addresses are advertised.
     public List<Endpoint> advertisedListeners() {
         return advertised;
     }
 
-    /// The folders of the logs, at least one.
+    /// Returns the log directories, at least one.
     public List<Path> logDirs() {
         List<String> dirs = get(Settings.LOG_DIRS);
         return (dirs.isEmpty() ? get(Settings.LOG_DIR) : dirs)
                 .stream().map(Path::of).toList();
     }
 
-    /// The folder that holds the metadata log.
+    /// Returns the directory of the metadata log, by default the first log directory.
     public Path metadataLogDir() {
         String dir = get(Settings.METADATA_LOG_DIR);
         return dir.isEmpty() ? logDirs().getFirst() : Path.of(dir);
     }
 
-    /// How many threads serve requests.
+    /// Returns the number of shards, the event loop threads that serve requests.
     public int shards() {
         int asked = get(Settings.SHARDS);
-        // With more shards than cores, each hop between two of them waits for a core.
+        // Voters on this machine share its cores. With more shards than cores, each hop between shards waits for one.
         long nodesHere = voters.stream()
                 .filter(voter -> voter.host().matches("localhost|127(\\.\\d+){3}|\\[?::1]?"))
                 .count();
-        // Flushes take about as much processor time as the appends that they follow.
+        // Reserve a core for flushes, which use about as much CPU time as the appends.
         int cores = Runtime.getRuntime().availableProcessors() - (groupCommit() ? 1 : 0);
         return asked > 0 ? asked : (int) Math.max(1, cores / Math.max(1, nodesHere));
     }
 
-    /// The assignors of consumer groups by their short names, the default first; at least one.
+    /// Returns the short names of the consumer group assignors, the default first; never empty.
     public List<String> consumerAssignors() {
         List<String> known = get(Settings.CONSUMER_ASSIGNORS).stream()
                 .flatMap(name -> assignor(name).stream())
@@ -281,7 +283,7 @@ public final class BrokerConfig {
         return get(Settings.FLUSH_MODE).equals("group-commit");
     }
 
-    /// What the operator wrote and we pass over, one sentence each.
+    /// Returns one message for each configured entry that is ignored or questionable.
     public List<String> warnings() {
         return List.copyOf(warnings);
     }
@@ -293,7 +295,7 @@ public final class BrokerConfig {
             return;
         }
         Setting<?> setting = known.get();
-        // An empty algorithm switches the check of host names off.
+        // An empty endpoint identification algorithm is a real value: it disables host name verification.
         if (COUNTS_AS_NOT_SET.getOrDefault(key, "").equals(value)
                 && !key.endsWith(Settings.SSL_ENDPOINT_IDENTIFICATION.name())) {
             return;
@@ -328,13 +330,13 @@ public final class BrokerConfig {
                     "zookeeper.connect = %s: this file is for a node with ZooKeeper; set process.roles for one without"
                             .formatted(value));
         } else if (!key.startsWith(Settings.CONFIG_PROVIDERS.name() + ".")) {
-            // Without a backslash at the end of each line, the lines of a private key in PEM are read as keys.
+            // Without trailing backslashes, the lines of a PEM private key are parsed as keys. Do not log them.
             String shown = key.matches("[A-Za-z0-9+/]{40,}") ? "a line in Base64" : key;
             warnings.add("%s has no effect: %s".formatted(shown, UnknownConfigs.reason(key)));
         }
     }
 
-    /// Kafka takes `broker.id` where `node.id` is missing.
+    /// Falls back to `broker.id` if `node.id` is not set, as Kafka does.
     private void readFormerNodeId(List<String> problems) {
         int former = get(Settings.BROKER_ID);
         if (former < 0) {
@@ -347,8 +349,8 @@ public final class BrokerConfig {
         }
     }
 
-    /// Where only one of the two times is written, the default of the other one need not fit it. Kafka's defaults have
-    /// this proportion.
+    /// Adjusts the default of the heartbeat interval or session timeout if it does not fit the other's configured
+    /// value. The ratio 2:9 is that of Kafka's defaults.
     private void assumeLifeSigns() {
         int heartbeat = get(Settings.BROKER_HEARTBEAT_INTERVAL_MS);
         int session = get(Settings.BROKER_SESSION_TIMEOUT_MS);
@@ -409,7 +411,7 @@ public final class BrokerConfig {
         warnOfReplicationFactors();
     }
 
-    /// Apache Kafka starts with them as well, and such a user has no rights there either.
+    /// Warns of malformed `super.users`. Apache Kafka also starts with them, and grants them no permissions either.
     private void warnOfSuperUsers() {
         for (String user : get(Settings.SUPER_USERS).split(";", -1)) {
             if (user.strip().matches(".*[,\\s]User:.*")) {
@@ -545,7 +547,7 @@ public final class BrokerConfig {
         }
     }
 
-    /// Others may join, so this is no reason to stop.
+    /// Warns of replication factors above 1 on a single node. They are no error, because other nodes may join.
     private void warnOfReplicationFactors() {
         if (!isAlone()) {
             return;
@@ -563,7 +565,8 @@ public final class BrokerConfig {
         }
     }
 
-    /// A file that names a plug-in means a store elsewhere, not the default on this node's disk.
+    /// Rejects a remote storage plug-in without a configured store: its data must not go to the local default
+    /// store.
     private void checkStoragePlugIn(List<String> problems) {
         String key = "remote.log.storage.manager.class.name";
         if (get(Settings.TIERED_STORAGE)

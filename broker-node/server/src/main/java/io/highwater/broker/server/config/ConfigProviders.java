@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/// Looks up values that stand elsewhere, such as secrets: `${env:NAME}`, `${file:path:key}`, `${dir:path:file}`.
+/// Resolves references to external values, such as secrets: `${env:NAME}`, `${file:path:key}`, `${dir:path:file}`.
 ///
-/// The providers are named by `config.providers`. Their classes and parameters are those of Apache Kafka. As there, a
-/// variable without a value stays as it is written, and a file that cannot be read stops the start.
+/// `config.providers` lists the providers, with Apache Kafka's class names and parameters. As in Kafka, a variable
+/// without a value is left unresolved, and an unreadable file fails startup.
 final class ConfigProviders {
     private static final String PREFIX = "config.providers";
     private static final String PACKAGE = "org.apache.kafka.common.config.provider.";
@@ -26,10 +26,9 @@ final class ConfigProviders {
     private final Map<String, String> environment;
     private final Map<String, Provider> byName = new HashMap<>();
 
-    /// What looks values up.
     private interface Provider {
-        /// @throws MissingValueException when there is none; the message says why
-        /// @throws IOException           when the file that should have it cannot be read
+        /// @throws MissingValueException if the key has no value; the message gives the reason
+        /// @throws IOException if the file that holds the value cannot be read
         String value(String path, String key) throws IOException;
     }
 
@@ -43,10 +42,10 @@ final class ConfigProviders {
         this.environment = environment;
     }
 
-    /// The settings with every variable replaced by its value.
+    /// Returns the settings with every variable replaced by its value.
     ///
-    /// @param problems takes a sentence for each that cannot be looked up
-    /// @param warnings takes a sentence for each that has no value
+    /// @param problems receives a message for each invalid provider or failed lookup
+    /// @param warnings receives a message for each variable without a value
     static Map<String, String> resolve(
             Map<String, String> written,
             Map<String, String> environment,

@@ -4,13 +4,13 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Where a listener binds, or where clients are told to find it: `NAME://host:port`.
+/// The bound or advertised address of a listener: `NAME://host:port`.
 ///
-/// @param listener name of the listener, upper case by custom
-/// @param host     empty means every interface
-/// @param port     0 lets the system choose
+/// @param listener the listener name, upper case by convention
+/// @param host the host; empty means all interfaces
+/// @param port the port; 0 lets the operating system choose
 public record Endpoint(String listener, String host, int port) {
-    /// `host:port`. An IPv6 address may have a zone, and needs no brackets: templates leave them out.
+    /// Pattern of `host:port`. An IPv6 address may have a zone, and its brackets are optional: templates omit them.
     static final String ADDRESS =
             "\\[?(?<host>[^:/\\[\\]]*|\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*(?:%[\\w.-]+)?)]?:(?<port>\\d{1,5})";
 
@@ -30,12 +30,12 @@ public record Endpoint(String listener, String host, int port) {
         return new Endpoint(matcher.group(1).toUpperCase(Locale.ROOT), matcher.group("host"), port);
     }
 
-    /// The same listener at the port that was really bound.
+    /// Returns a copy with the port that was actually bound.
     public Endpoint withPort(int boundPort) {
         return new Endpoint(listener, host, boundPort);
     }
 
-    /// The same listener under the name that clients should use.
+    /// Returns a copy with the host to advertise to clients.
     public Endpoint withHost(String publicHost) {
         return new Endpoint(listener, publicHost, port);
     }

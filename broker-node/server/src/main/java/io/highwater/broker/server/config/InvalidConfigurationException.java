@@ -2,8 +2,8 @@ package io.highwater.broker.server.config;
 
 import java.util.List;
 
-/// The node cannot start as it was told to. The message lists every problem at once, each with key, value and what
-/// is allowed, so that one look is enough.
+/// Thrown when the node's configuration is invalid. The message lists all problems, each with the key, the value and
+/// the allowed values.
 public final class InvalidConfigurationException extends RuntimeException {
     private final List<String> problems;
 
@@ -12,7 +12,7 @@ public final class InvalidConfigurationException extends RuntimeException {
         this.problems = List.copyOf(problems);
     }
 
-    /// One sentence per problem.
+    /// Returns one message per problem.
     public List<String> problems() {
         return problems;
     }

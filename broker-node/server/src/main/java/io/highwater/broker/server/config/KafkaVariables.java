@@ -7,15 +7,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// Settings as Apache Kafka's image takes them: from a file that is mounted there and from the environment, where
-/// `KAFKA_NUM_PARTITIONS` is `num.partitions`, two underscores are one, and three are a dash.
+/// Reads settings as the `apache/kafka` Docker image does, from a mounted file and from environment variables:
+/// `KAFKA_NUM_PARTITIONS` is `num.partitions`, `__` is an underscore, and `___` is a dash.
 public final class KafkaVariables {
-    /// Where a container has its own `server.properties`, if it has one.
+    /// Path at which a container may mount its own `server.properties`.
     public static final Path MOUNTED_FILE = Path.of("/mnt/shared/config/server.properties");
 
     private static final String PREFIX = "KAFKA_";
 
-    /// They are about the JVM and the log output of Apache Kafka.
+    /// Variables that configure Apache Kafka's JVM and logging, and are not broker settings.
     private static final Set<String> NO_SETTINGS = Set.of(
             "KAFKA_VERSION",
             "KAFKA_HEAP_OPTS",
@@ -31,7 +31,7 @@ public final class KafkaVariables {
 
     private KafkaVariables() {}
 
-    /// The settings by key. `CLUSTER_ID` is the id for empty folders.
+    /// Returns the settings in the environment, by key. `CLUSTER_ID` sets the cluster id for empty log directories.
     public static Map<String, String> settings(Map<String, String> environment) {
         var settings = new HashMap<String, String>();
         environment.forEach((name, value) -> {
@@ -54,7 +54,7 @@ public final class KafkaVariables {
                 .replace('\0', '_');
     }
 
-    /// Binds what is advertised where nothing else is said, as that image does.
+    /// Derives `listeners` from `advertised.listeners` if it is not set, as the `apache/kafka` image does.
     public static void bindAdvertised(Map<String, String> settings) {
         String advertised = settings.getOrDefault(Settings.ADVERTISED_LISTENERS.name(), "");
         if (!advertised.isBlank()

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The settings as one listener sees them: `listener.name.<listener>.<key>` counts more than `<key>`. Immutable.
+/// The settings of one listener: `listener.name.<listener>.<key>` overrides `<key>`. Immutable.
 ///
-/// @param prefixes the most specific first
+/// @param prefixes the key prefixes, most specific first
 public record ListenerConfig(
         String name, SecurityProtocol protocol, List<String> prefixes, Map<String, String> values) {
     public ListenerConfig(String name, SecurityProtocol protocol, Map<String, String> values) {
@@ -22,7 +22,7 @@ public record ListenerConfig(
         return own(setting).orElseGet(() -> setting.in(values));
     }
 
-    /// What is set with a prefix.
+    /// Returns the value that is set under one of the prefixes, ignoring the plain key.
     public <T> Optional<T> own(Setting<T> setting) {
         return prefixes.stream()
                 .flatMap(prefix -> Stream.ofNullable(values.get(prefix + setting.name())))
@@ -30,14 +30,14 @@ public record ListenerConfig(
                 .map(setting::parse);
     }
 
-    /// The same, where `listener.name.<listener>.<mechanism>.<key>` counts most.
+    /// Returns a copy in which `listener.name.<listener>.<mechanism>.<key>` takes precedence.
     public ListenerConfig forMechanism(String mechanism) {
         String prefix = prefixes.getLast();
         return new ListenerConfig(
                 name, protocol, List.of(prefix + mechanism.toLowerCase(Locale.ROOT) + ".", prefix), values);
     }
 
-    /// The same with the stores that were set while the broker ran.
+    /// Returns a copy with this listener's dynamic settings, such as key stores and trust stores, applied.
     public ListenerConfig with(Map<String, String> dynamic) {
         var merged = new HashMap<>(values);
         dynamic.forEach((key, value) -> {
@@ -51,12 +51,12 @@ public record ListenerConfig(
         return new ListenerConfig(name, protocol, prefixes, Map.copyOf(merged));
     }
 
-    /// The exception for settings that cannot work.
+    /// Creates the exception for an invalid configuration of this listener.
     public InvalidConfigurationException unusable(String problem) {
         return new InvalidConfigurationException(List.of(this + ": " + problem));
     }
 
-    /// Without the values, which hold passwords.
+    /// Omits the values, which include passwords.
     @Override
     public String toString() {
         return "listener " + name;

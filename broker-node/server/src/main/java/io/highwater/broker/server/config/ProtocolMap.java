@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// `listener.security.protocol.map`: the security protocol of each listener.
+/// The security protocol of each listener, from `listener.security.protocol.map`.
 final class ProtocolMap {
     private final Map<String, SecurityProtocol> byListener = new HashMap<>();
 
-    /// Without an entry, the name of a listener says its protocol, and that of a controller is `PLAINTEXT`.
+    /// Parses the entries. By default, a listener named after a protocol uses it, and a controller's uses
+    /// `PLAINTEXT`.
     ///
-    /// @param problems takes a sentence for each entry that cannot be read
+    /// @param problems receives a message for each invalid entry
     ProtocolMap(List<String> entries, List<String> controllers, List<String> problems) {
         controllers.forEach(name -> byListener.put(name, SecurityProtocol.PLAINTEXT));
         for (SecurityProtocol protocol : SecurityProtocol.values()) {

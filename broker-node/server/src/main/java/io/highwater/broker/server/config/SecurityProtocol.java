@@ -1,6 +1,6 @@
 package io.highwater.broker.server.config;
 
-/// What a listener asks of its clients.
+/// The encryption and authentication that a listener requires of its clients.
 public enum SecurityProtocol {
     PLAINTEXT,
     SSL,
@@ -15,7 +15,7 @@ public enum SecurityProtocol {
         return this == SASL_PLAINTEXT || this == SASL_SSL;
     }
 
-    /// Its number in the Kafka protocol.
+    /// Returns the id of this security protocol in the Kafka wire protocol.
     @SuppressWarnings("EnumOrdinal")
     public short id() {
         return (short) ordinal();

@@ -3,32 +3,27 @@ package io.highwater.broker.server.config;
 import java.util.List;
 import java.util.function.Function;
 
-/// A setting as the first release had it.
+/// A setting definition in the API of the first release.
 ///
-/// @param name          Kafka's name where Kafka has the key, else one that begins with `highwater.`
-/// @param type          how DescribeConfigs names the type
-/// @param fallback      the default, in the notation of a properties file; empty means "not set"
-/// @param allowed       completes the sentence "the value must be …"
+/// @param name Kafka's key, or one that begins with `highwater.` if Kafka has none
+/// @param type the type that DescribeConfigs reports
+/// @param fallback the default, as written in a properties file; empty means "not set"
+/// @param allowed the allowed values, as the end of the sentence "the value must be …"
 /// @param documentation one sentence for DescribeConfigs and the reference table
-/// @param parser        turns the text into the value or throws [IllegalArgumentException] (its message is not shown)
-/// @deprecated take [io.highwater.broker.settings.Setting]
+/// @param parser parses a value or throws [IllegalArgumentException], whose message is not shown
+/// @deprecated use [io.highwater.broker.settings.Setting]
 @Deprecated(forRemoval = false)
 public record Setting<T>(
         String name, Type type, String fallback, String allowed, String documentation, Function<String, T> parser) {
 
-    /// The type names that clients know from DescribeConfigs.
+    /// The value types that DescribeConfigs reports.
     public enum Type {
-        /// `true` or `false`
         BOOLEAN,
-        /// any text
         STRING,
-        /// 32 bits
         INT,
-        /// 64 bits
         LONG,
-        /// with a decimal point, 64 bits
         DOUBLE,
-        /// values between commas
+        /// Comma-separated values.
         LIST
     }
 

@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The settings of the first release under the names that they had there, so that programs written against it go on
-/// working. Nothing is defined here, and nothing is added.
+/// The settings of the first release under their original names, for programs written against it. They are defined
+/// elsewhere, and new settings are not added here.
 ///
-/// @deprecated take [io.highwater.broker.settings.Settings], which has all
+/// @deprecated use [io.highwater.broker.settings.Settings], which has all settings
 @Deprecated(forRemoval = false)
 public final class Settings {
     public static final Setting<Integer> NODE_ID = Setting.integer("node.id");
@@ -139,7 +139,7 @@ public final class Settings {
 
     private Settings() {}
 
-    /// All settings of the first release by name.
+    /// Returns all settings of the first release by name.
     public static Map<String, Setting<?>> all() {
         return BY_NAME;
     }

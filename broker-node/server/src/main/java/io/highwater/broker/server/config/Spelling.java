@@ -5,14 +5,15 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Tells a typing error from a foreign key: of a plug-in, a vendor or another release of Kafka.
+/// Distinguishes a misspelled key from the key of a plug-in, a vendor or another Kafka release.
 final class Spelling {
-    /// None of the keys that Kafka had since 2.8 and has no longer is closer than four letters to one of today.
+    /// Maximum edit distance of a typo. Keys that Kafka removed since 2.8 are at least four edits from any current
+    /// key.
     private static final int FEW_LETTERS = 2;
 
     private Spelling() {}
 
-    /// The known key that was meant, if the given one looks like a typing error.
+    /// Returns the closest known key if the given one looks like a typo.
     static Optional<String> meant(String key, Collection<String> known) {
         String plain = key.toLowerCase(Locale.ROOT).replace('_', '.').replace('-', '.');
         return known.stream()
@@ -20,7 +21,7 @@ final class Spelling {
                 .min(Comparator.comparingInt(candidate -> distance(candidate, plain)));
     }
 
-    /// How many letters must be inserted, left out, replaced or swapped with their neighbour.
+    /// Returns the edit distance: insertions, deletions, substitutions and swaps of adjacent characters.
     private static int distance(String left, String right) {
         if (Math.abs(left.length() - right.length()) > FEW_LETTERS) {
             return Integer.MAX_VALUE;

@@ -5,10 +5,10 @@ import io.highwater.broker.settings.Settings;
 import java.util.Optional;
 import java.util.Set;
 
-/// Keys that the table of settings does not have: those of plug-ins, of vendors, of single listeners and of other
-/// releases of Kafka. As in Apache Kafka, a node starts in spite of them.
+/// Classifies keys that are not known settings: those of plug-ins, vendors, individual listeners and other Kafka
+/// releases. As in Apache Kafka, they do not prevent startup.
 final class UnknownConfigs {
-    /// They look like typing errors. Bitnami's chart writes `logs.dir`, for the node's own log.
+    /// Keys of Kafka distributions that look like typos. Bitnami's chart sets `logs.dir` for the application log.
     private static final Set<String> OF_DISTRIBUTIONS = Set.of("logs.dir");
 
     private UnknownConfigs() {}
@@ -17,7 +17,7 @@ final class UnknownConfigs {
         return OF_DISTRIBUTIONS.contains(key);
     }
 
-    /// Completes the sentence "… has no effect: ".
+    /// Returns why the key is ignored, as the end of the sentence "… has no effect: ".
     static String reason(String key) {
         if (key.startsWith("listener.name.")) {
             return "a single listener has its own settings for TLS and SASL only";

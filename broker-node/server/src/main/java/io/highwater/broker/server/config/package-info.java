@@ -1,5 +1,5 @@
-/// What the operator decides: the settings of a node under Kafka's names, checked as a whole before anything is
-/// opened. The only place that reads properties and the environment.
+/// A node's configuration under Kafka's key names, validated as a whole before anything is opened. This package parses
+/// the properties and the environment variables that hold settings.
 @NullMarked
 package io.highwater.broker.server.config;
 

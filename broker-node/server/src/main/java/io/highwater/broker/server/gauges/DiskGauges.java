@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongBiFunction;
 
-/// The space under each log directory whose file system tells it.
+/// Disk space gauges for each log directory whose file system reports its usage.
 public record DiskGauges(LogDirectories directories, DiskSpaceMonitor monitor) {
     public List<Family> read() {
         var usages = new LinkedHashMap<DiskSpace, DiskSpace.Usage>();

@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/// The lag of the groups that this node coordinates, also under the names of `kafka_exporter`. Reading waits for the
-/// shards, and for the leaders of partitions that have no replica here.
+/// Lag gauges for the groups that this node coordinates, also under the names of `kafka_exporter`. Reading blocks on
+/// the shards, and on the leaders of partitions without a local replica.
 public record GroupGauges(Node node, Peers peers) {
     private static final String LAG =
             "Records that a group has not committed yet. At most %s lines, those with the largest lag.";
     private static final int MAX_LINES = 10_000;
 
-    /// With the longest names, 10,000 lines are 3 MB. The page must fit into a small heap several times.
+    /// With the longest names, 10,000 lines take 3 MB, and several copies of the page must fit into a small heap.
     private static final int MAX_EXPORTER_LINES = 2_000;
 
     private record Commit(String group, TopicPartition id, long offset) {

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The gauges of Apache Kafka's replica manager, partitions and logs. Reading waits for the shards.
+/// The gauges of Apache Kafka's replica manager, partitions and logs. Reading blocks on the shards.
 public record KafkaGauges(Node node) {
     /// Each partition has eight lines and MBeans. Those that lack a replica come first; the sums count all.
     private static final int MAX_PARTITIONS = 1_000;
 
-    /// @param led empty on a follower
+    /// @param led the leader's replication state; empty on a follower
     private record Replica(TopicPartition id, long bytes, long start, long end, Optional<ReplicationState> led) {
         static Replica of(Partition partition) {
             return new Replica(

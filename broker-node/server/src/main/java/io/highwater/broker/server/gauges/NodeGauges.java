@@ -15,12 +15,12 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/// Figures that are read from the shards when the page is requested. Only on the page's own thread, which may wait.
+/// Node gauges that are read from the shards on each scrape. Reading blocks, so only the HTTP thread may do it.
 public final class NodeGauges {
 
     private static final long TIMEOUT_SECONDS = 5;
 
-    /// Of thousands of partitions, `/health` names this many.
+    /// Maximum number of partitions that `/health` lists by name.
     private static final int NAMED = 10;
 
     private final Node node;

@@ -18,8 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/// Figures of the quorum and of the cluster's members, read when the page is requested. Only on the page's own thread,
-/// which may wait.
+/// Quorum and cluster membership gauges, read on each scrape. Reading blocks, so only the HTTP thread may do it.
 public record QuorumGauges(QuorumController host, MetadataCache metadata) {
     private static final long TIMEOUT_SECONDS = 5;
 

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/// How well the partitions that this node leads are replicated.
+/// Replication gauges for the partitions that this node leads.
 public final class ReplicationGauges {
     private static final long TIMEOUT_SECONDS = 5;
 

@@ -12,8 +12,8 @@ import io.highwater.broker.server.runtime.share.ShareOffsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// The lag of the share groups that this node coordinates, and the dead letters that wait here. Reading waits for the
-/// shards and for other nodes.
+/// Gauges for the lag of the share groups that this node coordinates, and for its pending dead letters. Reading blocks
+/// on the shards and on other nodes.
 public record ShareGauges(Node node) {
     private static final int MAX_LINES = 2_000;
     /// A node that hangs costs the page these lines, and not the others.

@@ -17,7 +17,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/// What each tenant uses, and may use.
+/// Gauges for each tenant's usage and limits.
 public record TenantGauges(Node node, QuotaMetrics traffic, TenantStorage storage) {
     private static final double MS_PER_SECOND = 1e3;
     private static final String PARTITIONS = "partitions";

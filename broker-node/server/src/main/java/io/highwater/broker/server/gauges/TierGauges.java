@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/// By topic, what the partitions that this node leads have in the object store. Reading waits for the shards.
+/// Tiered storage gauges by topic, for the partitions that this node leads. Reading blocks on the shards.
 public record TierGauges(Node node) {
     private record Sizes(String topic, long remote, long waiting) {}
 

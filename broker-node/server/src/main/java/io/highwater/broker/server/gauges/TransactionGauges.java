@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
-/// Shows transactions that hold up the readers of committed records.
+/// Gauges for open transactions that block `read_committed` consumers.
 ///
-/// @param maxTimeoutMs after this time a coordinator has aborted every transaction that it knows
+/// @param maxTimeoutMs the maximum transaction timeout, after which a coordinator has aborted any known transaction
 public record TransactionGauges(Node node, long maxTimeoutMs) {
     private static final long TIMEOUT_SECONDS = 5;
 

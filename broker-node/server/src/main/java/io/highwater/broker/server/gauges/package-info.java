@@ -1,4 +1,4 @@
-/// Figures that are read from the running node when the metrics are asked for.
+/// Gauges that are read from the running node on each metrics scrape.
 @NullMarked
 package io.highwater.broker.server.gauges;
 

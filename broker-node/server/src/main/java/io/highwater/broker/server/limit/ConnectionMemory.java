@@ -11,19 +11,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The memory that connections hold together: bytes that were read, requests that are worked on, and answers that the
-/// client has not taken.
+/// The shared memory budget of connections: received bytes, requests in progress and unsent responses.
 ///
-/// Unlike a table, it may take something away, because a client opens a closed connection again. When it is full, the
-/// largest connection of the user that holds most is closed. So a modest client notices nothing, also where all clients
-/// are the same user.
+/// Unlike the other limits, it may evict, because clients reconnect. When it is full, it closes the largest connection
+/// of the user that holds the most. Light clients are therefore unaffected, even if all clients are the same user.
 ///
-/// The requests of a closed connection may hold memory for a while. That counts for its user, whose next connections
-/// are refused first.
+/// The requests of a closed connection may hold memory for a while. It stays charged to the user, whose next
+/// connections are rejected first.
 ///
-/// Thread-safety: any thread. A connection that holds only a few KiB takes no lock but its own.
+/// Thread-safety: any thread. A connection that holds only a few KiB acquires only its own lock.
 public final class ConnectionMemory {
-    /// What each connection may hold without being counted. The number of connections is bounded.
+    /// Bytes per connection that are not counted. This is safe because the number of connections is limited.
     public static final int FREE_BYTES = 4 * 1024;
 
     private static final int MODEST_BYTES = 64 * 1024;
@@ -32,7 +30,7 @@ public final class ConnectionMemory {
     private final Usage usage;
     private final Set<Account> accounts = new LinkedHashSet<>();
 
-    /// By owner, with what its closed connections still hold.
+    /// Bytes held by each owner, including those of closed connections.
     private final Map<String, Long> held = new HashMap<>();
 
     private volatile long used;
@@ -43,7 +41,8 @@ public final class ConnectionMemory {
         this.usage = usage;
     }
 
-    /// What buffers count as. They lie outside the heap, where the JVM allows as much again and little else is kept.
+    /// Returns the charge for buffers: half their size. Direct memory may be as large as the heap, and holds little
+    /// else.
     public static long weightOfBuffers(long bytes) {
         return bytes / 2;
     }
@@ -113,7 +112,7 @@ public final class ConnectionMemory {
         account.cutOff.run();
     }
 
-    /// What one connection holds. It is counted from [#join] on.
+    /// The memory that one connection holds. It is charged to a budget after [#join].
     public static final class Account {
         /// Guarded by this account.
         private @Nullable ConnectionMemory memory;

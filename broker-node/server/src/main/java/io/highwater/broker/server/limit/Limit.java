@@ -2,14 +2,14 @@ package io.highwater.broker.server.limit;
 
 import java.util.Locale;
 
-/// The limits of a node that follow from its heap. Each is a series of the metrics `highwater_limit_*`.
+/// The node limits that are derived from the heap size. Each is a series of the `highwater_limit_*` metrics.
 public enum Limit {
     CONNECTIONS(16 * 1024, "connections"),
     /// On each listener.
     PENDING_LOGINS(128 * 1024, "connections without a login"),
     CONNECTION_MEMORY(4, "the requests and answers of connections"),
     LOGIN_MEMORY(16, "the messages of connections without a login"),
-    /// Of one request when it is read, and of one answer.
+    /// The memory of one parsed request, or of one response.
     MESSAGE_SIZE(5, "one request or answer"),
     LARGE_REQUESTS(2, "large requests", "queued.max.request.bytes"),
     FETCH_SESSIONS(16, "fetch sessions"),
@@ -43,22 +43,22 @@ public enum Limit {
         this.remedy = remedy;
     }
 
-    /// In bytes; for connections and producers their number.
+    /// Returns the capacity for a heap size: a count for connections and producers, otherwise bytes.
     public long capacity(long heapBytes) {
         return heapBytes / heapDivisor;
     }
 
-    /// Its name in metrics and in the log.
+    /// Returns the limit's name in metrics and log messages.
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// What has happened and what helps, for an operator.
+    /// Returns the operator's message for an exceeded limit, with the remedy.
     public String complaint() {
         return "there is no more room for %s; if this is real use, raise %s".formatted(subject, remedy);
     }
 
-    /// The same for a tenant, which may have reached a limit of its own.
+    /// Returns the operator's message for a tenant, which may have reached its own limit instead of the node's.
     public String complaint(String tenant) {
         return "tenant '%s' has no more room for %s; if this is real use, raise its limits or %s"
                 .formatted(tenant, subject, remedy);

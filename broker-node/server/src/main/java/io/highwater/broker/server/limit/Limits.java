@@ -20,8 +20,8 @@ import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The capacities of one node, and how much of each is used. Every refusal is counted, and one line in ten seconds for
-/// each limit names the user.
+/// The capacity and usage of each limit of a node. Every rejection is counted, and logged with the user at most once
+/// per limit in ten seconds.
 ///
 /// Thread-safety: any thread.
 public final class Limits {
@@ -54,7 +54,7 @@ public final class Limits {
                 () -> samples(watch -> watch.refusals.sum()));
     }
 
-    /// For tables that are counted only when the metrics are read.
+    /// Registers a callback that updates the usage of limits that are only counted when the metrics are read.
     public void beforeReading(Runnable count) {
         counting = count;
     }
@@ -63,23 +63,23 @@ public final class Limits {
         return watch(limit).capacity;
     }
 
-    /// For a table that counts by itself.
+    /// Returns the usage recorder, for a component that enforces the limit itself.
     public Usage usage(Limit limit) {
         return watch(limit);
     }
 
-    /// For the one table that has the whole capacity.
+    /// Creates a budget with the limit's whole capacity, for a single component.
     public Budget budget(Limit limit) {
         return part(limit, 1);
     }
 
-    /// For one of several tables that have equal parts of the capacity.
+    /// Creates a budget with one of `parts` equal shares of the limit's capacity.
     public Budget part(Limit limit, int parts) {
         return new Budget(capacity(limit) / parts, usage(limit));
     }
 
-    /// Whose share a connection takes. All users of a tenant count as one. Nodes and clients may be the same user,
-    /// but not on the same listener.
+    /// Returns the owner that a connection is charged to: its tenant, or else its user and listener. The listener
+    /// separates nodes from clients that authenticate as the same user.
     public String connectionOwner(String listener, String user) {
         return tenants.get()
                 .member(user)
@@ -88,7 +88,7 @@ public final class Limits {
                 .orElse(user + " on " + listener);
     }
 
-    /// What a tenant holds of a limit that is kept by [Budget]s.
+    /// Returns a tenant's usage of a limit that [Budget]s enforce.
     public long used(Limit limit, Tenant tenant) {
         return watch(limit).usedByOwner.getOrDefault(tenant.owner(), 0L);
     }

@@ -1,5 +1,5 @@
-/// What clients can make a node hold, and how much of it. [io.highwater.broker.server.limit.Limit] names each limit;
-/// docs/broker/limits.md says what a client sees above it.
+/// Limits on the resources that clients can make a node hold. [io.highwater.broker.server.limit.Limit] lists them;
+/// docs/broker/limits.md describes what a client sees when one is exceeded.
 @NullMarked
 package io.highwater.broker.server.limit;
 

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The log of denied requests: the logger `kafka.authorizer.logger`, or a file that is rotated. A client cannot flood
-/// it: beyond a rate, denials are only counted.
+/// Logs denied requests to the logger `kafka.authorizer.logger` or to a rotating file. Above a maximum rate, denials
+/// are only counted, so that a client cannot flood the log.
 ///
 /// Thread-safety: any thread.
 public final class DenialLog implements AutoCloseable {

@@ -14,7 +14,7 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
-/// Writes `time level name - message` as one line, and the stack trace of a failure below it.
+/// An SLF4J logger that writes `time level name - message` on one line, followed by the stack trace, if any.
 final class LineLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1L;
     private static final DateTimeFormatter TIME =
@@ -104,7 +104,7 @@ final class LineLogger extends LegacyAbstractLogger {
         }
     }
 
-    /// A stack trace prints each frame, and each exception with its message, by one call.
+    /// Keeps each stack frame and exception message on one line; a stack trace prints each with one `println`.
     private static final class StackTraceLines extends PrintStream {
         StackTraceLines(PrintStream target) {
             super(target, true, target.charset());

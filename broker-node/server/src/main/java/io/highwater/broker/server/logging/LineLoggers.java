@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
 
-/// The loggers of the process and how much they say, which can change while it runs. A level that is set for a package
-/// counts for all within it that have none of their own.
+/// The loggers of the process and their levels, which can change at runtime. A package's level applies to all loggers
+/// below it that have none of their own.
 ///
 /// Thread-safety: any thread may create loggers and change levels.
 public final class LineLoggers implements ILoggerFactory {
@@ -44,14 +44,14 @@ public final class LineLoggers implements ILoggerFactory {
                 || loggers.keySet().stream().anyMatch(logger -> logger.equals(name) || logger.startsWith(name + "."));
     }
 
-    /// From now on this much is said.
+    /// Sets the level of a logger or package.
     public synchronized void set(String name, LogLevel level) {
         var changed = new TreeMap<>(levels);
         changed.put(name, level);
         apply(changed);
     }
 
-    /// From now on the level of what is around it counts; not for [#ROOT], which has nothing around it.
+    /// Removes a logger's own level, so that it inherits its parent's. Has no effect on [#ROOT].
     public synchronized void unset(String name) {
         var changed = new TreeMap<>(levels);
         if (!name.equals(ROOT)) {

@@ -9,8 +9,8 @@ import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
-/// Gives SLF4J its loggers, when [#install] was called before the first of them. Not registered as a service, so that
-/// it never competes with the logging of an application.
+/// The broker's SLF4J provider, active only if [#install] is called before the first logger is created. It is not
+/// registered as a service, so that it never conflicts with the logging of an embedding application.
 public final class LineLogging implements SLF4JServiceProvider {
     private static final String PROVIDER = "slf4j.provider";
     private static final String LEVEL = "highwater.log.level";
@@ -34,7 +34,7 @@ public final class LineLogging implements SLF4JServiceProvider {
         return loggers;
     }
 
-    /// What the start asks for; others than ourselves speak of warnings at most.
+    /// Returns the initial levels from `highwater.log.level`. Netty logs nothing below WARN.
     private static Map<String, LogLevel> levels() {
         LogLevel level = LogLevel.valueOf(System.getProperty(LEVEL, "INFO").toUpperCase(Locale.ROOT));
         return Map.of(LineLoggers.ROOT, level, FOREIGN, level.compareTo(LogLevel.WARN) > 0 ? LogLevel.WARN : level);

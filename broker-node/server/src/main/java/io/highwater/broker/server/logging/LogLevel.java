@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
-/// How much a logger says, in the words of Kafka's tools. Nothing is ever logged as FATAL: it says as little as OFF.
+/// The log levels, named as in Kafka's tools. Nothing is logged at FATAL, so it is equivalent to OFF.
 public enum LogLevel {
     OFF(Integer.MAX_VALUE),
     FATAL(Integer.MAX_VALUE),

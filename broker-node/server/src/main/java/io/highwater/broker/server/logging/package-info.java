@@ -1,5 +1,5 @@
-/// The log of the runnable jar: one line an event on standard output. A whole logging framework would cost more
-/// start-up time than opening the data. An application that embeds the broker brings its own and never comes here.
+/// Logging for the executable jar: one line per event on standard output. A full logging framework would take longer to
+/// start than opening the data. An application that embeds the broker uses its own logging instead.
 @NullMarked
 package io.highwater.broker.server.logging;
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/// What compaction does.
+/// Log compaction metrics.
 public final class CompactionMetrics {
     private final Histogram runs;
     private final LongAdder readBytes;
@@ -53,10 +53,10 @@ public final class CompactionMetrics {
                         .toList());
     }
 
-    /// All logs were looked at.
+    /// Records the result of a scan of all logs.
     ///
-    /// @param dirtiestRatio dirty share of the dirtiest one, from 0 to 1
-    /// @param dirtyBytes    of those that are due
+    /// @param dirtiestRatio the highest dirty ratio, from 0 to 1
+    /// @param dirtyBytes the dirty bytes of the logs that are due for compaction
     public void surveyed(double dirtiestRatio, long dirtyBytes) {
         dirtiest = dirtiestRatio;
         waitingBytes = dirtyBytes;

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Names Kafka's MBeans as the Prometheus JMX exporter does with the rules that Strimzi's dashboards are made for:
+/// Maps Kafka's MBean names to Prometheus names, as the JMX exporter does with the rules for Strimzi's dashboards:
 /// `kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec` is `kafka_server_brokertopicmetrics_bytesin_total`.
 final class ExporterNames {
     private final Map<String, Family> families = new LinkedHashMap<>();

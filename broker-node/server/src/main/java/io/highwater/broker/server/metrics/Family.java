@@ -2,7 +2,7 @@ package io.highwater.broker.server.metrics;
 
 import java.util.List;
 
-/// The lines of one Prometheus metric at one moment.
+/// A Prometheus metric family: the current samples of one metric.
 ///
 /// @param type `gauge`, `counter`, `histogram` or `untyped`
 public record Family(String name, String type, String help, List<Sample> samples) {

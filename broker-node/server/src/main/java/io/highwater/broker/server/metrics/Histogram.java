@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/// How often something took how long, in buckets of seconds.
+/// A Prometheus histogram of durations, with bucket bounds in seconds.
 public final class Histogram {
     private static final double[] BOUNDS = {
         0.0005, 0.001, 0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5, Double.POSITIVE_INFINITY

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// The time in which the shards use no processor. They do the work of Kafka's network threads and of its request
-/// handlers, so both ratios are the same. The system counts the time; requests pay nothing for it.
+/// Measures the shards' idle time. Shards do the work of both Kafka's network threads and its request handlers, so the
+/// two idle ratios are equal. The operating system counts the CPU time, at no cost to requests.
 public final class IdleTime {
     private static final long SHORTEST_WINDOW_NS = TimeUnit.SECONDS.toNanos(1);
 

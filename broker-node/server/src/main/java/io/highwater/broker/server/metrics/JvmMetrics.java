@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/// The process, under the names that the Prometheus JMX exporter adds to those of Kafka.
+/// JVM and process metrics, under the names that the Prometheus JMX exporter uses.
 public final class JvmMetrics {
     private JvmMetrics() {}
 

@@ -2,7 +2,7 @@ package io.highwater.broker.server.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/// What happens to the logs.
+/// Metrics of the partition logs and log directories.
 public final class LogMetrics {
     private final Histogram flushes;
     private final LongAdder appendedBytes;

@@ -14,10 +14,10 @@ import javax.management.ObjectName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Shows the [KafkaMetric]s of a node in JMX. It waits until something else has started the JVM's MBean server: remote
-/// JMX, an exporter's agent, or JConsole. So a node that is not watched pays neither time nor memory.
+/// Exposes a node's [KafkaMetric]s through JMX. Registration waits until remote JMX, an exporter agent or JConsole has
+/// started the JVM's MBean server, so an unmonitored node spends no time or memory on it.
 ///
-/// The names do not say which node is meant, so only one node of a JVM can be shown.
+/// The MBean names do not identify the node, so only one node per JVM can be exposed.
 public final class MBeans implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MBeans.class);
 

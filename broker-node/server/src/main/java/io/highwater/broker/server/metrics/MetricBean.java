@@ -14,7 +14,7 @@ import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 import javax.management.ReflectionException;
 
-/// One metric with the attributes that Kafka's MBean of its kind has. Read-only.
+/// A read-only MBean for one metric, with the same attributes as Kafka's MBean of that kind.
 final class MetricBean implements DynamicMBean {
     private final Runnable refresh;
     private Rates rates = Rates.NONE;

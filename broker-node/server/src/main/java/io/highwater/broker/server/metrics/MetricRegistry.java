@@ -5,8 +5,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
-/// All metrics of one node, and their Prometheus text. Counting costs one addition; everything else happens when
-/// the page is requested.
+/// Holds all metrics of a node and renders them in Prometheus format. Updating a counter costs one addition; all other
+/// work is done during the scrape.
 ///
 /// Thread-safety: any thread may count, register and read.
 public final class MetricRegistry {
@@ -64,7 +64,7 @@ public final class MetricRegistry {
         families.add(() -> List.of(new Family(name, type, help, read(samples))));
     }
 
-    /// What a part of the node that is not there yet would say is left out; the others have their place.
+    /// Returns no samples if a reading fails, so that a component that has not started does not fail the scrape.
     private static <T> List<T> read(Supplier<List<T>> reading) {
         try {
             return List.copyOf(reading.get());

@@ -2,7 +2,7 @@ package io.highwater.broker.server.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/// What passes through the sockets.
+/// Network traffic metrics.
 public final class NetworkMetrics {
     private final LongAdder received;
     private final LongAdder sent;

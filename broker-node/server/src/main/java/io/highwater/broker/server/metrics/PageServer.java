@@ -21,9 +21,9 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers HTTP requests without a body, one for each connection. The port needs no login, so everything is bounded:
-/// connections, the size of a request, and time. The JDK's server has such limits only for a whole JVM, which an
-/// embedded broker does not own.
+/// A minimal HTTP server: one request per connection, without a body. The port is unauthenticated, so connections,
+/// request size and time are all limited. The JDK's server has only JVM-wide limits, which an embedded broker must not
+/// set.
 ///
 /// Thread-safety: any thread may close it.
 final class PageServer implements AutoCloseable {
@@ -43,10 +43,10 @@ final class PageServer implements AutoCloseable {
     private final Duration timeout;
     private final Runnable onCutOff;
 
-    /// With the threads that serve them; the oldest first. Guarded by itself.
+    /// The open connections and their threads, oldest first. Guarded by itself.
     private final SequencedMap<Socket, Thread> connections = new LinkedHashMap<>();
 
-    /// Makes the answers; called on a thread of its own for each request.
+    /// Produces the responses; called on a separate thread for each request.
     interface Pages {
         /// Sends exactly one page.
         void answer(String path, Response response) throws IOException, InterruptedException;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/// How often clients were told to wait because of a quota, and how long.
+/// Metrics of how often and how long clients were throttled by quotas.
 public final class QuotaMetrics {
     private static final double MILLIS = 1e3;
 
@@ -13,7 +13,7 @@ public final class QuotaMetrics {
     private final ConcurrentHashMap<String, LongAdder> millis = new ConcurrentHashMap<>();
     private final Map<String, TenantTraffic> tenants = new ConcurrentHashMap<>();
 
-    /// What the clients of a tenant have produced and fetched, and how long they were told to wait.
+    /// A tenant's produced bytes, fetched bytes and throttle time.
     public record TenantTraffic(LongAdder bytesIn, LongAdder bytesOut, LongAdder throttleMs) {}
 
     public QuotaMetrics(MetricRegistry registry) {

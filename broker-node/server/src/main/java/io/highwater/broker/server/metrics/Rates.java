@@ -1,8 +1,8 @@
 package io.highwater.broker.server.metrics;
 
-/// The rates per second of a growing number: its mean, and moving averages like the load of a Unix system.
+/// The per-second rates of a counter: its mean, and moving averages like the Unix load average.
 record Rates(double total, double atSeconds, double oneMinute, double fiveMinutes, double fifteenMinutes) {
-    /// At the start of the node.
+    /// The initial value, at node startup.
     static final Rates NONE = new Rates(0, 0, 0, 0, 0);
 
     /// @param nowSeconds since the start of the node; later than the reading before

@@ -3,7 +3,7 @@ package io.highwater.broker.server.metrics;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/// What happens between the replicas of partitions.
+/// Metrics of ISR shrinks and expansions.
 public final class ReplicationMetrics {
     private final LongAdder shrinks;
     private final LongAdder expands;

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToDoubleFunction;
 
-/// Requests by API and how they went.
+/// Request counts, latencies and errors by API.
 public final class RequestMetrics {
     private final Map<String, Timings> requests = new ConcurrentHashMap<>();
     private final Map<Failure, LongAdder> errors = new ConcurrentHashMap<>();
@@ -34,7 +34,7 @@ public final class RequestMetrics {
         (known != null ? known : requests.computeIfAbsent(api, _ -> new Timings(System.nanoTime()))).record(tookNanos);
     }
 
-    /// In addition to [#answered]: Kafka tells the fetches of followers from those of consumers.
+    /// Records a fetch in addition to [#answered], because Kafka reports follower and consumer fetches separately.
     public void fetchAnswered(boolean isFollower, long tookNanos) {
         (isFollower ? followerFetches : consumerFetches).record(tookNanos);
     }

@@ -3,9 +3,9 @@ package io.highwater.broker.server.metrics;
 import java.util.Comparator;
 import java.util.List;
 
-/// One line of a metric: the labels that tell it from its siblings, and the value now.
+/// One Prometheus sample: its labels and its current value.
 ///
-/// @param labels in Prometheus' notation without the braces, such as `topic="orders",partition="3"`; may be empty
+/// @param labels the labels without the braces, such as `topic="orders",partition="3"`; may be empty
 public record Sample(String labels, double value) {
     private static final int MAX_LABEL_LENGTH = 500;
 

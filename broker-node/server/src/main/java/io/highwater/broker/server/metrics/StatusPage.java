@@ -10,9 +10,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
-/// The small web server of a node: `/metrics` in Prometheus' format, `/health`, and the probes `/ready` and `/live`.
-/// Each request has a thread of its own, so that a client that reads slowly does not delay a probe. A client that
-/// takes too long is cut off.
+/// A node's HTTP endpoints: `/metrics` in Prometheus format, `/health`, and the probes `/ready` and `/live`. Each
+/// request has its own thread, so that a slow client cannot delay a probe. A client that times out is disconnected.
 public final class StatusPage implements AutoCloseable {
     private static final String OK = "200 OK";
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";

@@ -2,7 +2,7 @@ package io.highwater.broker.server.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/// What tiered storage counts. Thread-safety: any thread.
+/// Tiered storage metrics. Thread-safety: any thread.
 public record TierMetrics(LongAdder uploadedBytes, LongAdder downloadedBytes, LongAdder readErrors) {
     public TierMetrics(MetricRegistry registry) {
         this(

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/// Counts durations in buckets that are at most an eighth wide, for percentiles.
+/// A histogram of durations for percentiles. A bucket's width is at most an eighth of its lower bound.
 ///
 /// Thread-safety: any thread may record and read.
 final class Timings {
@@ -43,7 +43,8 @@ final class Timings {
         return nanos.sum() / 1e9;
     }
 
-    /// With regular readers, the percentiles are those of the last one to two minutes; 0 when nothing happened then.
+    /// Returns a reading. If read regularly, its percentiles cover the last one to two minutes, and are 0 without
+    /// data.
     synchronized KafkaMetric.Times read(KafkaName name, long nowNs) {
         long[] all = counts();
         if (nowNs - windowNs >= WINDOW_NS) {

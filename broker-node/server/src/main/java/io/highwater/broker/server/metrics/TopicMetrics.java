@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// What clients write and read, by topic and in all. As in Kafka, a request counts once for each of its partitions.
+/// Produce and fetch metrics, per topic and in total. As in Kafka, a request counts once for each of its partitions.
 ///
 /// Thread-safety: any thread may count.
 public final class TopicMetrics {

@@ -2,7 +2,7 @@ package io.highwater.broker.server.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/// How the transactions of this node's coordinators have ended. Thread-safety: any thread.
+/// Counts the outcomes of the transactions that this node coordinates. Thread-safety: any thread.
 public final class TransactionMetrics {
     private final LongAdder committed;
     private final LongAdder aborted;

@@ -1,4 +1,4 @@
-/// What the node counts about itself, and the page that shows it: Prometheus text and a health answer.
+/// The node's metrics, and the HTTP endpoints for Prometheus and health checks.
 @NullMarked
 package io.highwater.broker.server.metrics;
 

@@ -38,13 +38,13 @@ final class Acceptor extends ChannelInitializer<Channel> {
     private final Shared node;
     private final PendingLogins pending;
 
-    /// One for each shard, by its id.
+    /// The TLS handshake throttles, indexed by shard id.
     private final List<HandshakeThrottle> paces;
 
-    /// What all listeners of a node use.
+    /// The resources that all listeners of a node share.
     ///
-    /// @param dispatchers makes one for each connection
-    /// @param slots       counts connections by user or tenant
+    /// @param dispatchers creates a dispatcher for each connection
+    /// @param slots counts connections by user or tenant
     record Shared(
             EventLoops loops,
             Supplier<Dispatcher> dispatchers,

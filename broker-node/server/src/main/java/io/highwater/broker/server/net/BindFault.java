@@ -5,8 +5,8 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/// Why an address could not be bound. The JDK has one exception for most reasons, and its text differs by system and
-/// language.
+/// The reason why an address could not be bound. The JDK throws the same exception for most reasons, with a message
+/// that depends on the operating system and locale.
 public enum BindFault {
     UNKNOWN_HOST,
     FOREIGN_ADDRESS,
@@ -16,7 +16,7 @@ public enum BindFault {
 
     private static final int FIRST_UNPRIVILEGED_PORT = 1024;
 
-    /// Tells a wrong host from a wrong port by binding the host to any port.
+    /// Classifies a bind failure. Binding the host to an ephemeral port distinguishes a bad host from a bad port.
     public static BindFault of(InetSocketAddress address, Throwable failure) {
         if (address.isUnresolved()) {
             return UNKNOWN_HOST;

@@ -3,11 +3,11 @@ package io.highwater.broker.server.net;
 import io.highwater.broker.server.api.ClientConnection;
 import io.highwater.broker.server.limit.ConnectionMemory;
 
-/// Tells the [ConnectionMemory] what one connection holds in buffers, and has it closed when that must end.
+/// Charges one connection's buffers to the [ConnectionMemory], and closes the connection if it is evicted.
 ///
-/// Thread-safety: owned by the shard of the connection, except where a method says otherwise.
+/// Thread-safety: owned by the connection's shard, unless a method states otherwise.
 final class BufferAccounting {
-    /// What a request takes while it is worked on, beside what it weighs when it is read.
+    /// Fixed overhead of a request in progress, in bytes, in addition to its parsed size.
     private static final int REQUEST_BYTES = 1024;
 
     private final ClientConnection client;

@@ -21,10 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One client: cuts what it sends into requests, works on several of them at a time, and answers in the order
-/// in which they came. Reading stops while too many requests are in flight or the client does not take its
-/// answers, so a slow client costs the memory of its limits and no more; and for a while after the client
-/// exceeded a quota, or while the requests of all clients take too much memory.
+/// A client connection: splits the input into requests, processes several concurrently, and responds in request order.
+/// Reading pauses while too many requests are in flight or the client does not read its responses, which bounds a slow
+/// client's memory. It also pauses after a quota violation, and while the requests of all clients use too much memory.
 ///
 /// Thread-safety: none; owned by the event loop of its channel.
 @SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
@@ -32,7 +31,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
     private static final long ROOM_RETRY_MS = 50;
 
-    /// One read may hold thousands of small requests. After so many, the other connections have their turn.
+    /// Requests to start before yielding to other connections. One read may contain thousands of small requests.
     private static final int REQUESTS_PER_TURN = 16;
 
     /// How long requests are still served after the client has closed its side. A producer with acks=0 waits for
@@ -54,13 +53,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final BufferAccounting accounting;
     /// The client has exceeded a quota.
     private final Pause throttled;
-    /// The other connections have their turn.
+    /// The pause that yields the event loop to other connections.
     private final Pause givingWay;
 
     private final Pause awaitingRoom;
     private final Pause recount;
 
-    /// Of the replies that wait for those before them.
+    /// Memory of the completed replies that are queued behind earlier requests, in bytes.
     private long readyBytes;
 
     private boolean serving;
@@ -93,12 +92,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.awaitingRoom = new Pause(client.shard());
     }
 
-    /// A request and, sooner or later, its reply.
+    /// A request, and its reply once it is complete.
     private final class Exchange {
         final ByteBuf frame;
         final RequestMemoryPool.@Nullable Claim claim;
 
-        /// Of a frame without a claim, which counts for the connection instead.
+        /// The frame's size as charged to the connection; 0 if a claim on the pool covers it.
         final int heldBytes;
 
         final AtomicBoolean isReleased = new AtomicBoolean();
@@ -367,7 +366,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// What was read and not worked on, and answers that stand behind one that will never come.
+    /// Releases unprocessed input, and replies that are queued behind one that will never be sent.
     private void dropWaiting() {
         frames.close();
         reservation.release();

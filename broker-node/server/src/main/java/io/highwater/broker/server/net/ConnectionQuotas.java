@@ -5,9 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/// Counts the connections that have logged in or need no login, all together and by address. Shared by all shards: a
-/// limit for the whole node cannot be kept by one of them. The limits may change at any time; existing connections
-/// stay.
+/// Limits the connections that are authenticated or need no authentication, in total and per address. All shards share
+/// it, because the limits are node-wide. They may change at any time, without closing existing connections.
 final class ConnectionQuotas {
     private final LongSupplier max;
     private final LongSupplier maxPerAddress;

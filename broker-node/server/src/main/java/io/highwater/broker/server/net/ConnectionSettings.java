@@ -3,11 +3,11 @@ package io.highwater.broker.server.net;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.broker.settings.Settings;
 
-/// What one connection is held to.
+/// The limits of one connection.
 ///
-/// @param maxRequestBytes     largest frame
-/// @param maxRequestsInFlight requests worked on at a time; then reading stops
-/// @param maxIdleMs           silence after which it is closed; negative means never
+/// @param maxRequestBytes the maximum frame size
+/// @param maxRequestsInFlight the number of concurrent requests at which reading pauses
+/// @param maxIdleMs the idle time after which the connection is closed; negative means never
 record ConnectionSettings(int maxRequestBytes, int maxRequestsInFlight, long maxIdleMs) {
     static ConnectionSettings of(BrokerConfig config) {
         return new ConnectionSettings(

@@ -5,10 +5,10 @@ import io.highwater.broker.server.security.tls.Tls;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// What this node shows when it connects to a listener of another node.
+/// The credentials that this node uses to connect to another node's listener.
 public record Credentials(Optional<Tls> tls, Optional<Login> login) {
     public static final Credentials NONE = new Credentials(Optional.empty(), Optional.empty());
 
-    /// @param provers begins a conversation with a host; may block
+    /// @param provers starts a SASL exchange with the given host; may block
     public record Login(String mechanism, Function<String, Mechanism.Prover> provers) {}
 }

@@ -27,7 +27,7 @@ final class FileCopier extends ChannelDuplexHandler {
 
     /// Buffers and slices; not empty only while the channel is not writable.
     private final ArrayDeque<Object> waiting = new ArrayDeque<>();
-    /// Of the first slice.
+    /// Bytes of the first waiting slice that are already sent.
     private int sentBytes;
     private boolean isSending;
     private boolean hasFailed;
@@ -100,7 +100,7 @@ final class FileCopier extends ChannelDuplexHandler {
         return piece;
     }
 
-    /// In a task of its own, because the news comes from inside a write or an encryption.
+    /// Resumes in a separate task, because this event fires from within a write or an encryption.
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (context.channel().isWritable()) {

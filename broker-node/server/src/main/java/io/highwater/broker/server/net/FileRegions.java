@@ -6,7 +6,7 @@ import io.netty.channel.DefaultFileRegion;
 import io.netty.channel.FileRegion;
 import io.netty.channel.MessageSizeEstimator;
 
-/// Slices of log files on their way to a socket without passing through this process.
+/// Adapts log file slices to Netty file regions, for zero-copy transfer to a socket.
 final class FileRegions {
     /// Counts a region with its real size, so that the watermarks of a connection see slow readers. Netty's own
     /// estimator takes a region for nothing.
@@ -23,7 +23,7 @@ final class FileRegions {
         return new LogSlice(records);
     }
 
-    /// Netty sends exactly this base class with sendfile; its own end would close the file, which belongs to the log.
+    /// Extends the only class that Netty sends with sendfile, but leaves the file open, because the log owns it.
     private static final class LogSlice extends DefaultFileRegion {
         private final FileRecords records;
 

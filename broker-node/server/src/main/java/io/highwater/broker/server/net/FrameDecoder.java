@@ -5,10 +5,10 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.util.OptionalInt;
 
-/// Cuts the bytes of one connection into frames: four bytes of size, then that many bytes.
+/// Splits a connection's input into frames: a four-byte size, followed by that many bytes.
 ///
-/// A frame that arrived in one piece is handed out as a slice of what was read; a frame in pieces is gathered in a
-/// buffer that grows with the bytes that are really there, so an announced size costs nothing until it is sent.
+/// A frame that arrived in one read is returned as a slice. A fragmented frame is collected in a buffer that grows with
+/// the received bytes, so a declared size allocates nothing until the data arrives.
 ///
 /// Thread-safety: none; owned by the connection.
 final class FrameDecoder {

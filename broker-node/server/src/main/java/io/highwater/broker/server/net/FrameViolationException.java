@@ -1,7 +1,7 @@
 package io.highwater.broker.server.net;
 
-/// The bytes on a connection are not our protocol. The connection cannot be saved: where the next frame begins is
-/// unknown.
+/// Thrown when a connection's input is not a valid Kafka frame. The connection must be closed, because the start of the
+/// next frame is unknown.
 final class FrameViolationException extends Exception {
     FrameViolationException(String message) {
         super(message);

@@ -5,8 +5,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.ArrayDeque;
 
-/// Stands before the TLS handler during the handshake, and passes on what was read when [HandshakeThrottle] allows it.
-/// Nothing more is read meanwhile.
+/// Holds back input from the TLS handler during the handshake until [HandshakeThrottle] admits it. Reading pauses
+/// meanwhile.
 ///
 /// Thread-safety: none; owned by the event loop of its channel.
 final class HandshakeGate extends ChannelInboundHandlerAdapter {

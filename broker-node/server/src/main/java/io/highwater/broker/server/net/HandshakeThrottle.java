@@ -4,14 +4,14 @@ import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
-/// Lets the TLS handshakes of one listener take a third of a shard's time at most. Each costs a signature, and any
-/// stranger can ask for it. The others wait for their turn.
+/// Limits one listener's TLS handshakes to a third of a shard's time, and queues the rest. Each costs a signature, and
+/// any unauthenticated client can start one.
 ///
 /// Thread-safety: none; owned by its shard.
 final class HandshakeThrottle {
     private static final int TIME_PER_WORK = 3;
 
-    /// After a quiet time, handshakes may use up so much at once.
+    /// The time that handshakes may use in a burst after an idle period.
     private static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
     /// A step that took longer has loaded classes or was interrupted.

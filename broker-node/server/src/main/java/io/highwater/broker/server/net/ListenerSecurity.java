@@ -4,5 +4,5 @@ import io.highwater.broker.server.security.sasl.Mechanisms;
 import io.highwater.broker.server.security.tls.Tls;
 import java.util.Optional;
 
-/// What a listener asks of the connections that it accepts.
+/// The TLS and SASL requirements of a listener.
 public record ListenerSecurity(Optional<Tls> tls, Optional<Mechanisms> sasl) {}

@@ -4,11 +4,11 @@ import io.highwater.broker.server.limit.ConnectionMemory;
 import io.highwater.broker.server.limit.Limit;
 import io.highwater.broker.server.limit.Limits;
 
-/// What a class of connections shares. Clients that have not logged in have their own, so that they never take what
-/// users and other nodes need.
+/// The memory budgets of one class of connections. Unauthenticated clients have separate ones, so that they cannot
+/// starve users and other nodes.
 ///
-/// @param largeRequests for frames that are too large to be read without asking
-/// @param held          for everything else
+/// @param largeRequests the pool for frames that need a reservation before they are read
+/// @param held the budget for all other memory
 record Memory(RequestMemoryPool largeRequests, ConnectionMemory held) {
     static Memory ofUsers(Limits limits) {
         return of(limits, limits.capacity(Limit.LARGE_REQUESTS), Limit.LARGE_REQUESTS, Limit.CONNECTION_MEMORY);

@@ -3,9 +3,9 @@ package io.highwater.broker.server.net;
 import io.highwater.broker.server.runtime.shard.Shard;
 import org.jspecify.annotations.Nullable;
 
-/// One connection's share of the [RequestMemoryPool], for the large request that is being read.
+/// One connection's reservation in the [RequestMemoryPool], for the large request that it is reading.
 ///
-/// Thread-safety: none; owned by the shard of the connection.
+/// Thread-safety: none; owned by the connection's shard.
 final class MemoryReservation {
 
     private final Shard shard;

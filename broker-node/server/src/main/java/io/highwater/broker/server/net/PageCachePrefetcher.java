@@ -13,10 +13,10 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Keeps a client that reads old records from holding up its shard: `sendfile` waits for the disk when its pages are
-/// not cached. Another thread first touches the pages of a large reply. While that is quick, it does so ever less.
+/// Keeps a client that reads old records from blocking its shard, as `sendfile` does on uncached pages. A background
+/// thread first touches the pages of a large reply. While they prove to be cached, it checks ever fewer replies.
 ///
-/// Thread-safety: none; there is one for each connection.
+/// Thread-safety: none; each connection has its own instance.
 public final class PageCachePrefetcher implements Dispatcher.Releasing {
     /// A smaller reply is of a client at the end of the log, or takes the disk one access.
     private static final int LARGE_BYTES = 32 * 1024;
@@ -24,7 +24,7 @@ public final class PageCachePrefetcher implements Dispatcher.Releasing {
     private static final int PAGE_BYTES = 4 * 1024;
     private static final long MAX_TRUSTED_BYTES = 64L * 1024 * 1024;
 
-    /// From the page cache, a reply takes less than this and a nanosecond for each byte.
+    /// A reply counts as cached if touching its pages takes less than this plus one nanosecond per byte.
     private static final long CACHED_NS = 200_000;
 
     private final Dispatcher dispatcher;

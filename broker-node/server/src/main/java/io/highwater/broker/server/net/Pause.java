@@ -4,7 +4,7 @@ import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A time during which a connection waits. Several do not add up: the one that ends last counts.
+/// A timed pause of a connection. Overlapping pauses do not add up: the latest end time applies.
 ///
 /// Thread-safety: none; owned by its shard.
 final class Pause {
@@ -16,7 +16,7 @@ final class Pause {
         this.shard = shard;
     }
 
-    /// With 0 it lasts until the shard has looked at its sockets.
+    /// Starts or extends the pause. A pause of 0 ms lasts until the shard has polled its sockets.
     void take(long ms, Runnable onEnd) {
         long endNs = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
         if (isOn() && endNs - untilNs <= 0) {

@@ -29,10 +29,10 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/// One connection to another node: sends questions as they come and hands out the answers, which arrive in the same
-/// order. It ends with its first mishap, and all that waits fails with it; the next question opens another one.
+/// A connection to another node, which pipelines requests and receives the responses in order. The first error closes
+/// it and fails all pending requests; the next request opens a new connection.
 ///
-/// Thread-safety: none; owned by the shard that asks.
+/// Thread-safety: none; owned by the requesting shard.
 @SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
 final class PeerConnection extends ChannelInboundHandlerAdapter {
     private static final int SIZE_BYTES = 4;
@@ -45,11 +45,11 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final FrameDecoder frames;
     private final Alarm alarm;
     private final Ending onEnd;
-    /// Hears why TLS or the login has failed, which lasts until an operator acts.
+    /// Receives the reason for a TLS or SASL failure, which persists until an operator acts.
     private final Consumer<String> onRefusal;
 
     private final ArrayDeque<InFlightRequest<?>> unanswered = new ArrayDeque<>();
-    /// What is asked before the connection is established, or while it logs in.
+    /// Requests that are queued until the connection is established and authenticated.
     private final ArrayDeque<InFlightRequest<?>> unsent = new ArrayDeque<>();
     private final Credentials credentials;
     private boolean isReady;
@@ -61,7 +61,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private int questions;
     private boolean ended;
 
-    /// Hears that a connection is of no use any more.
+    /// Callback for a connection that is no longer usable.
     interface Ending {
         /// @param broke whether it was established and we did not end it
         void ended(PeerConnection connection, boolean broke);
@@ -113,7 +113,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return question.answer();
     }
 
-    /// For the requests of a login, which go ahead of those that wait for it.
+    /// Sends a SASL request immediately, ahead of the requests that wait for authentication.
     <R extends Message> CompletionStage<R> askAtOnce(PeerRequest<R> request) {
         if (ended) {
             return CompletableFuture.failedFuture(new PeerUnavailableException(peer, "closed the connection"));

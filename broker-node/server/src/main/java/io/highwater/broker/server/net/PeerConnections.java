@@ -56,7 +56,7 @@ public final class PeerConnections implements Peers, AutoCloseable {
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private volatile boolean closed;
 
-    /// For nodes without TLS and SASL.
+    /// Creates connections that use neither TLS nor SASL.
     public PeerConnections(EventLoops loops, String clientId, int maxAnswerBytes) {
         this(loops, clientId, maxAnswerBytes, _ -> Credentials.NONE);
     }
@@ -100,11 +100,11 @@ public final class PeerConnections implements Peers, AutoCloseable {
         }
     }
 
-    /// The requests to a node that may share a connection.
+    /// Identifies the requests to a node that may share a connection.
     ///
-    /// @param api null for all short questions
+    /// @param api the API if its response may be delayed; null for all other requests
     private record Lane(Peer peer, @Nullable ApiKey api) {
-        /// By hand, because the generated methods are slow until C2 has seen them.
+        /// Handwritten, because a record's generated methods are slow until C2 has compiled them.
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Lane that && api == that.api && Objects.equals(peer, that.peer);

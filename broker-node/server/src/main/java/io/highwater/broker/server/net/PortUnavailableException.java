@@ -3,7 +3,7 @@ package io.highwater.broker.server.net;
 import io.highwater.broker.server.config.Endpoint;
 import java.net.InetSocketAddress;
 
-/// A listener could not be bound.
+/// Thrown when a listener cannot be bound.
 public final class PortUnavailableException extends RuntimeException {
     PortUnavailableException(Endpoint endpoint, InetSocketAddress address, Throwable cause) {
         var fault = BindFault.of(address, cause);

@@ -9,22 +9,22 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The buffers of connections. On a small heap Netty pools nothing larger than one TLS record, so each read of a busy
-/// connection would ask the system for memory and clear it; and its pool for larger buffers has no limit. This keeps a
-/// few large buffers within a budget, and leaves all others to Netty.
+/// The buffer allocator of connections: recycles a few large buffers within a budget, and delegates the rest to Netty.
+/// On a small heap, Netty pools nothing larger than one TLS record, so each read of a busy connection would allocate
+/// and zero native memory. Netty's pool for larger buffers is unbounded.
 ///
-/// A buffer may have more capacity than was asked for.
+/// A buffer's capacity may be larger than requested.
 ///
 /// Thread-safety: any thread may allocate and release.
 final class RecyclingAllocator extends AbstractByteBufAllocator {
-    /// One for the JVM, because the limit of direct memory is the JVM's.
+    /// The JVM-wide instance, because the direct memory limit is also per JVM.
     static final RecyclingAllocator SHARED =
             new RecyclingAllocator(Math.min(Runtime.getRuntime().maxMemory() / 16, 64 << 20));
 
     /// Netty's largest size class.
     private static final int MAX_POOLED_BYTES = 16_896;
 
-    /// One read then takes all requests that a producer has in flight.
+    /// Minimum size of a recycled buffer, so that one read receives all of a producer's in-flight requests.
     private static final int MIN_KEPT_BYTES = 256 * 1024;
 
     private static final int MAX_KEPT_BYTES = 2 * 1024 * 1024;

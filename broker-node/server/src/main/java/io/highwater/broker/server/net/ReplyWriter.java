@@ -14,14 +14,14 @@ import io.netty.channel.epoll.EpollChannelOption;
 /// Thread-safety: none; owned by the event loop of the channel.
 @SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
 final class ReplyWriter {
-    /// What the channel keeps for each part that waits.
+    /// The channel's overhead for each queued reply part, in bytes.
     private static final int PART_BYTES = 300;
 
     private final NetworkMetrics metrics;
     private boolean hasUnflushedReply;
     private boolean hasUnflushedSlice;
 
-    /// Of the replies since the channel was last seen empty.
+    /// Memory of the replies written since the channel was last seen empty, in bytes.
     private long bytesInMemory;
 
     ReplyWriter(NetworkMetrics metrics) {
@@ -40,7 +40,7 @@ final class ReplyWriter {
         hasUnflushedReply = true;
     }
 
-    /// At most how much memory the replies take that the client has not taken yet.
+    /// Returns an upper bound of the memory held by replies that are not yet sent.
     long unsentBytes(ChannelHandlerContext context) {
         Channel channel = context.channel();
         if (bytesInMemory > 0

@@ -8,16 +8,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The memory that the large requests of all connections take together. A connection claims the whole size when a
-/// request announces it, and reads on only with a claim. So requests that have begun can be read to their end, and
-/// what does not fit waits in the client's socket.
+/// The shared memory pool for large requests. A connection claims a request's whole declared size before it reads on. A
+/// request that has started can therefore be read completely, and one that does not fit waits in the socket.
 ///
-/// A client that announces much and sends little would hold up the others. So an unfinished request gives way to a
-/// smaller one, or to any when it is slow: it loses its claim, and its connection is closed.
+/// A client that declares a large size but sends little would block the others. An incomplete request therefore yields
+/// to a smaller one, or to any if it is slow: it loses its claim, and its connection is closed.
 ///
-/// Small requests need no claim: they are always served, and their number is limited for each connection.
+/// Small requests need no claim: they are always served, and their number is limited per connection.
 ///
-/// Thread-safety: safe. One lock for all connections; only requests above [#SMALL_BYTES] take it.
+/// Thread-safety: any thread. Only requests above [#SMALL_BYTES] acquire the single shared lock.
 final class RequestMemoryPool {
     static final int SMALL_BYTES = 64 * 1024;
 
@@ -87,7 +86,7 @@ final class RequestMemoryPool {
         return used;
     }
 
-    /// Room for one request.
+    /// The memory reserved for one request.
     final class Claim {
         private final int bytes;
         private final long sinceMs;

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// One SASL login of this node on a connection to another.
+/// Runs one SASL authentication of this node on a connection to another node.
 record SaslClientAuthenticator(Credentials.Login login, Shard shard, PeerConnection connection) {
     private static final short VERSION = 1;
     private static final int TIMEOUT_MS = 10_000;

@@ -35,10 +35,11 @@ public final class SocketServer implements AutoCloseable {
     /// Above the high mark a connection is not read until its client has taken what is below the low mark.
     private static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(256 * 1024, 1024 * 1024);
 
-    /// At most a megabyte, in the buffers of [RecyclingAllocator].
+    /// Reads per connection and event loop iteration: at most a megabyte, in [RecyclingAllocator]'s buffers.
     private static final int READS_PER_TURN = 4;
 
-    /// After a few heartbeats, Netty would read a commit in three pieces.
+    /// Minimum read buffer. After a few heartbeats, Netty would otherwise shrink it and need three reads for a
+    /// commit.
     private static final int MIN_READ_BYTES = 1024;
 
     private final BrokerConfig config;

@@ -1,5 +1,5 @@
-/// Sockets: listeners, connections, frames with limits, answers in the order of the requests, file regions without a
-/// copy. Knows the dispatcher that answers frames and nothing of what is behind it.
+/// The network layer: listeners, connections, size-limited frames, responses in request order, and zero-copy file
+/// transfers. It reaches the rest of the broker only through the dispatcher.
 @NullMarked
 package io.highwater.broker.server.net;
 

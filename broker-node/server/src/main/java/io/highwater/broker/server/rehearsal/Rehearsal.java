@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
-/// The life of a node in a few seconds: it starts with nothing and again on what is there by then, and it works alone
-/// and in a cluster. A JVM that takes notes of it (`-XX:AOTCacheOutput`) makes later starts and warm-ups
-/// quicker.
+/// A training run of a few seconds: starts a node with empty and with existing data, and runs it alone and in a
+/// cluster. The AOT cache that the JVM records (`-XX:AOTCacheOutput`) speeds up later starts and warm-ups.
 public final class Rehearsal {
     private static final int LIVES = 3;
     private static final List<Integer> CLUSTER = List.of(1, 2);
@@ -57,7 +56,7 @@ public final class Rehearsal {
         }
     }
 
-    /// One follower runs all the code that two would.
+    /// Runs a cluster of two nodes. One follower exercises the same code as two.
     private static void inCluster(Path folder) {
         try (var leader = start(folder.resolve("leader"), Map.of("node.id", "1", "flush.mode", "page-cache"));
                 var _ = start(

@@ -22,7 +22,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
-/// Asks the nodes of a [Rehearsal] over their sockets, as any client would.
+/// Sends requests to the nodes of a [Rehearsal] over their sockets, like any client.
 final class RehearsalClient implements AutoCloseable {
     static final int TIMEOUT_MS = 60_000;
     static final int MAX_ANSWER_BYTES = 10_000_000;

@@ -14,7 +14,7 @@ import io.highwater.broker.protocol.message.SyncGroupRequest;
 import io.highwater.broker.protocol.message.SyncGroupResponse;
 import java.util.List;
 
-/// What the member of a group sends all day, even without records: heartbeats and commits, new and repeated.
+/// Rehearses the requests that even an idle group member sends: heartbeats, and new and repeated offset commits.
 final class RehearsedGroup {
     private static final String GROUP = "rehearsal";
 

@@ -17,7 +17,7 @@ import io.netty.buffer.ByteBufAllocator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// What a node meets right after its start: a client writes to each of many partitions and reads from them.
+/// Rehearses the load right after startup: a client produces to and fetches from many partitions.
 final class RehearsedStart {
     /// Enough that the code that runs once for each of them passes for hot.
     private static final int PARTITIONS = 300;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/// The daily work of a node: an idempotent producer writes single records and bursts of full batches, and a consumer
+/// Rehearses steady traffic: an idempotent producer writes single records and bursts of full batches, and a consumer
 /// waits at the end of the log.
 final class RehearsedTraffic {
     private static final String TOPIC = "traffic";
@@ -31,7 +31,7 @@ final class RehearsedTraffic {
     private final RehearsalClient client;
     private final Uuid topic;
 
-    /// Of each partition. With one producer, it is also the next sequence number.
+    /// The next offset of each partition. With a single producer, it is also the next sequence number.
     private final int[] nextOffsets = new int[PARTITIONS];
 
     private int sessionId;

@@ -1,4 +1,4 @@
-/// Starts, works and stops a node in a temporary folder, for a JVM that learns from it what to load ahead of time.
+/// The training run for the JVM's AOT cache: starts, exercises and stops a node in a temporary directory.
 @NullMarked
 package io.highwater.broker.server.rehearsal;
 

@@ -8,16 +8,15 @@ import io.highwater.broker.server.runtime.partition.Partitions;
 import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import io.highwater.broker.server.runtime.shard.Shards;
 
-/// The parts of a running node that handlers work with.
+/// The components of a running node that request handlers use.
 ///
-/// @param shards        the threads and what they own
-/// @param metadata      what the cluster agrees on
-/// @param partitions    the partitions led here
-/// @param groups        the group coordinators
-/// @param quotas        what clients may use
-/// @param traffic       counts what clients write and read
-/// @param fetchMaxBytes most bytes that one fetch may return
-/// @param limits        how much clients may make the node hold
+/// @param metadata the committed cluster metadata
+/// @param partitions the partitions with a replica on this node
+/// @param groups the group coordinators
+/// @param quotas the client quotas
+/// @param traffic the produce and fetch metrics
+/// @param fetchMaxBytes the maximum size of one fetch response
+/// @param limits the limits on resources held for clients
 public record Node(
         Shards shards,
         MetadataCache metadata,

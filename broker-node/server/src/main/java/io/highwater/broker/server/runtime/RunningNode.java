@@ -10,8 +10,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Ends what the runtime has begun, in the order in which nothing is lost: no new decisions, no new appends, then every
-/// log made durable and closed, then the note that all went well.
+/// Shuts the runtime down in an order that loses no data: stops the controller, stops appends, flushes and closes every
+/// log, and finally records the clean shutdown.
 public final class RunningNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
     private static final long STOP_MS = 30_000;

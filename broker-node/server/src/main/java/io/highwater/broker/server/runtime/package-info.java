@@ -1,15 +1,15 @@
-/// The shell around the pure core: shards, the partitions and coordinators that live on them, and the background
-/// threads for everything that may block. Imports point down only:
+/// The runtime around the pure core: shards, their partitions and coordinators, and background threads for blocking
+/// work. A package imports only from those below it:
 ///
-/// | package | holds |
+/// | package | contents |
 /// |---|---|
-/// | `controller` | this node's part in the controller, and its membership in the cluster |
+/// | `controller` | this node's controller, and its cluster membership |
 /// | `maintenance` | retention, compaction, checkpoints, scrubbing and repair |
 /// | `local` | opens, closes and moves the partitions of this node |
 /// | `transaction` | transaction coordinators, markers |
-/// | `replication`, `share`, `group`, `quota` | followers, share partitions, group coordinators, what clients may use |
+/// | `replication`, `share`, `group`, `quota` | followers, share partitions, group coordinators, client quotas |
 /// | `coordinator` | finds and loads coordinators of every kind |
-/// | `cluster`, `quorum` | the image of the cluster; the metadata log behind it |
+/// | `cluster`, `quorum` | the metadata image; the metadata log |
 /// | `partition` | one replica: log, role, waiting requests |
 /// | `storage`, `peer` | log directories; other nodes |
 /// | `shard` | threads |

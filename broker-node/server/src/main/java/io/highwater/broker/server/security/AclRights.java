@@ -12,10 +12,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// The rights of a client that is no super user.
+/// The ACL-based permissions of a client that is not a super user.
 ///
-/// @param allowsWithoutAcl whether a resource that no rule covers is open
-/// @param otherTenants     their resources are closed, whatever the rules say
+/// @param allowsWithoutAcl whether access is allowed to a resource that no ACL covers
+/// @param otherTenants the tenants whose resources are denied, regardless of ACLs
 record AclRights(
         String principal,
         InetAddress address,
@@ -61,7 +61,7 @@ record AclRights(
         return type.isNamespaced() && otherTenants.containing(name).isPresent();
     }
 
-    /// In Apache Kafka's words, which alert rules look for.
+    /// Formats a denial in Apache Kafka's wording, which alert rules match.
     private String denial(AclOperation operation, ResourceType type, String name) {
         String kind = Arrays.stream(type.name().split("_", -1))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))

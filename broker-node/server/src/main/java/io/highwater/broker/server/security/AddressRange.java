@@ -4,9 +4,9 @@ import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.Optional;
 
-/// IP addresses in CIDR notation, such as `10.0.0.0/8` or `2001:db8::/32`. Source: KIP-1276.
+/// A range of IP addresses in CIDR notation, such as `10.0.0.0/8` or `2001:db8::/32`. Source: KIP-1276.
 ///
-/// @param bits how many leading bits the addresses share
+/// @param bits the prefix length
 public record AddressRange(InetAddress base, int bits) {
     /// A single address is a range, too. Empty for other texts; names are never looked up.
     public static Optional<AddressRange> parse(String text) {

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// Decides what a client may do, as Apache Kafka's `StandardAuthorizer` does.
+/// Determines a client's permissions, with the semantics of Apache Kafka's `StandardAuthorizer`.
 ///
 /// Thread-safety: any thread.
 public final class Authorizer {

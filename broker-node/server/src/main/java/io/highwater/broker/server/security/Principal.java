@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The user of a connection.
 ///
-/// @param hasToken whether it logged in with a delegation token
+/// @param hasToken whether the user authenticated with a delegation token
 public record Principal(String name, boolean hasToken) {
     public static final String TYPE = "User";
 
@@ -42,7 +42,7 @@ public record Principal(String name, boolean hasToken) {
         return new Principal(data.name(), data.tokenAuthenticated());
     }
 
-    /// For a request that is passed on to the controller.
+    /// Serializes the principal for a request that is forwarded to the controller.
     public byte[] bytes() {
         ByteBuf buffer = Unpooled.buffer().writeShort(VERSION);
         new DefaultPrincipalData()
@@ -53,7 +53,7 @@ public record Principal(String name, boolean hasToken) {
         return ByteBufUtil.getBytes(buffer);
     }
 
-    /// As ACLs name it.
+    /// Returns the name as used in ACLs: `User:name`.
     @Override
     public String toString() {
         return TYPE + ":" + name;

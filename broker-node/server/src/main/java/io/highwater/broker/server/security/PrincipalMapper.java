@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Rules that turn the name in a certificate or a Kerberos ticket into a user. The first rule that applies counts.
+/// Maps the name in a certificate or Kerberos ticket to a user name. The first matching rule applies.
 public final class PrincipalMapper {
     private static final String ESCAPED = "((?:\\\\.|[^\\\\/])*)";
     private static final Pattern FOR_CERTIFICATES =

@@ -7,9 +7,9 @@ import io.highwater.broker.core.controller.security.ResourceType;
 import io.highwater.broker.protocol.wire.Namespace;
 import java.util.Optional;
 
-/// What the client of one request may do. Any thread may ask.
+/// The permissions of the client of one request. Thread-safety: any thread.
 public interface Rights {
-    /// Of super users, and of all clients of a node without an authorizer.
+    /// The permissions of super users, and of every client of a node without an authorizer.
     Rights ALL = (_, _, _) -> true;
 
     /// Asks without a line in the log: for filtering lists, and for the first of two rights that would do.
@@ -30,12 +30,12 @@ public interface Rights {
         return false;
     }
 
-    /// Where the client's names are stored. The other methods take stored names.
+    /// Returns the client's namespace. The other methods expect names in their stored, qualified form.
     default Namespace namespace() {
         return Namespace.ROOT;
     }
 
-    /// As [#has], on the cluster.
+    /// Calls [#has] for the cluster resource.
     default boolean has(AclOperation operation) {
         return has(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
@@ -55,12 +55,12 @@ public interface Rights {
         return has(operation, type, name);
     }
 
-    /// As [#allow], on the cluster.
+    /// Calls [#allow] for the cluster resource.
     default boolean allow(AclOperation operation) {
         return allow(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
-    /// All allowed operations on a resource, as bits numbered by their codes.
+    /// Returns the authorized operations on a resource, as a bit field indexed by operation code.
     default int bits(ResourceType type, String name) {
         int bits = 0;
         for (AclOperation operation : type.operations()) {
@@ -69,7 +69,7 @@ public interface Rights {
         return bits;
     }
 
-    /// As [#bits], on the cluster; none unless the client may describe it.
+    /// Returns [#bits] for the cluster resource; 0 unless the client may describe the cluster.
     default int clusterBits() {
         return has(AclOperation.DESCRIBE) ? bits(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME) : 0;
     }

@@ -6,10 +6,10 @@ import io.highwater.broker.core.controller.security.ResourceType;
 import io.highwater.broker.protocol.wire.Namespace;
 import java.util.Optional;
 
-/// The rights of a tenant's user. They end at the tenant's namespace, and include nothing of the cluster.
+/// The permissions of a tenant's user. They are confined to the tenant's namespace, and exclude the cluster resource.
 ///
-/// @param inside  decides about the tenant's resources, by the names that its clients use
-/// @param outside denies everything, and logs that
+/// @param inside authorizes the tenant's resources, by their unqualified names
+/// @param outside denies everything, and logs the denial
 record TenantRights(Tenant.Member member, Rights inside, Rights outside) implements Rights {
     /// Records repeat a group's id for each of its settings and partitions, in logs that all tenants share.
     private static final int MAX_NAME_LENGTH = 1_000;

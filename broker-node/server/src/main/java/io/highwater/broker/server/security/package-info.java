@@ -1,4 +1,4 @@
-/// Users and their rights. `tls` and `sasl` find out which user a client is.
+/// Principals and authorization. The subpackages `tls` and `sasl` authenticate clients.
 @NullMarked
 package io.highwater.broker.server.security;
 

@@ -10,7 +10,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/// The hashes that the stores need.
+/// Hash functions for the object stores.
 final class Digests {
     private Digests() {}
 

@@ -25,8 +25,8 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Objects as files. Several nodes may share the directory if its file system has locks. A write that a crash has
-/// interrupted leaves a file whose name begins with its key, and which is listed like an object.
+/// An object store in a directory, which several nodes may share if its file system supports locks. A write that a
+/// crash interrupts leaves a file whose name starts with the key, and which is listed like an object.
 public final class DirectoryStore implements ObjectStore {
     private static final int PIECE_BYTES = 128 * 1024;
     private static final int LOCK_ATTEMPTS = 1_000;

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// What tiered storage asks of an object store. An object appears whole or not at all, and is durable and visible to
-/// all readers when its write returns. Keys are paths with `/`.
+/// The object store interface of tiered storage. Writes are atomic, and are durable and visible to all readers when
+/// they return. Keys are paths separated by `/`.
 ///
-/// Every method blocks and may throw [StoreException]. A write that has thrown may still take effect, also later.
+/// Every method blocks and may throw [StoreException]. A write that has thrown may still take effect, even later.
 /// Thread-safety: any thread.
 public interface ObjectStore extends AutoCloseable {
     /// The version of an object that is not there.
@@ -20,14 +20,15 @@ public interface ObjectStore extends AutoCloseable {
     @SuppressWarnings("ArrayRecordComponent") // handed over, never compared
     record Stored(byte[] content, String version) {}
 
-    /// @param bytes gives the same `size` bytes each time
+    /// @param bytes opens a stream of the same `size` bytes on each call
     record Content(long size, Supplier<InputStream> bytes) {
         public static Content of(byte[] content) {
             return new Content(content.length, () -> new ByteArrayInputStream(content));
         }
     }
 
-    /// Takes a download in pieces, on any thread. After a broken connection it gets earlier positions again.
+    /// Receives a download in pieces, on any thread. After a broken connection, earlier positions are written
+    /// again.
     interface Sink {
         /// @param piece    may be overwritten afterwards
         /// @param position counted from the beginning of the range
@@ -48,14 +49,14 @@ public interface ObjectStore extends AutoCloseable {
     /// @return the new version; empty when the object has another one, perhaps from an earlier attempt of this call
     Optional<String> replace(String key, String version, byte[] content);
 
-    /// All keys in and below a folder, in no particular order.
+    /// Lists all keys in and below a folder, in no particular order.
     ///
-    /// @param folder ends with `/`
+    /// @param folder a key prefix that ends with `/`
     default List<String> list(String folder) {
         return list(folder, Integer.MAX_VALUE, _ -> true);
     }
 
-    /// At most `limit` of those keys that are `wanted`. The others take no memory.
+    /// Lists at most `limit` keys that match `wanted`, without keeping the others in memory.
     List<String> list(String folder, int limit, Predicate<String> wanted);
 
     /// The folders directly inside a folder, as whole paths that end with `/`, in no particular order.
@@ -67,7 +68,7 @@ public interface ObjectStore extends AutoCloseable {
                 .toList();
     }
 
-    /// It is fine when there is no such object.
+    /// Deletes an object; does nothing if it does not exist.
     void delete(String key);
 
     /// Calls that wait for the network fail soon.

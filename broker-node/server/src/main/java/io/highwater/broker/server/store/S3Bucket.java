@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Where objects lie in S3.
+/// The location of the objects in S3.
 ///
-/// @param endpoint    scheme, host and port of the service; empty leaves it to the SDK
-/// @param prefix      put before each key, as a folder; may be empty
-/// @param isPathStyle whether the bucket is named in the path instead of the host
+/// @param endpoint the scheme, host and port of the service; empty for the SDK's default
+/// @param prefix the folder that is prepended to each key; may be empty
+/// @param isPathStyle whether the bucket name is part of the path instead of the host name
 public record S3Bucket(Optional<URI> endpoint, String region, String name, String prefix, boolean isPathStyle) {
     public S3Bucket {
         prefix = Arrays.stream(prefix.split("/"))

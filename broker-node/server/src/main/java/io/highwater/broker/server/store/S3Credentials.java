@@ -12,7 +12,7 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 
-/// What signs the requests to S3. Thread-safety: any thread.
+/// The credentials that sign S3 requests. Thread-safety: any thread.
 public final class S3Credentials implements AwsCredentialsProvider, AutoCloseable {
     /// Matches the failure of a provider that is not configured.
     private static final Pattern UNUSED =
@@ -67,7 +67,7 @@ public final class S3Credentials implements AwsCredentialsProvider, AutoCloseabl
                 .collect(Collectors.joining(", "));
     }
 
-    /// Some stores repeat the key in an error.
+    /// Hides the credentials in a message, because some stores echo the key in their errors.
     String redact(String text) {
         List<String> secrets = switch (latest) {
             case null -> List.of();

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/// Words a failure of S3 for the operator: what the store says, and what to do.
+/// Translates an S3 failure into a message for the operator, with the store's error and a remedy.
 record S3Errors(S3Bucket bucket, S3Credentials credentials) {
     static final String CHECK_ENDPOINT = "check highwater.remote.s3.endpoint";
 

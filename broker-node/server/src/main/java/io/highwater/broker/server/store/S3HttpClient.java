@@ -16,9 +16,9 @@ import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 
-/// The SDK's client on `HttpURLConnection`, for calls within a [Transfer]. That client leaves the socket of a failed
-/// request open, and takes an answer that breaks off for a short one, such as an empty listing. This one closes the
-/// socket, and fails so that the SDK asks again.
+/// Wraps the SDK's `HttpURLConnection` client for calls within a [Transfer]. That client leaks the socket of a failed
+/// request, and accepts a truncated response as a short one, such as an empty listing. This wrapper closes the socket,
+/// and throws so that the SDK retries.
 final class S3HttpClient implements SdkHttpClient {
     static final int PARTIAL_CONTENT = 206;
     static final String BROKE_OFF = "the answer broke off";
@@ -28,7 +28,7 @@ final class S3HttpClient implements SdkHttpClient {
 
     private final SdkHttpClient delegate = UrlConnectionHttpClient.create(S3HttpClient::open);
 
-    /// With the JVM's proxies and trust store, and without time limits.
+    /// Opens a connection with the JVM's proxies and trust store, and without timeouts.
     private static HttpURLConnection open(URI uri) {
         try {
             return (HttpURLConnection) uri.toURL().openConnection();

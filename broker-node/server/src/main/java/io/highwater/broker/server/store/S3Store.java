@@ -32,8 +32,8 @@ import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/// Amazon S3, or a store with its API and conditional writes, through the AWS SDK. A segment is smaller than the 5 GB
-/// of a single PUT, so there are no multipart uploads.
+/// An object store on Amazon S3, or a compatible store with conditional writes, through the AWS SDK. A segment is below
+/// the 5 GB limit of a single PUT, so there are no multipart uploads.
 public final class S3Store implements ObjectStore {
     private static final Duration IDLE_LIMIT = Duration.ofSeconds(20);
 

@@ -2,7 +2,7 @@ package io.highwater.broker.server.store;
 
 import org.jspecify.annotations.Nullable;
 
-/// The object store did not do what was asked. The message is one line that says what to do, without credentials.
+/// Thrown when an object store operation fails. The message is one line with a remedy, and has no credentials.
 public class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1;
     private static final int MAX_QUOTED = 600;

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// One call of the SDK, which may take as long as its bytes move. The SDK's time limits are for a whole call, so they
-/// are too short for a segment on a slow line, or too long for a store that hangs. And a socket has none for writing.
+/// One SDK call with an idle timeout: it may run as long as data flows. The SDK's timeouts cover a whole call, so they
+/// are too short for a segment on a slow network or too long for a hanging store. Sockets have no write timeout.
 ///
-/// The call runs on a virtual thread, whose socket an interrupt closes. An interrupt would also close a file that is
-/// being read or written, so the call touches files only through [#guard], under the lock that [#cancel] takes.
+/// The call runs on a virtual thread, so that an interrupt closes its socket. An interrupt would also close a file in
+/// use, so the call accesses files only through [#guard], under the lock that [#cancel] acquires.
 ///
 /// Thread-safety: any thread.
 final class Transfer {
@@ -33,7 +33,7 @@ final class Transfer {
     private volatile boolean hasTraffic;
     private @Nullable Future<?> running;
 
-    /// What has ended the call from outside the SDK.
+    /// The failure that ended the call from outside the SDK.
     private @Nullable RuntimeException failure;
 
     /// Once only. No file is touched after it has returned, and the failure of a file is thrown as it is.

@@ -1,4 +1,4 @@
-/// Object stores for tiered storage: a directory, and S3. They know keys and bytes, nothing of logs.
+/// Object stores for tiered storage: a directory, and S3. They handle keys and bytes, and are unaware of logs.
 @NullMarked
 package io.highwater.broker.server.store;
 

@@ -26,8 +26,8 @@ import io.highwater.broker.server.runtime.controller.QuorumController;
 import io.highwater.broker.server.runtime.quorum.QuorumChanges;
 import java.util.List;
 
-/// The APIs that only administrators use, beside those of topics and configurations that all clients use. Most are a
-/// decision of the controller or a look at what it decided, and say here in one line which.
+/// Creates the handlers of the admin APIs, except the topic and configuration APIs that all clients use. Most are one
+/// line that names a controller operation or a metadata query.
 final class AdminApis {
     private AdminApis() {}
 

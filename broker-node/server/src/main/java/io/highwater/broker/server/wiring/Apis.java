@@ -65,8 +65,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// What the handlers are made of; the one place that names them all. ApiVersions is added by the broker,
-/// because it answers from the finished table.
+/// The handlers' dependencies, and the one place that lists all handlers. The broker adds ApiVersions, because its
+/// response is built from the complete list.
 public record Apis(
         Node node,
         LogManager storage,

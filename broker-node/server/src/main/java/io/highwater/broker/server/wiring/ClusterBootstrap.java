@@ -19,10 +19,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// How a node whose disk does not tell yet comes to its cluster: it founds one alone or with the other voters of its
-/// configuration, or asks the existing nodes.
+/// Finds the cluster for a node whose disk has no cluster metadata yet: forms a new one, alone or with the other
+/// configured voters, or queries the existing nodes.
 ///
-/// Thread-safety: as that of [BrokerNode]; may block until a node answers.
+/// Thread-safety: the same as [BrokerNode]; may block until a node responds.
 public record ClusterBootstrap(BrokerConfig config, Shards shards, Peers peers, SecureRandom random) {
 
     /// The voters of a new cluster start at the same time and must come to the same id without talking; a node that

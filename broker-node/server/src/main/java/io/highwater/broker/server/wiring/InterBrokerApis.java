@@ -27,7 +27,7 @@ import io.highwater.broker.server.runtime.quorum.QuorumChanges;
 import io.highwater.broker.server.runtime.quorum.RaftRequestHandler;
 import java.util.List;
 
-/// What the nodes of a cluster ask each other, beside what clients ask as well.
+/// Creates the handlers of the APIs that nodes use among themselves, except those that clients also use.
 final class InterBrokerApis {
     private InterBrokerApis() {}
 

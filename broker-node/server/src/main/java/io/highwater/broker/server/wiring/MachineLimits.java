@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What this process can hold at most, by the memory and the files that it may have.
+/// The maximum capacities of this process, derived from its heap size and open file limit.
 final class MachineLimits {
     /// A broker with a heap of 128 MB becomes slow at 16,000 replicas and ends at 20,000.
     private static final long HEAP_BYTES_PER_REPLICA = 12 * 1024;
 
-    /// So many are looked through within milliseconds.
+    /// Upper bound for tracked producers, so that a scan of all of them takes only milliseconds.
     private static final int MAX_PRODUCERS = 500_000;
 
     private static final Path LIMITS = Path.of("/proc/self/limits");

@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The security of one node, put together from its settings: what each listener asks for, and what the node shows to
-/// others. Once a second it looks whether certificates have changed, and whether the keys of OAuth providers are old.
+/// Builds a node's security from its settings: each listener's requirements, and the node's own credentials. Checks
+/// once a second for changed certificates and stale OAuth provider keys.
 public final class NodeSecurity implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSecurity.class);
     private static final long REFRESH_MS = 1_000;

@@ -40,7 +40,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// The configuration file as the parts of a node want it: to each its own.
+/// Converts the broker configuration into the settings of each component.
 public record NodeSettings(BrokerConfig config) {
     public ControllerSettings controller() {
         return new ControllerSettings(
@@ -242,7 +242,7 @@ public record NodeSettings(BrokerConfig config) {
                 config.get(Settings.SCRUB_INTERVAL_MS));
     }
 
-    /// As it is now: the cleaner's settings may change while the node runs.
+    /// Returns the log cleaner's current settings, which may change at runtime.
     private static CompactionSetup compaction(DynamicBrokerConfig live) {
         return new CompactionSetup(
                 live.get(Settings.CLEANER_THREADS),

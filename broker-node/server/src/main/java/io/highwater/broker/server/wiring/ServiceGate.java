@@ -17,9 +17,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The way from the sockets to the handlers. A node has to know its ports before it can build its handlers, and other
-/// nodes have to be heard before it can join them. So everything is turned away at first, then only clients: the node
-/// does not know topics and ACLs yet, and would say that a topic does not exist or may not be read.
+/// Gates requests during startup. A node must bind its ports before it can build its handlers, and must serve other
+/// nodes before it can join them. It therefore first rejects all requests, and then only those of clients: without
+/// topics and ACLs, it would wrongly report unknown topics or authorization failures.
 public final class ServiceGate implements Dispatcher.Releasing {
     private static final Set<Short> BETWEEN_NODES = ids(
             ApiKey.API_VERSIONS,

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Makes the object store that a node's configuration names. Nothing is sent yet.
+/// Creates the object store that the configuration specifies, without contacting it.
 public record StoreSettings(BrokerConfig config, Map<String, String> environment) {
     /// Empty for a node without tiered storage, and for one that is only a controller.
     ///

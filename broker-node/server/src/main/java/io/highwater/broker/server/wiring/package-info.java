@@ -1,4 +1,4 @@
-/// Turns the configuration into the parts of a node, and names every handler. Only the node itself uses it.
+/// Builds a node's components and request handlers from the configuration. Internal to the node.
 @NullMarked
 package io.highwater.broker.server.wiring;
 

@@ -17,7 +17,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 
-/// Begins to move replicas of this node to others of its log directories. DescribeLogDirs shows how far they are.
+/// Handles AlterReplicaLogDirs: starts moving replicas between log directories. DescribeLogDirs shows the progress.
 public final class AlterReplicaLogDirsHandler
         implements Handler<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse> {
     private static final Api<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse> API =

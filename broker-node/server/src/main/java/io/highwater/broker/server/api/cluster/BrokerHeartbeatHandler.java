@@ -9,7 +9,7 @@ import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.controller.ActiveControllerTasks;
 import java.util.concurrent.CompletionStage;
 
-/// Takes note that a broker is alive, and minds the connection that says so.
+/// Handles BrokerHeartbeat: renews the broker's session and watches the connection that the heartbeat arrived on.
 public record BrokerHeartbeatHandler(ActiveControllerTasks controllerTasks)
         implements Handler<BrokerHeartbeatRequest, BrokerHeartbeatResponse> {
     private static final Api<BrokerHeartbeatRequest, BrokerHeartbeatResponse> API =

@@ -11,7 +11,7 @@ import io.highwater.broker.server.runtime.controller.ActiveControllerTasks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Takes a broker into the cluster, if it belongs to it.
+/// Handles BrokerRegistration: registers a broker if its cluster id matches.
 public record BrokerRegistrationHandler(ActiveControllerTasks controllerTasks, String clusterId)
         implements Handler<BrokerRegistrationRequest, BrokerRegistrationResponse> {
     private static final Api<BrokerRegistrationRequest, BrokerRegistrationResponse> API =

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// The cluster's id, its nodes and its controller.
+/// Handles DescribeCluster: returns the cluster id, the nodes and the controller.
 public final class DescribeClusterHandler implements Handler<DescribeClusterRequest, DescribeClusterResponse> {
     private static final Api<DescribeClusterRequest, DescribeClusterResponse> API =
             Api.of(ApiKey.DESCRIBE_CLUSTER, 0, 2, DescribeClusterRequest::read);
@@ -90,7 +90,7 @@ public final class DescribeClusterHandler implements Handler<DescribeClusterRequ
         return endpointType == BROKERS ? "BROKER" : "CONTROLLER";
     }
 
-    /// With the id of the cluster: a new node learns it so, at any kind of listener.
+    /// Returns an error response that includes the cluster id, so that a new node can learn it on any listener.
     private CompletionStage<DescribeClusterResponse> refusal(Call call, ErrorCode error, String message) {
         return CompletableFuture.completedFuture(new DescribeClusterResponse()
                 .clusterId(clusterId)

@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Which partitions lie in which log directory, and how large they are. A directory that failed is named with the
-/// error. A tenant sees the sizes of its own topics, and nothing about the directories.
+/// Handles DescribeLogDirs: returns the replicas in each log directory and their sizes, or the error of a failed
+/// directory. A tenant sees the sizes of its own topics, and nothing about the directories.
 public final class DescribeLogDirsHandler implements Handler<DescribeLogDirsRequest, DescribeLogDirsResponse> {
     private static final Api<DescribeLogDirsRequest, DescribeLogDirsResponse> API =
             Api.of(ApiKey.DESCRIBE_LOG_DIRS, 1, 5, DescribeLogDirsRequest::read);
@@ -43,7 +43,7 @@ public final class DescribeLogDirsHandler implements Handler<DescribeLogDirsRequ
         this.storage = storage;
     }
 
-    /// A replica, or the copy of one that is on its way to another directory.
+    /// A replica, or the future replica of a move to another log directory.
     private record Replica(Path directory, TopicPartition id, long bytes, long lag, boolean isFuture) {}
 
     @Override

@@ -20,12 +20,12 @@ import io.highwater.broker.server.runtime.partition.Partition;
 import java.util.HashSet;
 import java.util.concurrent.CompletionStage;
 
-/// The idempotent producers that a partition remembers, with their open transactions (KIP-664).
+/// Handles DescribeProducers: returns a partition's idempotent producers and their open transactions (KIP-664).
 public final class DescribeProducersHandler implements Handler<DescribeProducersRequest, DescribeProducersResponse> {
     private static final Api<DescribeProducersRequest, DescribeProducersResponse> API =
             Api.of(ApiKey.DESCRIBE_PRODUCERS, 0, 0, DescribeProducersRequest::read);
 
-    /// What one producer takes in the answer.
+    /// Estimated memory of one producer in the response, in bytes.
     private static final int PRODUCER_BYTES = 100;
 
     private final Node node;

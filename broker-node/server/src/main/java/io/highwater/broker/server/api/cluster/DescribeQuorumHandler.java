@@ -21,8 +21,8 @@ import java.util.Comparator;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/// The quorum of the metadata log as its leader sees it: voters, observers, and the position of each
-/// (KIP-595, KIP-836, KIP-853).
+/// Handles DescribeQuorum: returns the leader's view of the voters, the observers and their log end offsets (KIP-595,
+/// KIP-836, KIP-853).
 public record DescribeQuorumHandler(Quorum quorum) implements Handler<DescribeQuorumRequest, DescribeQuorumResponse> {
     private static final Api<DescribeQuorumRequest, DescribeQuorumResponse> API =
             Api.of(ApiKey.DESCRIBE_QUORUM, 0, 2, DescribeQuorumRequest::read);

@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Tells which broker coordinates a group, a transactional id or a share partition. The first to ask makes the topic
-/// that such coordinators keep their state in.
+/// Handles FindCoordinator for groups, transactional ids and share partitions. The first request creates the
+/// coordinator's internal topic.
 public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequest, FindCoordinatorResponse> {
     private static final Api<FindCoordinatorRequest, FindCoordinatorResponse> API =
             Api.of(ApiKey.FIND_COORDINATOR, 0, 6, FindCoordinatorRequest::read);

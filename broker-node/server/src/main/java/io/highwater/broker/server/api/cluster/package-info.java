@@ -1,4 +1,4 @@
-/// The APIs about the cluster itself: its nodes, its coordinators, its producer ids, its log directories.
+/// Handlers of the cluster APIs: nodes, quorum, coordinators, producers and log directories.
 @NullMarked
 package io.highwater.broker.server.api.cluster;
 

@@ -27,10 +27,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// One fetch from its request to its response: read, and when there is not enough, park with the partitions and
-/// read again those that have more, until there is enough or the time is up.
+/// A consumer fetch in progress. If the first read returns too little, the fetch waits on its partitions and rereads
+/// those that get new data, until it has enough bytes or times out.
 ///
-/// Thread-safety: owned by the shard of the connection; the partitions are asked on theirs.
+/// Thread-safety: owned by the connection's shard; each partition is read on its own shard.
 final class DelayedFetch implements FetchWaiter {
     private static final byte READ_COMMITTED = 1;
     private static final long CLIENT_CHECK_MS = 1_000;
@@ -55,7 +55,7 @@ final class DelayedFetch implements FetchWaiter {
     private final int maxBytes;
     private final boolean committedOnly;
     private final boolean leaderOnly;
-    /// Its right to read all topics has been checked.
+    /// Whether the client is a follower, which has already been authorized to read all topics.
     private final boolean isFollower;
 
     private final RackAwareReplicaSelector racks;
@@ -63,14 +63,14 @@ final class DelayedFetch implements FetchWaiter {
     private final long deadlineMs;
 
     private final CompletableFuture<FetchResponse> response = new CompletableFuture<>();
-    /// It stays set once the answer is decided.
+    /// Whether a read is in progress. Stays set once the response is decided.
     private boolean reading;
 
     /// The timer runs by another clock than the deadline, which may be set back: when it rings, the time is up.
     private boolean expired;
     private Shard.@Nullable Timer timer;
 
-    /// One partition, and what it had when it was last read.
+    /// A fetched partition and the result of its last read.
     private final class Target {
         final FetchSession.Entry entry;
 
@@ -300,7 +300,7 @@ final class DelayedFetch implements FetchWaiter {
                 .throttleTimeMs(throttleMs);
     }
 
-    /// What fits into the answer, in bytes.
+    /// Returns the bytes of the read results that fit into the response.
     private long size() {
         long bytes = 0;
         for (Target target : targets.values()) {

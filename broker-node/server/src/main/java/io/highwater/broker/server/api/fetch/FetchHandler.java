@@ -23,26 +23,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 
-/// Reads records for consumers, and for the nodes that follow this one. The records go from the file to the socket
-/// without being touched here.
+/// Handles Fetch for consumers and followers. The records go from the file to the socket without being parsed.
 public final class FetchHandler implements Handler<FetchRequest, FetchResponse> {
     private static final Api<FetchRequest, FetchResponse> API = Api.of(ApiKey.FETCH, 4, 18, FetchRequest::read);
 
     private final Node node;
-    /// One for each shard, by its id.
+    /// The consumers' fetch sessions, indexed by shard id.
     private final List<FetchSessionCache> sessions;
-    /// As above, for the nodes that follow this one.
+    /// The followers' fetch sessions, indexed by shard id.
     private final List<ReplicaSessions> replicas;
 
     private final RackAwareReplicaSelector racks;
     private final boolean toNearest;
 
-    /// How consumers and followers are served.
+    /// Settings for serving fetches.
     ///
-    /// @param nodeId       this node
-    /// @param sessionSlots how many sessions of consumers are remembered
-    /// @param toNearest    whether consumers that name their rack are sent to a replica there
-    /// @param throttle     for followers that have to take their time
+    /// @param sessionSlots the maximum number of cached consumer sessions
+    /// @param toNearest whether consumers that specify a rack are redirected to a replica in that rack
+    /// @param throttle the rate limit for throttled followers
     public record Settings(int nodeId, int sessionSlots, boolean toNearest, ReplicationThrottle throttle) {}
 
     public FetchHandler(Node node, Settings settings, RandomGenerator random) {

@@ -15,13 +15,13 @@ import java.util.SequencedSet;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// What one client reads, and what it was told last. A request names only the partitions that changed, a response only
-/// those with news. A partition that has nothing for the client is not read again until it reports a change, so a
-/// fetch costs what is new, not what is assigned.
+/// An incremental fetch session: a client's partitions and the state last sent to it. Requests and responses contain
+/// only the partitions that changed. An idle partition is not read again until it reports a change, so the cost of a
+/// fetch depends on the new data, not on the number of assigned partitions.
 ///
-/// A request without a session gets one that is closed from the start.
+/// A sessionless request gets a session that is already closed.
 ///
-/// Thread-safety: owned by a shard; partitions report from theirs. Source: KIP-227.
+/// Thread-safety: owned by one shard; partitions report changes from their own shards. Source: KIP-227.
 final class FetchSession {
     static final int NO_ID = 0;
     private static final int UNKNOWN = -1;
@@ -41,7 +41,7 @@ final class FetchSession {
     /// The request that is being answered.
     private @Nullable FetchWaiter fetch;
 
-    /// One partition.
+    /// The state of one partition in the session.
     final class Entry implements FetchWaiter {
         private FetchTarget target;
         private long highWatermark = UNKNOWN;

@@ -14,11 +14,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/// The fetch sessions of one shard. A client that comes back on a connection of another shard is told that its session
-/// is unknown, and begins a new one; that costs it one full request.
+/// The fetch sessions of one shard. A client that reconnects to another shard gets an unknown-session error and starts
+/// a new session, which costs one full fetch request.
 ///
-/// A session is only a short cut: a client without one names all its partitions in each request. So there is none for a
-/// client that names a partition that it cannot read, or whose user has no room.
+/// Sessions are only an optimization: without one, a client lists all partitions in each request. No session is created
+/// if the client lists a partition that it cannot read, or if its user's memory budget is exhausted.
 ///
 /// Thread-safety: none; owned by the shard.
 final class FetchSessionCache {
@@ -29,7 +29,7 @@ final class FetchSessionCache {
     /// A session that was not used for this long makes room for a new one.
     private static final long EVICTION_MS = 120_000;
 
-    /// What a session takes on the heap, and each of its partitions.
+    /// Estimated heap size of a session without its partitions, in bytes.
     static final int SESSION_BYTES = 600;
 
     static final int PARTITION_BYTES = 280;
@@ -49,18 +49,18 @@ final class FetchSessionCache {
         this.random = random;
     }
 
-    /// The client of a request.
+    /// The client of a fetch request.
     ///
-    /// @param mayRead whether a partition exists and the client has the right to it
+    /// @param mayRead whether a partition exists and the client is authorized to read it
     record Reader(String user, Predicate<FetchTarget.Key> mayRead) {}
 
-    /// @param bytes what the budget counts for it
+    /// @param bytes the session's size as charged to the budget
     private record Kept(FetchSession session, String user, long bytes) {}
 
-    /// What one request asks for, session considered.
+    /// The session that a fetch request resolves to.
     ///
-    /// @param error when not `NONE`, the whole request is answered with it
-    /// @param full whether the response must name every partition
+    /// @param error the top-level error of the response, or `NONE`
+    /// @param full whether the response must include every partition
     record Context(ErrorCode error, FetchSession session, boolean full) {
         int sessionId() {
             return session.id();

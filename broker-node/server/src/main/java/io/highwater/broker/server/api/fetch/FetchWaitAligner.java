@@ -1,11 +1,11 @@
 package io.highwater.broker.server.api.fetch;
 
-/// Aligns the times at which the fetches of idle consumers end. A hundred empty answers in a row cost a fraction of a
-/// hundred wake-ups, each of which finds the processor's caches cold.
+/// Aligns the deadlines of idle consumers' fetches. Sending a hundred empty responses together is much cheaper than a
+/// hundred separate wake-ups with cold CPU caches.
 ///
-/// The beat is [#MAX_DELAY_MS] slower than the wait that a consumer asks for. A wait that would end shortly before a
-/// beat ends with it, and any other wait ends on time. So a consumer that is out of step gains on the beat until it is
-/// caught, and then stays.
+/// Deadlines align to a tick whose period is the requested wait plus [#MAX_DELAY_MS]. A wait that would end shortly
+/// before a tick is extended to it; any other ends on time. An unaligned consumer therefore drifts towards the tick,
+/// and stays aligned once it reaches it.
 final class FetchWaitAligner {
     private static final int MAX_DELAY_MS = 32;
 

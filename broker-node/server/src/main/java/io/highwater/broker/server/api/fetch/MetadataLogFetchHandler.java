@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Tells replicas of the metadata log, which the quorum serves, from all other clients that fetch.
+/// Routes fetches of the metadata log to the quorum, and all other fetches to the regular handler.
 public record MetadataLogFetchHandler(Handler<FetchRequest, FetchResponse> others, RaftRequestHandler quorum)
         implements Handler<FetchRequest, FetchResponse> {
     private static final short FIRST_WITH_ENDPOINTS = 16;

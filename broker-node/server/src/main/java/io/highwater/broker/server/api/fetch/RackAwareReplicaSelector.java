@@ -6,7 +6,7 @@ import io.highwater.broker.server.runtime.partition.PartitionReader;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// Sends consumers that name their rack to a replica there, so that records cross the border between racks once only.
+/// Redirects a consumer that specifies its rack to a replica in that rack, so that records cross racks only once.
 ///
 /// Source: KIP-392, `RackAwareReplicaSelector`.
 record RackAwareReplicaSelector(MetadataCache metadata, int self) {

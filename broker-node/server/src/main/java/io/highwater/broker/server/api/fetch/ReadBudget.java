@@ -5,10 +5,10 @@ import io.highwater.broker.server.runtime.partition.PartitionReader;
 import io.highwater.broker.server.runtime.partition.ReadOutcome;
 import io.highwater.broker.server.runtime.shard.Shards;
 
-/// Keeps a fetch from searching the files of partitions for which its answer has no room. A reader that is behind in
-/// thousands of partitions would otherwise cost a search in each of them, for every answer.
+/// Stops a fetch from searching further partitions' logs once its response is full. Otherwise a consumer that lags in
+/// thousands of partitions would cause a search in each of them for every response.
 ///
-/// Thread-safety: each shard counts for itself, so the result does not depend on which of them is faster.
+/// Thread-safety: each shard has its own count, so the result does not depend on the shards' relative speed.
 final class ReadBudget {
     private final int maxBytes;
     private final long[] spent;

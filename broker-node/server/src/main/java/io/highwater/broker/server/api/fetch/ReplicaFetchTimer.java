@@ -1,9 +1,9 @@
 package io.highwater.broker.server.api.fetch;
 
-/// When the fetch of a follower is answered. Pure; times are milliseconds of a clock that only goes forward.
+/// Decides when to respond to a follower's fetch. Pure; times are milliseconds of a monotonic clock.
 ///
-/// @param newsMs    from when on [Finding#NEWS] is reason enough
-/// @param expiresMs from when on no reason is needed
+/// @param newsMs the time from which [Finding#NEWS] triggers the response
+/// @param expiresMs the time at which the response is sent in any case
 record ReplicaFetchTimer(long newsMs, long expiresMs) {
     /// Instead of a time: nothing is held back.
     static final long NEVER = Long.MAX_VALUE;
@@ -12,13 +12,13 @@ record ReplicaFetchTimer(long newsMs, long expiresMs) {
     /// there are more records. If it became the leader before, its readers would miss the last ones for a while.
     static final int NEWS_MS = 250;
 
-    /// The same where consumers are sent to followers, and so wait for that news.
+    /// Replaces [#NEWS_MS] if consumers fetch from followers, where they wait for the new high watermark.
     static final int NEWS_FOR_READERS_MS = 25;
 
     /// A fetch takes memory while it waits, also when its connection is gone. An early answer does no harm.
     private static final int MAX_WAIT_MS = 5_000;
 
-    /// What there is to tell, from the least to the most.
+    /// The urgency of the data available for the follower, in ascending order.
     enum Finding {
         NOTHING,
         /// A new high watermark, or records that no request waits for.

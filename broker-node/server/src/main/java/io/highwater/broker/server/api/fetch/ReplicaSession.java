@@ -30,16 +30,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// What one follower fetches from this node, and what it was told last. A fetch costs what is new, not what is
-/// followed: the partitions say when they have news, and only those are looked at.
+/// A follower's fetch session: its partitions and the state last sent to it. Only partitions that report a change are
+/// read, so the cost of a fetch depends on the new data, not on the number of partitions.
 ///
-/// A fetch that finds no records is kept until some are appended. All that is appended in the same turn of the event
-/// loop goes into one answer; a follower that is busy with the last one is not disturbed at all. Under load the answer
-/// also waits for the rest of the producers' requests: see [Linger] and [ReplicaFetchTimer]. A new high watermark and
-/// records that no request waits for go with the next answer.
+/// A fetch that finds no records waits for an append. All appends of one event loop iteration share a response, and a
+/// follower that is still processing the last response is not notified. Under load, the response also waits for the
+/// producers' remaining requests: see [Linger] and [ReplicaFetchTimer]. A new high watermark, and records that no
+/// request waits for, are sent with the next response.
 ///
-/// Thread-safety: owned by the shard of the connection; partitions report from theirs.
-/// Source: KIP-227 (sessions), KIP-903 (broker epochs).
+/// Thread-safety: owned by the connection's shard; partitions report changes from their own shards. Source: KIP-227
+/// (sessions), KIP-903 (broker epochs).
 final class ReplicaSession {
     private static final long UNTOLD = -1;
     private final Node node;
@@ -65,7 +65,7 @@ final class ReplicaSession {
     /// The last answer, until the follower is back.
     private Linger.@Nullable Trip trip;
 
-    /// The request that is being answered.
+    /// The fetch request in progress.
     private static final class Fetch {
         final Call call;
         final boolean full;
@@ -120,7 +120,7 @@ final class ReplicaSession {
         return current == null && shard.nanoTime() - lastUsedNs > ns;
     }
 
-    /// One partition and where the follower stands in it.
+    /// A partition and the follower's position in it.
     private final class Followed implements ReplicaWatch {
         final FetchTarget.Key key;
         /// Null as long as this node has not heard of the topic.

@@ -14,8 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 
-/// The sessions of followers whose connections belong to one shard. There are a few for each other node of the
-/// cluster.
+/// The fetch sessions of the followers connected to one shard, a few for each other node.
 ///
 /// Thread-safety: none; owned by the shard.
 final class ReplicaSessions {
@@ -34,7 +33,7 @@ final class ReplicaSessions {
     private final RandomGenerator random;
     private final SequencedMap<Integer, Kept> sessions = new LinkedHashMap<>();
 
-    /// A session, and what the budget counts for it.
+    /// A cached session and its size as charged to the budget.
     private static final class Kept {
         final int id;
         final ReplicaSession session;

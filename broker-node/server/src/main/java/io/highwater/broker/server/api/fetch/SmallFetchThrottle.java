@@ -3,10 +3,10 @@ package io.highwater.broker.server.api.fetch;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.shard.Shard;
 
-/// Spaces out the answers to followers that are behind and ask for next to nothing. Each answer has one batch and costs
-/// as much as a full one, so such a follower could keep a shard busy.
+/// Rate-limits responses to lagging followers that request very few bytes. Each response holds one batch but costs as
+/// much as a full one, so such a follower could saturate a shard.
 ///
-/// Thread-safety: none; owned by the shard of the connections.
+/// Thread-safety: none; owned by the connections' shard.
 final class SmallFetchThrottle {
     private static final int GAP_MS = 5;
     private static final int MIN_BYTES = 1024;

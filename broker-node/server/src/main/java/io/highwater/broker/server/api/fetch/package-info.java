@@ -1,5 +1,5 @@
-/// Fetch, the API with a memory: sessions remember which partitions a client reads, so that a request and its response
-/// only carry what changed (KIP-227).
+/// The Fetch API. Fetch sessions store the partitions that a client reads, so that requests and responses carry only
+/// the changes (KIP-227).
 @NullMarked
 package io.highwater.broker.server.api.fetch;
 

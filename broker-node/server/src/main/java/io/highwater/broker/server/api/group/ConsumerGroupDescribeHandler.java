@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/// Consumer groups with their epochs, their members, and what these have and are to have.
+/// Handles ConsumerGroupDescribe: returns epochs, members, and their current and target assignments.
 public final class ConsumerGroupDescribeHandler
         implements Handler<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> {
     private static final Api<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> API =

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A member of a consumer group joins, stays or leaves, and hears which partitions it has (KIP-848).
+/// Handles ConsumerGroupHeartbeat: a member joins, stays or leaves, and receives its assignment (KIP-848).
 public final class ConsumerGroupHeartbeatHandler
         implements Handler<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerGroupHeartbeatHandler.class);
@@ -119,8 +119,9 @@ public final class ConsumerGroupHeartbeatHandler
         return effects;
     }
 
-    /// Only the Java client is known to bear the short interval of a member that waits. librdkafka takes the interval
-    /// as the time-out of its next heartbeat, and would never hear an answer over a slow line.
+    /// Restores the normal heartbeat interval for all but the Java client. librdkafka uses the interval as the
+    /// timeout of its next heartbeat, so the short interval of a waiting member would always time out on a slow
+    /// network.
     private ConsumerGroupHeartbeatResponse paced(Call call, String groupId, ConsumerGroupHeartbeatResponse response) {
         return response.heartbeatIntervalMs() == 0
                         || call.connection().isJavaClient().get()

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Forgets groups without members, offsets and all.
+/// Handles DeleteGroups: deletes empty groups and their offsets.
 public final class DeleteGroupsHandler implements Handler<DeleteGroupsRequest, DeleteGroupsResponse> {
     private static final Api<DeleteGroupsRequest, DeleteGroupsResponse> API =
             Api.of(ApiKey.DELETE_GROUPS, 0, 3, DeleteGroupsRequest::read);

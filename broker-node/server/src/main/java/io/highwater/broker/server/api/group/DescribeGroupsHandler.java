@@ -17,7 +17,7 @@ import io.highwater.broker.server.runtime.shard.ScatterGather;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Groups with their members and what these are assigned.
+/// Handles DescribeGroups: returns groups with their members and assignments.
 public final class DescribeGroupsHandler implements Handler<DescribeGroupsRequest, DescribeGroupsResponse> {
     private static final Api<DescribeGroupsRequest, DescribeGroupsResponse> API =
             Api.of(ApiKey.DESCRIBE_GROUPS, 0, 6, DescribeGroupsRequest::read);

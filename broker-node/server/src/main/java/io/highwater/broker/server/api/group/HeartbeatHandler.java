@@ -9,7 +9,7 @@ import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.concurrent.CompletionStage;
 
-/// A member says that it lives, and hears whether the group rebalances.
+/// Handles Heartbeat: renews the session of a classic group's member, and reports whether the group is rebalancing.
 public final class HeartbeatHandler implements Handler<HeartbeatRequest, HeartbeatResponse> {
     private static final Api<HeartbeatRequest, HeartbeatResponse> API =
             Api.of(ApiKey.HEARTBEAT, 0, 4, HeartbeatRequest::read);

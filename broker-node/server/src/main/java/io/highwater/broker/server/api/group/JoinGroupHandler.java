@@ -9,7 +9,7 @@ import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.concurrent.CompletionStage;
 
-/// A member joins its group, or joins again because the group rebalances.
+/// Handles JoinGroup: a member joins a classic group, or rejoins it during a rebalance.
 public final class JoinGroupHandler implements Handler<JoinGroupRequest, JoinGroupResponse> {
     private static final Api<JoinGroupRequest, JoinGroupResponse> API =
             Api.of(ApiKey.JOIN_GROUP, 0, 9, JoinGroupRequest::read);

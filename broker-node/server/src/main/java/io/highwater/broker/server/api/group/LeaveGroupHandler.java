@@ -9,7 +9,7 @@ import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.concurrent.CompletionStage;
 
-/// Members leave their group, or are made to by an administrator.
+/// Handles LeaveGroup: members leave a group, or an administrator removes them.
 public final class LeaveGroupHandler implements Handler<LeaveGroupRequest, LeaveGroupResponse> {
     private static final Api<LeaveGroupRequest, LeaveGroupResponse> API =
             Api.of(ApiKey.LEAVE_GROUP, 0, 5, LeaveGroupRequest::read);

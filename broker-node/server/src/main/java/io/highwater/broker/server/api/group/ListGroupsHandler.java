@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// The groups of all coordinators of this node. While one of them is still loading, the answer says so: a list with
-/// gaps would look like groups that went away.
+/// Handles ListGroups for all coordinators of this node. Reports an error while one of them is loading, because the
+/// groups missing from a partial list would appear to be deleted.
 public final class ListGroupsHandler implements Handler<ListGroupsRequest, ListGroupsResponse> {
     private static final Api<ListGroupsRequest, ListGroupsResponse> API =
             Api.of(ApiKey.LIST_GROUPS, 0, 5, ListGroupsRequest::read);
@@ -27,7 +27,7 @@ public final class ListGroupsHandler implements Handler<ListGroupsRequest, ListG
         this.groups = groups;
     }
 
-    /// What one coordinator said.
+    /// The result from one coordinator.
     private record Part(ErrorCode error, List<ListGroupsResponse.ListedGroup> groups) {}
 
     @Override

@@ -23,12 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// A group remembers how far it has read. Partitions that do not exist are refused here; the rest is the coordinator's.
+/// Handles OffsetCommit. Rejects unknown partitions, and passes the others to the group coordinator.
 public final class OffsetCommitHandler implements Handler<OffsetCommitRequest, OffsetCommitResponse> {
     private static final Api<OffsetCommitRequest, OffsetCommitResponse> API =
             Api.of(ApiKey.OFFSET_COMMIT, 2, 10, OffsetCommitRequest::read);
 
-    /// From this version on topics are named by their ids.
+    /// The first version that identifies topics by id.
     private static final short FIRST_BY_TOPIC_ID = 10;
 
     private final GroupCoordinatorService groups;
@@ -161,7 +161,7 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequest, O
         return response.topics(topics);
     }
 
-    /// A topic as the answer names it.
+    /// A topic's name and id for the response.
     private record Topic(String name, Uuid id) {}
 
     private static OffsetCommitResponse.OffsetCommitResponsePartition answer(

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Forgets how far a group has read of some partitions.
+/// Handles OffsetDelete: deletes a group's committed offsets for the given partitions.
 public final class OffsetDeleteHandler implements Handler<OffsetDeleteRequest, OffsetDeleteResponse> {
     private static final Api<OffsetDeleteRequest, OffsetDeleteResponse> API =
             Api.of(ApiKey.OFFSET_DELETE, 0, 0, OffsetDeleteRequest::read);

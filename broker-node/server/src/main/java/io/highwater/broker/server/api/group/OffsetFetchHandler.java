@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// How far groups have read. Up to version 7 a request is about one group and has an older shape, which is translated
-/// on the way in and out.
+/// Handles OffsetFetch: returns committed offsets. The single-group format of versions up to 7 is converted to and from
+/// the multi-group format.
 public final class OffsetFetchHandler implements Handler<OffsetFetchRequest, OffsetFetchResponse> {
     private static final Api<OffsetFetchRequest, OffsetFetchResponse> API =
             Api.of(ApiKey.OFFSET_FETCH, 1, 10, OffsetFetchRequest::read);

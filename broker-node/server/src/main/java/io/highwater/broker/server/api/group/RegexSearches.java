@@ -21,9 +21,9 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds the topics of consumers' regular expressions, among those that the consumer may describe. That happens in the
-/// background, and for each user one at a time, so that one user's expressions delay no other's. A search that
-/// finds its user's queue full is asked for again by the member's next heartbeat.
+/// Resolves consumers' regular expressions against the topics that they may describe. Searches run in the background,
+/// one at a time per user, so that one user cannot delay the others. If a user's queue is full, the search is dropped,
+/// and the member's next heartbeat requests it again.
 ///
 /// Thread-safety: any thread.
 final class RegexSearches {
@@ -33,7 +33,7 @@ final class RegexSearches {
     private final GroupCoordinatorService groups;
     private final Background background;
 
-    /// By user; the first of each queue is under way.
+    /// The queued searches by user; the head of each queue is running.
     private final Map<String, SequencedMap<Key, Runnable>> queues = new HashMap<>();
 
     /// Searches that were given up, until a member of the group has been told.

@@ -9,7 +9,7 @@ import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.group.GroupCoordinatorService;
 import java.util.concurrent.CompletionStage;
 
-/// A member brings the assignment (the leader) or asks for its own part of it.
+/// Handles SyncGroup: the group leader submits the assignment, and each member receives its part.
 public final class SyncGroupHandler implements Handler<SyncGroupRequest, SyncGroupResponse> {
     private static final Api<SyncGroupRequest, SyncGroupResponse> API =
             Api.of(ApiKey.SYNC_GROUP, 0, 5, SyncGroupRequest::read);

@@ -9,9 +9,9 @@ import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchRespo
 import io.highwater.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponseTopics;
 import java.util.ArrayList;
 
-/// Stands between clients that name topics by their ids and coordinators that know them by name.
+/// Translates between the topic ids in requests and the topic names that coordinators use.
 ///
-/// @param image one image for both ways, so that a topic keeps its id in between
+/// @param image the image for both directions, so that request and response use the same topic ids
 record TopicIds(MetadataImage image) {
     private static final long NO_OFFSET = -1;
 

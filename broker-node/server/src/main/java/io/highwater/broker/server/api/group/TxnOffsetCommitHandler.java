@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// Commits offsets as part of a transaction (KIP-447). It is an OffsetCommit in other words, and is translated to one.
+/// Handles TxnOffsetCommit (KIP-447) by converting it to an OffsetCommit within the transaction.
 public final class TxnOffsetCommitHandler implements Handler<TxnOffsetCommitRequest, TxnOffsetCommitResponse> {
     private static final Api<TxnOffsetCommitRequest, TxnOffsetCommitResponse> API =
             Api.of(ApiKey.TXN_OFFSET_COMMIT, 0, 6, TxnOffsetCommitRequest::read);
@@ -84,7 +84,7 @@ public final class TxnOffsetCommitHandler implements Handler<TxnOffsetCommitRequ
                 .thenApply(TxnOffsetCommitHandler::translate);
     }
 
-    /// All tenants share the offsets topic, whose partitions trust any producer id with an open transaction.
+    /// Verifies a tenant's producer id: the shared offsets topic accepts any producer id with an open transaction.
     private CompletionStage<ErrorCode> checkProducerId(
             Call call, TxnOffsetCommitRequest request, ProducerIdAndEpoch producer) {
         return call.rights().tenant().isEmpty()

@@ -1,4 +1,4 @@
-/// The APIs of consumer groups: each finds the coordinator of its group and hands the request over.
+/// Handlers of the consumer group APIs, which pass each request to the group's coordinator.
 @NullMarked
 package io.highwater.broker.server.api.group;
 

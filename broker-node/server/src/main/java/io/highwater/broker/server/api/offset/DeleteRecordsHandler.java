@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Takes the oldest records of partitions from readers. Only a leader does so. Before it answers, its in-sync followers
-/// have deleted the records too, and the new start is on its own disk: the records come back neither with another
-/// leader nor after a crash of this machine.
+/// Handles DeleteRecords on the leader: advances the log start offset. Responds once the in-sync followers have
+/// advanced theirs and the new offset is on the leader's disk, so that neither a leader change nor a crash brings the
+/// records back.
 public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequest, DeleteRecordsResponse> {
     private static final Api<DeleteRecordsRequest, DeleteRecordsResponse> API =
             Api.of(ApiKey.DELETE_RECORDS, 0, 2, DeleteRecordsRequest::read);

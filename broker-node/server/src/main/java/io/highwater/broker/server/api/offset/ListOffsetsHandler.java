@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongToIntFunction;
 
-/// Where a partition begins, where it ends, and where a time lies in it.
+/// Handles ListOffsets: returns a partition's start offset, its end offset, or the offset for a timestamp.
 public final class ListOffsetsHandler implements Handler<ListOffsetsRequest, ListOffsetsResponse> {
     private static final Api<ListOffsetsRequest, ListOffsetsResponse> API =
             Api.of(ApiKey.LIST_OFFSETS, 1, 11, ListOffsetsRequest::read);
@@ -36,7 +36,7 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequest, Lis
     private static final short FIRST_WITH_NOT_AVAILABLE = 5;
     private static final int NO_EPOCH = -1;
 
-    /// Timestamps that mean a place, and the version that each came with.
+    /// The special timestamps of ListOffsets, each with the version that introduced it.
     private enum Place {
         LATEST(-1, 1),
         EARLIEST(-2, 1),
@@ -157,7 +157,7 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequest, Lis
                         : Optional.of(new OffsetAndTimestamp(offset, UNKNOWN, epoch.applyAsInt(offset)))));
     }
 
-    /// What consumers cannot read yet is not there for them.
+    /// Hides a result at or beyond `end`, which consumers cannot read yet.
     private static CompletionStage<Lookup> visible(CompletionStage<Lookup> search, long end) {
         return search.thenApply(lookup ->
                 new Lookup(lookup.error(), lookup.found().filter(record -> record.offset() < end)));

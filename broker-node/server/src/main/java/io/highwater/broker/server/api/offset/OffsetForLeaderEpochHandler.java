@@ -21,7 +21,7 @@ import io.highwater.broker.server.runtime.Node;
 import io.highwater.broker.server.runtime.partition.Partition;
 import java.util.concurrent.CompletionStage;
 
-/// Where a leader epoch ended, by which a client finds out whether what it read is still there (KIP-320).
+/// Handles OffsetForLeaderEpoch: returns an epoch's end offset, with which clients detect truncation (KIP-320).
 public final class OffsetForLeaderEpochHandler
         implements Handler<OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse> {
     private static final Api<OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse> API =

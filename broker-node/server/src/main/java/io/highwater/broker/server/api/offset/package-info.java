@@ -1,4 +1,4 @@
-/// The APIs about positions in a log: by time, by epoch, and the position before which records are deleted.
+/// Handlers of the offset APIs: ListOffsets, OffsetForLeaderEpoch and DeleteRecords.
 @NullMarked
 package io.highwater.broker.server.api.offset;
 

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Sets and removes quotas; answered when they are in force.
+/// Handles AlterClientQuotas: sets and removes quotas, and responds once they are in effect.
 public final class AlterClientQuotasHandler implements Handler<AlterClientQuotasRequest, AlterClientQuotasResponse> {
     private static final Api<AlterClientQuotasRequest, AlterClientQuotasResponse> API =
             Api.of(ApiKey.ALTER_CLIENT_QUOTAS, 0, 1, AlterClientQuotasRequest::read);

@@ -12,7 +12,7 @@ import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Tells which quotas are set.
+/// Handles DescribeClientQuotas: returns the configured quotas.
 public final class DescribeClientQuotasHandler
         implements Handler<DescribeClientQuotasRequest, DescribeClientQuotasResponse> {
     private static final Api<DescribeClientQuotasRequest, DescribeClientQuotasResponse> API =

@@ -1,4 +1,4 @@
-/// The requests about quotas of clients.
+/// Handlers of the client quota APIs.
 @NullMarked
 package io.highwater.broker.server.api.quota;
 

@@ -39,7 +39,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Refuses whole requests whose responses have an error for each entry.
+/// Builds authorization failures for requests whose responses need an error in each entry.
 record AuthorizationErrors(short code, String message) {
     CreateAclsResponse of(CreateAclsRequest request) {
         return new CreateAclsResponse()

@@ -9,8 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Authorizes each request before its handler gets it, on a secured node. It gets only requests that pass
-/// [RequestAuthorization].
+/// Wraps a handler on a secured node, and passes it only the requests that [RequestAuthorization] allows.
 public record AuthorizingHandler<Q extends Message, R extends Message>(Handler<Q, R> handler) implements Handler<Q, R> {
     @Override
     public Api<Q, R> api() {

@@ -127,8 +127,8 @@ import io.highwater.broker.server.api.Call;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The table of rights that a request needs as a whole. A request that is not listed is never answered, so a new API
-/// cannot be open by oversight.
+/// The permissions that each API requires at request level. An unlisted request is never served, so a new API cannot be
+/// left unprotected by mistake.
 record RequestAuthorization(Call call) {
     /// The response to a request that the client may not make; null when its handler takes over.
     @Nullable

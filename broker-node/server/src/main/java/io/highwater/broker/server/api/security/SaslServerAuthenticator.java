@@ -34,15 +34,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stands between one connection and the handlers: it lets requests pass only while a login is valid.
+/// Runs SASL authentication on one connection, and passes requests to the handlers only while the login is valid.
 ///
 /// ```
-/// new ──SaslHandshake──▶ logging in ──SaslAuthenticate…──▶ logged in ──its time is up──▶ closed
+/// new ──SaslHandshake──▶ logging in ──SaslAuthenticate…──▶ logged in ──session expires──▶ closed
 ///                            ▲                                 │
 ///                            └──────────SaslHandshake──────────┘
 /// ```
 ///
-/// Thread-safety: none; owned by the shard of the connection. Source: KIP-43, KIP-152, KIP-368.
+/// Thread-safety: none; owned by the connection's shard. Source: KIP-43, KIP-152, KIP-368.
 public final class SaslServerAuthenticator implements Dispatcher.Releasing {
     static final Api<SaslHandshakeRequest, SaslHandshakeResponse> HANDSHAKE =
             Api.of(ApiKey.SASL_HANDSHAKE, 0, 1, SaslHandshakeRequest::read);
@@ -67,7 +67,7 @@ public final class SaslServerAuthenticator implements Dispatcher.Releasing {
     private Mechanism.@Nullable Verifier verifier;
 
     private String mechanism = "";
-    /// After version 0 of the handshake, messages come without headers.
+    /// Whether SASL messages arrive without request headers, as they do after SaslHandshake version 0.
     private boolean isBare;
     private boolean knowsVersions;
     private long endsAtMs = Long.MAX_VALUE;

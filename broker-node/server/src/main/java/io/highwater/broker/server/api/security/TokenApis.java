@@ -41,7 +41,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The APIs for delegation tokens. Work that takes an HMAC for each token runs beside the shards.
+/// Handlers of the delegation token APIs. Work that computes an HMAC for each token runs in the background.
 public record TokenApis(
         QuorumController host,
         MetadataCache metadata,

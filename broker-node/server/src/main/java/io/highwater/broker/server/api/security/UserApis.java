@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// The APIs for ACLs and SCRAM credentials, and the answers to SASL requests outside of a login.
+/// Handlers of the ACL and SCRAM credential APIs, and of SASL requests outside an authentication exchange.
 public record UserApis(QuorumController host, MetadataCache metadata, RandomGenerator random) {
     private static final Api<DescribeAclsRequest, DescribeAclsResponse> DESCRIBE_ACLS =
             Api.of(ApiKey.DESCRIBE_ACLS, 1, 3, DescribeAclsRequest::read);

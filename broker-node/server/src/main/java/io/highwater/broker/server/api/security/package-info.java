@@ -1,4 +1,4 @@
-/// Logins, the rights that each API takes, and the APIs that manage users and ACLs.
+/// SASL authentication, request authorization, and the APIs that manage users and ACLs.
 @NullMarked
 package io.highwater.broker.server.api.security;
 

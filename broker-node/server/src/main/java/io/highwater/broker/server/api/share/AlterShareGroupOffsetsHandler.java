@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// Sets where a share group without members begins.
+/// Handles AlterShareGroupOffsets: sets the start offsets of an empty share group.
 record AlterShareGroupOffsetsHandler(GroupCoordinatorService groups, MetadataCache metadata)
         implements Handler<AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse> {
     private static final Api<AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse> API =

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Acquires the records for one share fetch. What is locked cannot be put back, so the partitions are asked one after
-/// the other until the demand is met. If none has anything, it waits.
+/// Acquires the records for one ShareFetch, and waits if there are none. An acquisition cannot be undone, so the
+/// partitions are queried one at a time until the request has enough.
 ///
 /// Thread-safety: none; owned by the shard of its session.
 final class DelayedShareFetch {
@@ -133,7 +133,7 @@ final class DelayedShareFetch {
         }
     }
 
-    /// Those that were served come last in the next fetch.
+    /// Ends the fetch, and moves the partitions that returned records to the end of the session's queue.
     private void finish() {
         if (timer != null) {
             timer.cancel();

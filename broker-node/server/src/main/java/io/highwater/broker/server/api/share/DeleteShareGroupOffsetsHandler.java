@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// Makes a share group without members forget topics.
+/// Handles DeleteShareGroupOffsets: deletes the state of an empty share group for the given topics.
 record DeleteShareGroupOffsetsHandler(GroupCoordinatorService groups)
         implements Handler<DeleteShareGroupOffsetsRequest, DeleteShareGroupOffsetsResponse> {
     private static final Api<DeleteShareGroupOffsetsRequest, DeleteShareGroupOffsetsResponse> API =

@@ -34,12 +34,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// Where share groups begin in each partition, and their lag.
+/// Handles DescribeShareGroupOffsets: returns the start offset and lag of each share partition.
 record DescribeShareGroupOffsetsHandler(GroupCoordinatorService groups, MetadataCache metadata)
         implements Handler<DescribeShareGroupOffsetsRequest, DescribeShareGroupOffsetsResponse> {
     private static final Api<DescribeShareGroupOffsetsRequest, DescribeShareGroupOffsetsResponse> API =
             Api.of(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, DescribeShareGroupOffsetsRequest::read);
-    /// What one partition takes on the heap until the answer is written.
+    /// Estimated heap size of one partition's result until the response is written, in bytes.
     private static final long POSITION_BYTES = 300;
 
     @Override

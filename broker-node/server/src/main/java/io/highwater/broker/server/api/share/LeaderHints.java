@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Tells a client that has asked the wrong node which one leads now (KIP-951). For one answer.
+/// Collects the current leaders to include in one response to a client that contacted the wrong node (KIP-951).
 final class LeaderHints {
     private static final Hint UNKNOWN = new Hint(-1, -1);
-    /// As Apache Kafka leaves the fields where clients do not read them.
+    /// The values that Apache Kafka sends when clients do not read the leader fields.
     private static final Hint UNUSED = new Hint(0, 0);
 
     private final MetadataImage image;
@@ -50,7 +50,7 @@ final class LeaderHints {
         return address.map(_ -> new Hint(partition.leader(), partition.leaderEpoch()));
     }
 
-    /// Of the leaders in the hints so far.
+    /// Returns the addresses of the leaders in the hints so far.
     Stream<Address> addresses() {
         return named.values().stream();
     }

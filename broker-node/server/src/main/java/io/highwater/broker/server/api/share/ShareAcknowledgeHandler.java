@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// A share consumer accepts, releases, rejects or renews records without asking for more.
+/// Handles ShareAcknowledge: accepts, releases, rejects or renews records without fetching more.
 record ShareAcknowledgeHandler(Node node, ShareSessionCache sessions)
         implements Handler<ShareAcknowledgeRequest, ShareAcknowledgeResponse> {
     private static final Api<ShareAcknowledgeRequest, ShareAcknowledgeResponse> API =

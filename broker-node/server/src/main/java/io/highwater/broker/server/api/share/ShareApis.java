@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// All handlers of share groups, and their way to a group's coordinator.
+/// Creates the share group handlers, and routes their requests to the group coordinator.
 public final class ShareApis {
     private ShareApis() {}
 
@@ -34,13 +34,14 @@ public final class ShareApis {
         return all;
     }
 
-    /// For the `errorMessage` of an answer.
+    /// Returns the `errorMessage` for a response; null for `NONE`.
     static @Nullable String message(ErrorCode error) {
         return error == ErrorCode.NONE ? null : error.message();
     }
 
-    /// As [GroupCoordinatorService#read], if the cluster has share groups. Only a coordinator says that it has not:
-    /// a node that is starting knows no features yet, and clients give up at that answer.
+    /// Calls [GroupCoordinatorService#read], or rejects the request if share groups are disabled. Only a
+    /// coordinator rejects it, because a starting node has no feature levels yet, and clients treat the error as
+    /// fatal.
     static <T> CompletionStage<T> read(
             GroupCoordinatorService groups,
             String groupId,
@@ -54,7 +55,7 @@ public final class ShareApis {
                 refusal);
     }
 
-    /// The same for [GroupCoordinatorService#ask].
+    /// Calls [GroupCoordinatorService#ask], or rejects the request if share groups are disabled.
     static <R extends Message> CompletionStage<R> ask(
             GroupCoordinatorService groups,
             Call call,

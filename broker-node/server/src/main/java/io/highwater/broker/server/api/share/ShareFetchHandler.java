@@ -25,8 +25,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A share consumer acknowledges records and acquires more. Whole batches go from the file to the socket, with a list
-/// of the offsets in them that are its own.
+/// Handles ShareFetch: acknowledges records and acquires more. Whole batches go from the file to the socket, with a
+/// list of the offsets in them that the consumer has acquired.
 record ShareFetchHandler(Node node, ShareSessionCache sessions)
         implements Handler<ShareFetchRequest, ShareFetchResponse> {
     private static final Api<ShareFetchRequest, ShareFetchResponse> API =
@@ -98,7 +98,7 @@ record ShareFetchHandler(Node node, ShareSessionCache sessions)
                 .thenCompose(response -> throttled(call, response));
     }
 
-    /// With the partitions that the request has named, and those with records or an error.
+    /// Builds the response from the partitions in the request and those with records or an error.
     private ShareFetchResponse respond(
             Call call,
             ShareSession session,
@@ -152,7 +152,7 @@ record ShareFetchHandler(Node node, ShareSessionCache sessions)
         return node.quotas().acquired(call.client(), bytes).thenApply(response::throttleTimeMs);
     }
 
-    /// Not at once, because the client asks again without a pause.
+    /// Responds with `SHARE_SESSION_LIMIT_REACHED` after a delay, because the client retries without back-off.
     private static CompletionStage<ShareFetchResponse> noRoom(Call call, ShareFetchRequest request) {
         var response = new CompletableFuture<ShareFetchResponse>();
         call.shard()

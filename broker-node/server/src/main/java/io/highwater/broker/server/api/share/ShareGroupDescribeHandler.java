@@ -18,7 +18,7 @@ import io.highwater.broker.server.runtime.shard.ScatterGather;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Share groups with their epochs, their members and the partitions of these.
+/// Handles ShareGroupDescribe: returns epochs, members and assignments.
 record ShareGroupDescribeHandler(GroupCoordinatorService groups)
         implements Handler<ShareGroupDescribeRequest, ShareGroupDescribeResponse> {
     private static final Api<ShareGroupDescribeRequest, ShareGroupDescribeResponse> API =

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// A member of a share group joins, stays or leaves, and hears which partitions it reads.
+/// Handles ShareGroupHeartbeat: a member joins, stays or leaves, and receives its assignment.
 record ShareGroupHeartbeatHandler(GroupCoordinatorService groups)
         implements Handler<ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse> {
     private static final Api<ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse> API =
@@ -61,7 +61,7 @@ record ShareGroupHeartbeatHandler(GroupCoordinatorService groups)
                 : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     }
 
-    /// As in consumer groups, only the Java client gets the short interval of a member that waits.
+    /// Restores the normal heartbeat interval for all but the Java client, as in consumer groups.
     private ShareGroupHeartbeatResponse paced(Call call, String groupId, ShareGroupHeartbeatResponse response) {
         return response.heartbeatIntervalMs() == 0
                         || call.connection().isJavaClient().get()

@@ -32,8 +32,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The partitions that one member reads on this node, and which of them may have something for it. Tasks reach a
-/// partition's shard in the order in which they are sent from here: acknowledgements, acquisitions, the end.
+/// A share session: one member's partitions on this node, and which of them may have records. A partition's shard runs
+/// the session's tasks in the order sent: acknowledgements, acquisitions, close.
 ///
 /// Thread-safety: none; owned by [#shard].
 final class ShareSession {
@@ -48,7 +48,8 @@ final class ShareSession {
     private final String user;
     private final Consumer<ShareSession> onClose;
     private final Map<SharePartitionKey, Link> links = new LinkedHashMap<>();
-    /// In the order of their turns. The others are being asked, or wake the session.
+    /// The partitions to query next, in order. The others are being queried, or wake the session when they have
+    /// records.
     private final SequencedSet<Link> due = new LinkedHashSet<>();
 
     private @Nullable DelayedShareFetch fetch;

@@ -21,16 +21,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The share sessions of this node: one for each member that fetches here. A session ends with its connection.
+/// The share sessions of this node, one for each member that fetches here. A session ends with its connection.
 ///
-/// Thread-safety: any shard. A session is touched on the shard of the connection that has opened it.
+/// Thread-safety: any shard. Each session is accessed only on the shard of the connection that opened it.
 final class ShareSessionCache {
     /// The epoch that opens a session.
     static final int OPEN = 0;
     /// The epoch that closes it.
     static final int CLOSE = -1;
 
-    /// That of a UUID.
+    /// The length of a UUID string.
     private static final int MAX_MEMBER_ID_LENGTH = 36;
 
     private final Node node;
@@ -39,7 +39,7 @@ final class ShareSessionCache {
     /// Each set is touched on its connection's shard only.
     private final Map<Long, Set<ShareSession>> byConnection = new ConcurrentHashMap<>();
 
-    /// Names a session. An id that the request leaves out is empty.
+    /// Identifies a session. An id that the request omits is the empty string.
     record Key(String groupId, String memberId) {
         static Key of(@Nullable String groupId, @Nullable String memberId) {
             return new Key(Objects.requireNonNullElse(groupId, ""), Objects.requireNonNullElse(memberId, ""));

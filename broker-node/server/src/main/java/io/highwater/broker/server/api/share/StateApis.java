@@ -38,7 +38,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// What other nodes ask the share coordinators of this one. All of it needs the right to act as a node.
+/// Handlers of the share state APIs, which other nodes send to this node's share coordinators. All require the cluster
+/// action permission.
 record StateApis(ShareStatePersister states) {
     private record Answering<Q extends Message, R extends Message>(
             Api<Q, R> api, BiFunction<Call, Q, CompletionStage<R>> answer) implements Handler<Q, R> {
@@ -200,12 +201,12 @@ record StateApis(ShareStatePersister states) {
                 .deliveryCompleteCount(state.finishedCount());
     }
 
-    /// Puts the outcome for one partition into the response.
+    /// Writes the result for one partition into the response.
     private interface Outcome {
         void write(short errorCode, @Nullable String errorMessage, ShareState state);
     }
 
-    /// Those of one request.
+    /// The per-partition operations of one request.
     private final class Questions {
         private static final StateResult DENIED = new StateResult(
                 ErrorCode.CLUSTER_AUTHORIZATION_FAILED, new ShareState(0, 0, 0, ShareState.UNKNOWN, List.of()));

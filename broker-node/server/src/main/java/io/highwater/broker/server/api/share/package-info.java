@@ -1,4 +1,4 @@
-/// The requests of share groups (KIP-932): of their members, of tools, and between nodes.
+/// Handlers of the share group APIs (KIP-932), for members, admin tools and other nodes.
 @NullMarked
 package io.highwater.broker.server.api.share;
 

@@ -7,17 +7,17 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.function.UnaryOperator;
 
-/// Renames the topics within the bytes that members of a classic group exchange. The coordinator reads them to keep
-/// the offsets of subscribed topics, and to convert a group to the consumer protocol.
+/// Renames the topics in the serialized subscriptions and assignments of a classic group. The coordinator parses them
+/// to retain the offsets of subscribed topics, and to convert a group to the consumer protocol.
 ///
 /// ```
 /// subscription: version │ topics │ user data │ from version 1: topics with partitions │ the rest
 /// assignment:   version │ topics with partitions │ the rest
 /// ```
 ///
-/// Before version 5, SyncGroup does not say whether its members are consumers. So any bytes are renamed as far as they
-/// have this form, and the rest is copied. Renaming them back restores them exactly, which the generated codecs would
-/// not do.
+/// Before version 5, SyncGroup does not specify the protocol type. Any payload is therefore rewritten as far as it has
+/// this format, and the rest is copied. The reverse renaming restores the exact bytes, which the generated codecs would
+/// not.
 final class ConsumerProtocolRewriter {
     /// How often a result is in memory while it is made.
     static final int COPIES = 3;

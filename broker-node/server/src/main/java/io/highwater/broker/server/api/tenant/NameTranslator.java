@@ -22,10 +22,11 @@ import io.highwater.broker.protocol.wire.Namespace;
 import io.highwater.broker.server.api.Entries;
 import java.util.function.LongConsumer;
 
-/// Translates the names that Apache Kafka's specifications do not mark as names, because their type depends on
-/// another field or they lie within bytes. The generated codecs translate all others. Messages are changed in place.
+/// Translates the tenant names that Apache Kafka's message specifications do not mark, because their type depends on
+/// another field or they are inside a byte array. The generated codecs translate all others. Modifies messages in
+/// place.
 ///
-/// @param memory hears of bytes before they are taken
+/// @param memory is called with the number of bytes before they are allocated
 record NameTranslator(Tenant tenant, LongConsumer memory) {
     void qualify(Message message) {
         switch (message) {
@@ -98,7 +99,7 @@ record NameTranslator(Tenant tenant, LongConsumer memory) {
         }
     }
 
-    /// What was not qualified on its way in, such as a broker's id, goes back as it came.
+    /// Removes the namespace prefix. A name that was never qualified, such as a broker id, is returned unchanged.
     private String unqualify(String name) {
         return namespace().contains(name) ? namespace().unqualify(name) : name;
     }

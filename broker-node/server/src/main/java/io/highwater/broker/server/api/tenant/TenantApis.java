@@ -2,14 +2,13 @@ package io.highwater.broker.server.api.tenant;
 
 import io.highwater.broker.protocol.ApiKey;
 
-/// The table of what each API does for a tenant. One that is not listed is refused, so a new API cannot leak by
-/// oversight.
+/// The access rule of each API for tenants. An unlisted API is rejected, so a new API cannot leak data by mistake.
 public final class TenantApis {
-    /// What an API does for a tenant.
+    /// How an API treats a tenant's requests.
     public enum Rule {
-        /// It works within the tenant's namespace, or names nothing.
+        /// The API works within the tenant's namespace, or involves no names.
         SERVED,
-        /// It is about the cluster. Its handler answers as to any user without rights.
+        /// The API concerns the cluster. Its handler treats the tenant as an unauthorized user.
         DENIED,
         /// The connection is closed.
         NONE

@@ -9,7 +9,7 @@ import io.highwater.broker.server.api.RefusedRequestException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/// Applies [TenantApis] and the [NameTranslator] to the requests of tenants. Those of other clients pass unchanged.
+/// Applies [TenantApis] and the [NameTranslator] to tenants' requests. Other requests pass unchanged.
 public record TenantHandler<Q extends Message, R extends Message>(Handler<Q, R> handler) implements Handler<Q, R> {
     @Override
     public Api<Q, R> api() {

@@ -1,4 +1,4 @@
-/// Which APIs tenants may call, and the names in them that the generated codecs cannot translate.
+/// The APIs that tenants may call, and the translation of names that the generated codecs cannot handle.
 @NullMarked
 package io.highwater.broker.server.api.tenant;
 

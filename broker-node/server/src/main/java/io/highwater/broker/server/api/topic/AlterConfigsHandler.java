@@ -11,7 +11,7 @@ import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.controller.QuorumController;
 import java.util.concurrent.CompletionStage;
 
-/// Replaces all settings of topics and brokers, the way older clients do it.
+/// Handles AlterConfigs, with which older clients replace the whole configuration of a topic or broker.
 public final class AlterConfigsHandler implements Handler<AlterConfigsRequest, AlterConfigsResponse> {
     private static final Api<AlterConfigsRequest, AlterConfigsResponse> API =
             Api.of(ApiKey.ALTER_CONFIGS, 0, 2, AlterConfigsRequest::read);

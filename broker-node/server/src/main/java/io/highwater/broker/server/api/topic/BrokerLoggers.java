@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/// How much the loggers of this node say, as a resource of type BROKER_LOGGER. It counts until the node ends and is no
-/// matter of the cluster. Source: KIP-412.
+/// Exposes this node's log levels as a BROKER_LOGGER config resource. Changes are local to the node and last until it
+/// stops. Source: KIP-412.
 public final class BrokerLoggers {
     private static final byte SET = 0;
     private static final byte DELETE = 1;
@@ -68,7 +68,7 @@ public final class BrokerLoggers {
 
     // ---- alter
 
-    /// All changes to a node's loggers are made, or none.
+    /// Applies either all log level changes of a resource or none.
     IncrementalAlterConfigsResponse alter(IncrementalAlterConfigsRequest request) {
         var response = new IncrementalAlterConfigsResponse();
         for (AlterConfigsResource wanted : request.resources()) {

@@ -17,13 +17,12 @@ import io.highwater.broker.server.runtime.controller.QuorumController;
 import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import java.util.concurrent.CompletionStage;
 
-/// Gives topics more partitions; answered when they can be used.
+/// Handles CreatePartitions, and responds once the new partitions are usable.
 public final class CreatePartitionsHandler implements Handler<CreatePartitionsRequest, CreatePartitionsResponse> {
     private static final Api<CreatePartitionsRequest, CreatePartitionsResponse> API =
             Api.of(ApiKey.CREATE_PARTITIONS, 0, 3, CreatePartitionsRequest::read);
 
-    /// From this version on clients know what it means to be refused for a quota; older ones are only told to
-    /// wait.
+    /// The first version that can be rejected for exceeding a quota; older clients are only throttled.
     private static final short FIRST_STRICT_VERSION = 3;
 
     private final QuorumController host;

@@ -19,13 +19,12 @@ import io.highwater.broker.server.runtime.quota.ClientQuotaManager;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Makes topics; answered when they can be used.
+/// Handles CreateTopics, and responds once the topics are usable.
 public final class CreateTopicsHandler implements Handler<CreateTopicsRequest, CreateTopicsResponse> {
     private static final Api<CreateTopicsRequest, CreateTopicsResponse> API =
             Api.of(ApiKey.CREATE_TOPICS, 2, 7, CreateTopicsRequest::read);
 
-    /// From this version on clients know what it means to be refused for a quota; older ones are only told to
-    /// wait.
+    /// The first version that can be rejected for exceeding a quota; older clients are only throttled.
     private static final short FIRST_STRICT_VERSION = 6;
 
     private final QuorumController host;

@@ -27,13 +27,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Deletes topics; answered when they cannot be used any more.
+/// Handles DeleteTopics, and responds once the topics are no longer usable.
 public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequest, DeleteTopicsResponse> {
     private static final Api<DeleteTopicsRequest, DeleteTopicsResponse> API =
             Api.of(ApiKey.DELETE_TOPICS, 1, 6, DeleteTopicsRequest::read);
 
-    /// From this version on clients know what it means to be refused for a quota; older ones are only told to
-    /// wait.
+    /// The first version that can be rejected for exceeding a quota; older clients are only throttled.
     private static final short FIRST_STRICT_VERSION = 5;
 
     private final QuorumController host;

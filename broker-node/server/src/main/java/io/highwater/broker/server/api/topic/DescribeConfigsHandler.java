@@ -17,7 +17,7 @@ import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Every setting of topics and brokers, with where its value comes from, and how much the loggers of this node say.
+/// Handles DescribeConfigs: returns topic and broker settings with their sources, and this node's log levels.
 public final class DescribeConfigsHandler implements Handler<DescribeConfigsRequest, DescribeConfigsResponse> {
     private static final Api<DescribeConfigsRequest, DescribeConfigsResponse> API =
             Api.of(ApiKey.DESCRIBE_CONFIGS, 1, 4, DescribeConfigsRequest::read);

@@ -16,8 +16,8 @@ import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Topics page by page (KIP-966). An impossible cursor is answered with an error for every topic that was named, the
-/// only place that the response has for it.
+/// Handles DescribeTopicPartitions, which is paginated (KIP-966). An invalid cursor is reported as an error on every
+/// requested topic, because the response has no top-level error.
 public final class DescribeTopicPartitionsHandler
         implements Handler<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse> {
     private static final Api<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse> API =

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Changes single settings of topics and brokers, and how much the loggers of this node say.
+/// Handles IncrementalAlterConfigs: changes individual topic and broker settings, and this node's log levels.
 public final class IncrementalAlterConfigsHandler
         implements Handler<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> {
     private static final Api<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse> API =

@@ -21,9 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// Checks new settings that name files of this node, which the controller cannot see: log directories and key stores.
+/// Validates new settings that refer to local files, which the controller cannot see: log directories and key stores.
 ///
-/// @param stores why the listeners could not work with these dynamic settings; blocking
+/// @param stores returns why the listeners could not use the given dynamic settings, if so; blocking
 public record LocalFiles(
         int nodeId,
         List<Path> logDirs,

@@ -32,8 +32,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Tells clients the topics, the leaders of their partitions and the addresses of the brokers. Asking for a topic that
-/// is not there makes it, where that is allowed; the answer waits for it, so that clients need not come back.
+/// Handles Metadata: returns topics, partition leaders and broker addresses. Creates missing topics if that is allowed,
+/// and waits for them, so that clients need not retry.
 public final class MetadataHandler implements Handler<MetadataRequest, MetadataResponse> {
     private static final Api<MetadataRequest, MetadataResponse> API =
             Api.of(ApiKey.METADATA, 0, 13, MetadataRequest::read);

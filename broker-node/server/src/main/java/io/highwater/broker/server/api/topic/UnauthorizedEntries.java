@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the entries that a client has no right to out of a request, so that the controller never sees them.
+/// Removes unauthorized entries from a request, so that the controller never sees them.
 final class UnauthorizedEntries {
     private UnauthorizedEntries() {}
 

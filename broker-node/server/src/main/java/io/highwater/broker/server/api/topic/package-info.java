@@ -1,4 +1,4 @@
-/// The APIs of topics: finding, making, changing and deleting them, and their settings.
+/// Handlers of the APIs that describe, create, alter and delete topics and their settings.
 @NullMarked
 package io.highwater.broker.server.api.topic;
 

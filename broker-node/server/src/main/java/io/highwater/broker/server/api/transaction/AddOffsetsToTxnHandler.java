@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Adds a group's partition of the offsets topic to a transaction. The producer may be the first to need that topic.
+/// Handles AddOffsetsToTxn: adds the group's offsets partition to a transaction, creating that topic if necessary.
 public final class AddOffsetsToTxnHandler implements Handler<AddOffsetsToTxnRequest, AddOffsetsToTxnResponse> {
     private static final Api<AddOffsetsToTxnRequest, AddOffsetsToTxnResponse> API =
             Api.of(ApiKey.ADD_OFFSETS_TO_TXN, 0, 4, AddOffsetsToTxnRequest::read);

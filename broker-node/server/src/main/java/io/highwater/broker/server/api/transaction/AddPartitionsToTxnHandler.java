@@ -28,8 +28,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Adds partitions to a transaction, all or none. Producers send it up to version 3, the leaders of partitions later
-/// versions; those may also ask only whether a partition was added.
+/// Handles AddPartitionsToTxn: adds all partitions or none. Producers send versions up to 3. Partition leaders send
+/// later versions, which can also just verify that a partition was added.
 public final class AddPartitionsToTxnHandler implements Handler<AddPartitionsToTxnRequest, AddPartitionsToTxnResponse> {
     private static final Api<AddPartitionsToTxnRequest, AddPartitionsToTxnResponse> API =
             Api.of(ApiKey.ADD_PARTITIONS_TO_TXN, 0, 5, AddPartitionsToTxnRequest::read);

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// The state of transactional ids that are coordinated here (KIP-664).
+/// Handles DescribeTransactions for the transactional ids that this node coordinates (KIP-664).
 public final class DescribeTransactionsHandler
         implements Handler<DescribeTransactionsRequest, DescribeTransactionsResponse> {
     private static final Api<DescribeTransactionsRequest, DescribeTransactionsResponse> API =

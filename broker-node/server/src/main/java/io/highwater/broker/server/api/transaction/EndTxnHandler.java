@@ -11,7 +11,7 @@ import io.highwater.broker.server.api.Handler;
 import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorService;
 import java.util.concurrent.CompletionStage;
 
-/// Commits or aborts a transaction. The answer comes when the decision is safe; the markers follow.
+/// Handles EndTxn: commits or aborts. Responds once the decision is durable; the markers are written afterwards.
 public final class EndTxnHandler implements Handler<EndTxnRequest, EndTxnResponse> {
     private static final Api<EndTxnRequest, EndTxnResponse> API = Api.of(ApiKey.END_TXN, 0, 5, EndTxnRequest::read);
     private static final short FIRST_WITH_FENCED = 2;

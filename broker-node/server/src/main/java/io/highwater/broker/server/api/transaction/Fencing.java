@@ -3,7 +3,7 @@ package io.highwater.broker.server.api.transaction;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.server.api.Call;
 
-/// Tells a producer that it is fenced, in the words of its version (KIP-588).
+/// Maps `PRODUCER_FENCED` to the error code that the request's version supports (KIP-588).
 final class Fencing {
     private Fencing() {}
 

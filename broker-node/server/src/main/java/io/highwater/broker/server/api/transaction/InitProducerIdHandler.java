@@ -19,7 +19,7 @@ import io.highwater.broker.server.runtime.transaction.TransactionCoordinatorServ
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Gives a producer its id and epoch. One without a transactional id simply gets a new id each time.
+/// Handles InitProducerId: assigns a producer id and epoch. A non-transactional producer always gets a new id.
 public final class InitProducerIdHandler implements Handler<InitProducerIdRequest, InitProducerIdResponse> {
     private static final Api<InitProducerIdRequest, InitProducerIdResponse> API =
             Api.of(ApiKey.INIT_PRODUCER_ID, 0, 5, InitProducerIdRequest::read);

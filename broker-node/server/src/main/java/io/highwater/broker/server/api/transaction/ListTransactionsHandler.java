@@ -22,13 +22,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The transactional ids of all coordinators of this node (KIP-664). While one of them cannot answer, the response says
-/// so: tools would take a transaction that is missing in the list for a hanging one.
+/// Handles ListTransactions for all coordinators of this node (KIP-664). Reports an error while one of them is
+/// unavailable, because tools would mistake a transaction missing from the list for a hanging one.
 public final class ListTransactionsHandler implements Handler<ListTransactionsRequest, ListTransactionsResponse> {
     private static final Api<ListTransactionsRequest, ListTransactionsResponse> API =
             Api.of(ApiKey.LIST_TRANSACTIONS, 0, 2, ListTransactionsRequest::read);
 
-    /// What an id takes in the answer without its characters.
+    /// Estimated memory of one listed transaction, in bytes, without the characters of its id.
     private static final int LISTED_BYTES = 100;
 
     private final TransactionCoordinatorService transactions;
@@ -56,7 +56,7 @@ public final class ListTransactionsHandler implements Handler<ListTransactionsRe
                 .thenCompose(parts -> background.compute(call.shard(), () -> response(call, request, parts)));
     }
 
-    /// What one coordinator said.
+    /// The result from one coordinator.
     private record Part(ErrorCode error, Stream<ListTransactionsResponse.TransactionState> listed) {}
 
     private static ListTransactionsResponse response(Call call, ListTransactionsRequest request, List<Part> parts) {

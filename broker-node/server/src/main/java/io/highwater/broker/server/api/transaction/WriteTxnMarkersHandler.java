@@ -20,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Ends transactions in partitions that are led here: for a coordinator, or for an operator who aborts a hanging one.
+/// Handles WriteTxnMarkers on partition leaders, from a coordinator or an operator who aborts a hanging transaction.
 public final class WriteTxnMarkersHandler implements Handler<WriteTxnMarkersRequest, WriteTxnMarkersResponse> {
     private static final Api<WriteTxnMarkersRequest, WriteTxnMarkersResponse> API =
             Api.of(ApiKey.WRITE_TXN_MARKERS, 1, 2, WriteTxnMarkersRequest::read);

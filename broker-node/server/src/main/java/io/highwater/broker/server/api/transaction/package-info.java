@@ -1,4 +1,4 @@
-/// The APIs of transactions, and the ids of producers.
+/// Handlers of the transaction and producer id APIs.
 @NullMarked
 package io.highwater.broker.server.api.transaction;
 

@@ -3,10 +3,10 @@ package io.highwater.broker.server.runtime.cluster;
 import io.highwater.broker.core.controller.config.ConfigDescriptions;
 import io.highwater.broker.settings.Setting;
 
-/// The settings of this node that may change while it runs: what administrators set for it or for all brokers, else
-/// what its configuration says, else the default. Ask each time; the answer follows the committed image.
+/// This node's dynamic settings: the per-broker or cluster-wide override, else the static configuration, else the
+/// default. Values follow the committed metadata image, so callers must not cache them.
 ///
-/// Thread-safety: may be asked from any thread.
+/// Thread-safety: any thread.
 public final class DynamicBrokerConfig {
     private final MetadataCache metadata;
     private final ConfigDescriptions configs;

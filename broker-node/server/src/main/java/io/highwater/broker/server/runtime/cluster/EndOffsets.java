@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
-/// Asks the leaders of partitions for their high watermarks.
+/// Requests the high watermarks of partitions from their leaders.
 ///
 /// Thread-safety: any thread.
 public record EndOffsets(MetadataCache metadata, Peers peers) {

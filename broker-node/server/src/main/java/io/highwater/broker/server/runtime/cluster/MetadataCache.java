@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// The newest committed image of the cluster, for every shard to read. One reference is replaced; the image behind it
-/// never changes.
+/// Holds the latest committed metadata image for all shards. Images are immutable; only the reference is replaced.
 public final class MetadataCache {
     private final OfflinePartitions offline = new OfflinePartitions();
     private final Stalls stalls = new Stalls();
@@ -32,7 +31,7 @@ public final class MetadataCache {
         this.interBrokerListener = interBrokerListener;
     }
 
-    /// Where another broker can be reached; empty when it is not registered.
+    /// Returns another broker's inter-broker address; empty if the broker is not registered.
     public Optional<Peer> peer(int brokerId) {
         return Optional.ofNullable(image.brokers().get(brokerId)).flatMap(this::peer);
     }
@@ -49,13 +48,13 @@ public final class MetadataCache {
                 .toList();
     }
 
-    /// What the cluster agrees on now.
+    /// Returns the latest committed metadata image.
     public MetadataImage image() {
         return image;
     }
 
-    /// As [#image]; before anything is in force, what this node found on its disk. Nodes need credentials and
-    /// certificates to elect the leader that commits them.
+    /// Returns [#image], or the image loaded from disk until the first one is published. Nodes need its credentials
+    /// and certificates to elect the leader that commits them.
     public MetadataImage lastKnown() {
         return lastKnown;
     }
@@ -64,7 +63,7 @@ public final class MetadataCache {
         lastKnown = onDisk;
     }
 
-    /// One past the last record of the metadata log that the image holds.
+    /// Returns the metadata log offset after the last record in the image.
     public long committedOffset() {
         return committedOffset;
     }
@@ -107,7 +106,7 @@ public final class MetadataCache {
         return image.topic(topic).map(found -> found.partitions().size()).orElse(0);
     }
 
-    /// What the cluster has decided about a partition; empty when there is no such partition.
+    /// Returns a partition's metadata; empty if the partition does not exist.
     public Optional<PartitionImage> partition(TopicPartition id) {
         return image.topic(id.topic()).flatMap(topic -> topic.partition(id.partition()));
     }
@@ -129,17 +128,17 @@ public final class MetadataCache {
         return offline;
     }
 
-    /// What else does not work on this node.
+    /// Returns the components of this node that are stalled.
     public Stalls stalls() {
         return stalls;
     }
 
-    /// What waits for an operator, although this node is healthy.
+    /// Returns the conditions that need an operator although this node is healthy.
     public Stalls warnings() {
         return warnings;
     }
 
-    /// What the controller is to hear about the replicas of this node.
+    /// Returns the reports on this node's replicas for the controller.
     public ReplicaReports reports() {
         return reports;
     }

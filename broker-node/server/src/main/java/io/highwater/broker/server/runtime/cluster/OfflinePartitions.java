@@ -7,9 +7,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The partitions of this node that cannot be served because of their disk. The controller hears of those that are
-/// lost, so that clients see a partition without a leader; a client that asks here nevertheless is told of the storage
-/// error.
+/// The partitions that this node cannot serve because of their disk. Lost ones are reported to the controller, so that
+/// clients see them without a leader. A client that still sends a request here gets a storage error.
 ///
 /// Thread-safety: any thread.
 public final class OfflinePartitions {
@@ -17,7 +16,7 @@ public final class OfflinePartitions {
     private final Set<TopicPartition> suspended = ConcurrentHashMap.newKeySet();
     private volatile Runnable onLoss = () -> {};
 
-    /// Hears whenever a partition is lost, and at once if one is already.
+    /// Sets the listener for lost partitions, and calls it immediately if there already are some.
     public void onLoss(Runnable listener) {
         onLoss = listener;
         if (!lost.isEmpty()) {
@@ -25,7 +24,7 @@ public final class OfflinePartitions {
         }
     }
 
-    /// These cannot be served until the next start of the node.
+    /// Marks partitions as lost until the node restarts.
     public void add(Collection<TopicPartition> failed) {
         suspended.removeAll(failed);
         if (lost.addAll(failed)) {
@@ -38,7 +37,7 @@ public final class OfflinePartitions {
         suspended.add(partition);
     }
 
-    /// It is served again, or is gone.
+    /// Removes a partition that is back in service or was deleted.
     public void remove(TopicPartition partition) {
         lost.remove(partition);
         suspended.remove(partition);
@@ -49,7 +48,7 @@ public final class OfflinePartitions {
         return lost.contains(partition) || suspended.contains(partition);
     }
 
-    /// Those that others have to lead, in an order that is the same in every run.
+    /// Returns the lost partitions, which need another leader, in a deterministic order.
     public Set<TopicPartition> lost() {
         return Collections.unmodifiableSet(new HashSet<>(lost));
     }

@@ -14,22 +14,22 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
 
-/// What the heartbeats of this broker tell the controller about its replicas. A report lasts until its replica has
-/// another role.
+/// The replica reports that this broker's heartbeats carry to the controller. A report is kept until its replica
+/// changes role.
 ///
-/// Thread-safety: any thread; a partition is passed on its own shard.
+/// Thread-safety: any thread; a partition must be passed in on its own shard.
 public final class ReplicaReports {
-    /// They must reach back to the last committed record, which is one or two as a rule.
+    /// Maximum leader epochs in a report. They must reach back to the last committed record; one or two usually do.
     private static final int MAX_EPOCHS = 8;
 
-    /// Of each kind in one heartbeat, which must stay within the controller's limit for a request.
+    /// Maximum reports of each kind per heartbeat, which must stay within the controller's request size limit.
     private static final int PORTION = 1_000;
 
     private final SequencedMap<TopicPartition, LeaderlessLog> logs = new LinkedHashMap<>();
     private final SequencedMap<TopicPartition, UsedEpoch> usedEpochs = new LinkedHashMap<>();
     private volatile Runnable onFirst = () -> {};
 
-    /// Hears when there is a report after there were none.
+    /// Sets the listener that is called when a report is added while there were none.
     public void onFirst(Runnable listener) {
         onFirst = listener;
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/// The parts of this node that could not load or go on, each with its reason. `/health` names them.
+/// The components of this node that cannot load or make progress, each with its reason. `/health` lists them.
 ///
 /// Thread-safety: any thread.
 public final class Stalls {
@@ -20,7 +20,7 @@ public final class Stalls {
         reasons.remove(part);
     }
 
-    /// One line for each, sorted by part.
+    /// Returns one line per stall, sorted by component.
     public List<String> describe() {
         return reasons.entrySet().stream()
                 .map(stall -> stall.getKey() + ": " + stall.getValue())

@@ -1,4 +1,4 @@
-/// What the cluster has agreed on, as this node knows it: the image that handlers read, and the settings in force.
+/// This node's view of the cluster: the committed metadata image that handlers read, and the effective settings.
 @NullMarked
 package io.highwater.broker.server.runtime.cluster;
 

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the active controller's own tasks: it bootstraps the cluster, fences silent brokers, and elects preferred
-/// leaders. Idle while another node leads the quorum.
+/// Runs the active controller's own tasks: bootstraps the cluster, fences brokers that miss heartbeats, and elects
+/// preferred leaders. Idle while another node leads the quorum.
 ///
-/// Thread-safety: public methods from anywhere; the rest is owned by the controller's shard.
+/// Thread-safety: public methods from any thread; the rest is owned by the controller's shard.
 public final class ActiveControllerTasks implements BrokerLifecycleManager.Decisions {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveControllerTasks.class);
     private static final long ROOM_CHECK_MS = 1_000;
@@ -33,7 +33,7 @@ public final class ActiveControllerTasks implements BrokerLifecycleManager.Decis
     private final QuorumController host;
     private final Controller controller;
     private final ElectionWatch elections;
-    /// By broker the connection that its last sign of life came by.
+    /// The id of the connection that each broker's last heartbeat arrived on, by broker id.
     private final Map<Integer, Long> connections = new HashMap<>();
     private Shard.@Nullable Timer timer;
     private long timerAtMs = Long.MAX_VALUE;

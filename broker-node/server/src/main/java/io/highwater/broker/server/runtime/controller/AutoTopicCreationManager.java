@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Creates missing topics: those that clients ask for, where that is allowed, and the broker's own.
+/// Creates missing topics: internal topics, and those that clients request if auto-creation is allowed.
 public final class AutoTopicCreationManager {
     private static final int TIMEOUT_MS = 10_000;
 
@@ -58,7 +58,7 @@ public final class AutoTopicCreationManager {
         return allowed;
     }
 
-    /// As [#onDemand], for one topic that is mostly there.
+    /// Calls [#onDemand] for one topic, unless it already exists.
     public CompletionStage<Map<String, ErrorCode>> ensure(String name) {
         return metadata.partitionCount(name) > 0
                 ? CompletableFuture.completedFuture(Map.of())

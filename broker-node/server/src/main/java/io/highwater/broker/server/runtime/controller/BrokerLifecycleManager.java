@@ -30,17 +30,17 @@ import org.slf4j.LoggerFactory;
 /// Registers this broker, sends its heartbeats, and requests its controlled shutdown.
 ///
 /// ```
-/// join ──registered──▶ fenced ──caught up──▶ in service ──leave──▶ others lead ──▶ gone
+/// join ──registered──▶ fenced ──caught up──▶ in service ──leave──▶ leaders moved ──▶ stopped
 ///                         ▲                      │
-///                         └──────was silent──────┘
+///                         └───session timeout────┘
 /// ```
 ///
-/// Thread-safety: public methods from anywhere; the rest is owned by the controller's shard.
+/// Thread-safety: public methods from any thread; the rest is owned by the controller's shard.
 public final class BrokerLifecycleManager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerLifecycleManager.class);
     private static final short REGISTRATION_VERSION = 4;
     private static final short HEARTBEAT_VERSION = 1;
-    /// Tells which log directories are cordoned, which controllers of version 0.1 do not understand.
+    /// The heartbeat version that reports cordoned log directories. Controllers of release 0.1 do not support it.
     private static final short HEARTBEAT_WITH_CORDONED = 2;
     /// While the cluster waits for this broker, or it for the cluster.
     private static final long HURRY_MS = 20;
@@ -65,11 +65,11 @@ public final class BrokerLifecycleManager implements AutoCloseable {
     /// only wake an idle node. A change of the leader or of the metadata ends that.
     private boolean resting;
 
-    /// @param heartbeatMs      between two signs of life; `broker.heartbeat.interval.ms`
-    /// @param sessionTimeoutMs how long the cluster does without one; `broker.session.timeout.ms`
+    /// @param heartbeatMs `broker.heartbeat.interval.ms`
+    /// @param sessionTimeoutMs `broker.session.timeout.ms`
     public record Settings(int heartbeatMs, int sessionTimeoutMs) {}
 
-    /// What the controller decides about brokers, for the time when it is on this very node.
+    /// The controller's registration and heartbeat operations, called directly while this node is the controller.
     public interface Decisions {
         /// Registers this broker.
         CompletionStage<BrokerRegistrationResponse> register(BrokerRegistrationRequest request);

@@ -19,10 +19,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Asks the active controller on another node, and finds it again when it moves. A question whose answer got lost
-/// is asked again, so it must do no harm twice.
+/// Sends requests to the active controller on another node, and follows controller changes. A request whose response is
+/// lost is sent again, so it must be idempotent.
 ///
-/// Thread-safety: any thread; answers come on the controller's shard.
+/// Thread-safety: any thread; responses complete on the controller's shard.
 public final class ControllerChannel {
     /// Elections take some ten milliseconds when a leader died, so it pays to look often.
     private static final long RETRY_MS = 20;

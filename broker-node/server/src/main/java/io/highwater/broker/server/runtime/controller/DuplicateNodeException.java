@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.controller;
 
 import io.highwater.broker.core.raft.ReplicaKey;
 
-/// Two processes have the same node id, and the other one is alive.
+/// Thrown when another live broker has the same node id.
 public final class DuplicateNodeException extends RuntimeException {
     DuplicateNodeException(int nodeId, String other) {
         super("a living broker at %s has node.id = %s already; give this one another id, or stop that one"

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells the operator which brokers the active controller waits for before it elects leaders.
+/// Reports to the operator which brokers the active controller is waiting for before it elects leaders.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 final class ElectionWatch {

@@ -24,10 +24,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells the active controller of replicas whose disk failed, so that others lead, until the metadata says so. The
-/// request is Kafka's for replicas that change their directory; these go to the one for lost replicas (KIP-858).
+/// Reports replicas on a failed disk to the active controller until the metadata reflects it, so that other replicas
+/// take over. It uses AssignReplicasToDirs with the special directory id for lost replicas (KIP-858).
 ///
-/// Thread-safety: [#tell] from anywhere; the rest is owned by the controller's shard.
+/// Thread-safety: [#tell] from any thread; the rest is owned by the controller's shard.
 public final class LostReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(LostReplicas.class);
     /// The next look at what the metadata says: a new registration forgets what was lost, and answers get lost.
@@ -65,7 +65,7 @@ public final class LostReplicas {
         });
     }
 
-    /// As long as anything is lost here, what the cluster believes is compared with it.
+    /// Reports the lost replicas that the metadata still counts on, and repeats while any replica is lost.
     private void look() {
         busy = !metadata.offline().lost().isEmpty();
         if (!busy) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Keeps the tables of the metadata within their limits. They follow from the heap of the active controller.
+/// Enforces the size limits of the metadata tables, which are derived from the active controller's heap.
 ///
 /// Thread-safety: any thread.
 public final class MetadataLimits {
@@ -26,7 +26,7 @@ public final class MetadataLimits {
 
     private final Limits limits;
 
-    /// What the metrics show.
+    /// The size of each table as last reported to the metrics, in bytes.
     private final Map<MetadataTable, Long> shown = new EnumMap<>(MetadataTable.class);
 
     public MetadataLimits(Limits limits) {

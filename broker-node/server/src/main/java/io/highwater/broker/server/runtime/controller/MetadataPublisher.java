@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Puts committed metadata in force on this node, one image after the other: the partitions follow it, then handlers
-/// see it, then those that wait for it are answered.
+/// Applies committed metadata on this node, one image at a time: updates the partitions, publishes the image to
+/// handlers, and then completes the waiting requests.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 final class MetadataPublisher {
@@ -21,10 +21,10 @@ final class MetadataPublisher {
 
     private final MetadataCache metadata;
     private Function<MetadataImage, CompletionStage<Void>> partitions = _ -> CompletableFuture.completedFuture(null);
-    /// What is in force here, or about to be; the voters in it are left to the quorum.
+    /// The image that is applied or being applied. The quorum tracks its voters separately.
     private Folded newest = new Folded(MetadataImage.EMPTY, 0, List.of());
     private boolean isBusy;
-    /// Those that wait for this node to know what another one has decided, by offset.
+    /// Futures that complete when this node has applied the metadata up to their offset.
     private final NavigableMap<Long, CompletableFuture<Void>> waiting = new TreeMap<>();
 
     MetadataPublisher(MetadataCache metadata) {
@@ -38,7 +38,7 @@ final class MetadataPublisher {
         partitions = follow;
     }
 
-    /// What is in force, or about to be.
+    /// Returns the image that is applied or being applied.
     Folded newest() {
         return newest;
     }
@@ -72,7 +72,7 @@ final class MetadataPublisher {
         });
     }
 
-    /// Whatever goes wrong here must not keep the next decisions from being answered.
+    /// Updates the partitions. An exception becomes a failed stage, so that it cannot block later responses.
     private CompletionStage<Void> follow(MetadataImage image) {
         try {
             return partitions.apply(image);

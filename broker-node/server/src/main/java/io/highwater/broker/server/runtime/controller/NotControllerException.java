@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.controller;
 
-/// This node does not lead the quorum, or did not long enough to see a decision through. Whether such a decision
-/// holds is for the next leader to know.
+/// Thrown when this node does not lead the quorum, or lost the leadership before an operation was committed. In the
+/// second case the next leader may still commit it.
 public final class NotControllerException extends RuntimeException {
     NotControllerException(String reason) {
         super(reason);

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Decisions that are in the metadata log and not in force yet, oldest first.
+/// Controller operations that are in the metadata log but not yet applied, oldest first.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 final class PendingCommits {
     private final ArrayDeque<Commit> waiting = new ArrayDeque<>();
 
-    /// Records on their way into force.
+    /// The appended records of one operation.
     ///
-    /// @param folded the image with them, and where they end
-    /// @param answer answers the request
+    /// @param folded the image that includes the records, and their end offset
+    /// @param answer completes the request
     record Commit(Folded folded, Runnable answer, CompletableFuture<?> request) {}
 
     /// Adds what no request waits for.

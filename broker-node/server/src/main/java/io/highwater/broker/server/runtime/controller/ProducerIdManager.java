@@ -10,10 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
-/// Hands out the ids of idempotent producers from blocks that the controller gives to this node. A block is lost when
-/// the node stops; ids are never used twice.
+/// Assigns producer ids from blocks that the controller allocates to this node. The rest of a block is lost when the
+/// node stops; ids are never reused.
 ///
-/// Thread-safety: [#next] from anywhere; the block is owned by one shard.
+/// Thread-safety: [#next] from any thread; the block is owned by one shard.
 public final class ProducerIdManager {
     private static final int TIMEOUT_MS = 5_000;
 

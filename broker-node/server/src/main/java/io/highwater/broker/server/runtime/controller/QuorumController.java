@@ -42,14 +42,13 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the controller on this node. Where the node leads the quorum it carries out what the controller decides: append
-/// the records to the metadata log and, once they are committed, fold them into the image that all handlers read, open
-/// or close partitions accordingly, and only then answer. Everywhere else committed records are folded as they come.
+/// Runs the controller on this node. The quorum leader appends each operation's records to the metadata log. Once they
+/// are committed, it applies them to the image that handlers read, opens or closes partitions, and only then responds.
+/// The other nodes apply committed records as they arrive.
 ///
-/// Decisions do not wait for one another: each is made on the image that includes those still on their way, and
-/// all that wait share a flush.
+/// Operations are pipelined: each sees an image that includes the uncommitted ones, and pending ones share a flush.
 ///
-/// Thread-safety: [#decide] from anywhere; the rest is owned by the controller's shard.
+/// Thread-safety: [#decide] from any thread; the rest is owned by the controller's shard.
 public final class QuorumController implements QuorumListener {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumController.class);
     private static final int NOT_LEADING = -1;
@@ -197,7 +196,7 @@ public final class QuorumController implements QuorumListener {
         return quorum;
     }
 
-    /// Hears that this node has become the active controller.
+    /// Callback for this node becoming the active controller.
     interface Activation {
         /// @param image  what the cluster looks like, with what is not committed yet
         /// @param former the previous leader of the quorum, as far as this node knows
@@ -209,7 +208,7 @@ public final class QuorumController implements QuorumListener {
         onLeaderChanged = listener;
     }
 
-    /// Hears on the controller's shard. To be called before [#start].
+    /// Sets the activation listener, which runs on the controller's shard. Must be called before [#start].
     void onActivated(Activation listener) {
         onActivated = listener;
     }
@@ -245,7 +244,7 @@ public final class QuorumController implements QuorumListener {
         return decideAt(registration::decide);
     }
 
-    /// As [#decide] for decisions that must know at which offset their first record will be.
+    /// Calls [#decide] for an operation that needs the offset of its first record.
     <R> CompletionStage<R> decideAt(BiFunction<MetadataImage, Long, ControllerResult<R>> decision) {
         return decide(image -> decision.apply(image, log.end().offset()));
     }
@@ -275,10 +274,10 @@ public final class QuorumController implements QuorumListener {
         return decideOr(decision, (_, full) -> CompletableFuture.failedStage(full));
     }
 
-    /// As above for clients: a decision that the disk has no room for is answered as well. Nothing has
-    /// changed then, and the next one may find room.
+    /// Runs a client's operation, and responds with an error if the disk or a metadata table is full. Nothing has
+    /// changed in that case, and a later operation may succeed.
     ///
-    /// @param refuse turns the response into one that says so, with the reason and what to do
+    /// @param refuse sets the error in the response, with a message that gives cause and remedy
     public <R> CompletionStage<R> decide(
             Function<MetadataImage, ControllerResult<R>> decision, BiConsumer<R, String> refuse) {
         return decideOr(decision, (response, full) -> {
@@ -392,7 +391,7 @@ public final class QuorumController implements QuorumListener {
         advance();
     }
 
-    /// What is committed takes effect, one step at a time: partitions open and close in the order of the decisions.
+    /// Applies committed records one image at a time, so that partitions open and close in log order.
     private void advance() {
         if (publisher.isBusy()) {
             return;
@@ -405,8 +404,8 @@ public final class QuorumController implements QuorumListener {
         }
     }
 
-    /// What the log says up to `end`. It may begin behind what is known: after a leader's snapshot has come, or when
-    /// what was loaded at the start was given up before it was in force.
+    /// Replays the log up to `end`. Starts from the snapshot if the log begins after `known`: after a leader's
+    /// snapshot was installed, or if the image loaded at startup was discarded before it was applied.
     private Folded read(Folded known, long end) {
         boolean isBehindTheStart = known.nextOffset() < log.startOffset();
         return MetadataLoader.more(isBehindTheStart ? MetadataLoader.snapshot(log.snapshots()) : known, log.log(), end);

@@ -6,14 +6,12 @@ import io.highwater.broker.server.runtime.peer.Peer;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// How this node takes part in the quorum of the metadata log.
+/// This node's configuration for the metadata quorum.
 ///
-/// @param nodeId           of this node
-/// @param configured       the voters, asked only while the log does not name them; may take its time
-/// @param addresses        where the configuration says that voters are; it comes before the log, because addresses
-///                         change with the configuration
-/// @param contacts         other nodes that can name the leader, besides the voters in the log
-/// @param bytesPerSnapshot how much the metadata log grows before a snapshot takes its place
+/// @param configured supplies the voters, only while the log has none; may be slow
+/// @param addresses the configured voter addresses, which override the log's because they change with the configuration
+/// @param contacts nodes to query for the leader, in addition to the voters in the log
+/// @param bytesPerSnapshot the growth of the metadata log that triggers a snapshot
 public record QuorumSetup(
         int nodeId,
         Supplier<VoterSet> configured,

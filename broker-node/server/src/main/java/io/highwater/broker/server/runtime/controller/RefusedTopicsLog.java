@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Logs why a topic was not created on demand: a Metadata response has no field for the reason. Clients ask several
-/// times a second, so each topic is logged once a minute.
+/// Logs why a topic was not auto-created, because a Metadata response has no field for the reason. Clients retry
+/// several times a second, so each topic is logged once a minute.
 ///
 /// Thread-safety: any thread.
 final class RefusedTopicsLog {

@@ -14,16 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Makes this process known to the cluster: one decision that founds the cluster if it is new, registers the node and
-/// puts it in service. Its commit opens the partitions.
+/// Registers this process with the cluster in one controller operation, which bootstraps a new cluster, registers the
+/// broker and unfences it. Its commit opens the partitions.
 public final class Registration {
 
     private final Controller controller;
     private final BrokerRegistrationRequest request;
 
-    /// Where clients are told to connect.
+    /// An advertised listener address.
     public record Address(String listener, String host, int port, short securityProtocol) {
-        /// In plain text.
+        /// Creates a `PLAINTEXT` address.
         public Address(String listener, String host, int port) {
             this(listener, host, port, (short) 0);
         }
@@ -53,7 +53,7 @@ public final class Registration {
                         .securityProtocol(address.securityProtocol())));
     }
 
-    /// What the controller is asked when it is elsewhere.
+    /// Returns the request to send if the controller is on another node.
     public BrokerRegistrationRequest request() {
         return request;
     }

@@ -13,7 +13,7 @@ import io.highwater.broker.server.runtime.peer.PeerRequest;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// What this node asks the active controller to decide about its replicas, wherever that controller is.
+/// Sends this node's requests about its replicas to the active controller, whether it is local or remote.
 public final class ReplicaDecisions {
     private static final short ALTER_VERSION = 3;
     private static final int TIMEOUT_MS = 5_000;
@@ -34,7 +34,7 @@ public final class ReplicaDecisions {
                         ApiKey.ALTER_PARTITION, ALTER_VERSION, request, AlterPartitionResponse::read, TIMEOUT_MS));
     }
 
-    /// Tells where replicas of this node are.
+    /// Reports the log directories of this node's replicas.
     public CompletionStage<AssignReplicasToDirsResponse> assignReplicas(AssignReplicasToDirsRequest request) {
         return ask(
                 image -> LostReplicas.decide(controller, image, request),

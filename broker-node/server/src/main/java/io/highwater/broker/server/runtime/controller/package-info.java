@@ -1,4 +1,4 @@
-/// This node's share in the controller, and its broker's place in the cluster. Start at
+/// This node's controller, and its broker's cluster membership. Start at
 /// [io.highwater.broker.server.runtime.controller.QuorumController].
 @NullMarked
 package io.highwater.broker.server.runtime.controller;

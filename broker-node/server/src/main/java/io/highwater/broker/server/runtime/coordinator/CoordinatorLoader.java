@@ -21,14 +21,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads a partition from its beginning to its end: bytes are read and decoded in the background, chunk by chunk, and
-/// replayed on the shard.
+/// Loads a coordinator's partition: reads and decodes chunks in the background, and replays them on the shard.
 ///
-/// A chunk that cannot be read is tried again, ever more slowly, and the partition is stalled meanwhile. If that
-/// lasts, it counts like a failed fetch: a failing disk goes offline, so that another node leads, and damage is
+/// A failed read is retried with exponential back-off, and the partition is reported as stalled meanwhile. A persistent
+/// failure is treated like a failed fetch: a failing disk goes offline, so that another node leads, and corruption is
 /// repaired.
 ///
-/// @param <T> what a batch is decoded to
+/// @param <T> the decoded form of a batch
 public final class CoordinatorLoader<T> {
     /// Small, because all coordinators of a node are loaded at the same time.
     private static final int CHUNK_BYTES = 128 * 1024;
@@ -77,7 +76,7 @@ public final class CoordinatorLoader<T> {
         return records;
     }
 
-    /// Reads one record of a coordinator.
+    /// Decodes one coordinator record.
     public interface Codec<R> {
         /// Empty for a kind of record that is passed over.
         Optional<R> read(ByteBuf key, @Nullable ByteBuf value);

@@ -19,17 +19,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/// This node's coordinators of one internal topic. Finds the one that a key belongs to and brings questions to its
-/// shard.
+/// This node's coordinators for one internal topic. Routes each request to the coordinator of its key, on that
+/// coordinator's shard.
 ///
-/// Thread-safety: may be called from any shard; each coordinator is touched on its own.
+/// Thread-safety: may be called from any shard; each coordinator is accessed only on its own shard.
 public final class CoordinatorRuntime<H extends CoordinatorShard> {
     private final String topic;
     private final Shards shards;
     private final MetadataCache metadata;
     private final Function<Partition, H> newHost;
 
-    /// By the id of the shard; each map is touched on its shard only.
+    /// The coordinators, indexed by shard id; each map is accessed only on its shard.
     private final List<Map<TopicPartition, H>> hosts;
 
     public CoordinatorRuntime(String topic, Shards shards, MetadataCache metadata, Function<Partition, H> newHost) {
@@ -68,7 +68,7 @@ public final class CoordinatorRuntime<H extends CoordinatorShard> {
                 .orElseGet(() -> CompletableFuture.completedFuture(refusal.apply(ErrorCode.NOT_COORDINATOR)));
     }
 
-    /// As [#ask], for each partition of the topic; completes on `home`.
+    /// Queries the coordinator of every partition of the topic, like [#ask]; completes on `home`.
     public <T> CompletionStage<List<T>> askAll(
             Shard home, Function<H, CompletionStage<T>> question, Function<ErrorCode, T> refusal) {
         List<TopicPartition> all = IntStream.range(0, metadata.partitionCount(topic))
@@ -77,7 +77,7 @@ public final class CoordinatorRuntime<H extends CoordinatorShard> {
         return ScatterGather.gather(home, all, shards::of, id -> askAt(id, question, refusal));
     }
 
-    /// As [#ask], for the coordinator of one partition.
+    /// Queries the coordinator of the given partition, like [#ask].
     public <T> CompletionStage<T> askAt(
             TopicPartition id, Function<H, CompletionStage<T>> question, Function<ErrorCode, T> refusal) {
         Shard shard = shards.of(id);
@@ -90,7 +90,7 @@ public final class CoordinatorRuntime<H extends CoordinatorShard> {
         });
     }
 
-    /// Tells every coordinator something, each on its shard.
+    /// Runs an action on every coordinator, each on its shard.
     public void tellAll(Consumer<H> news) {
         for (Shard shard : shards.all()) {
             shard.execute(() -> List.copyOf(hosts.get(shard.id()).values()).forEach(news));

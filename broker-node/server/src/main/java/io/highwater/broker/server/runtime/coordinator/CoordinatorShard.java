@@ -2,13 +2,12 @@ package io.highwater.broker.server.runtime.coordinator;
 
 import io.highwater.broker.protocol.ErrorCode;
 
-/// Runs the coordinator of one partition of an internal topic. Thread-safety: none; owned by the shard of its
-/// partition.
+/// Runs the coordinator of one internal topic partition. Thread-safety: none; owned by the partition's shard.
 public interface CoordinatorShard {
     /// Begins to read the partition.
     void load();
 
-    /// What a client has to be told instead of an answer; `NONE` when the coordinator can be asked.
+    /// Returns the error for clients while the coordinator is unavailable, otherwise `NONE`.
     ErrorCode unavailability();
 
     /// The partition is led elsewhere or gone.

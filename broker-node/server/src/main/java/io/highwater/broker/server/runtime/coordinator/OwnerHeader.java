@@ -10,8 +10,8 @@ import io.netty.buffer.Unpooled;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The user that a group or a transactional id belongs to, as a header of its records. So each user's share of the
-/// tables is the same after a coordinator was loaded again. Apache Kafka passes over the header.
+/// The record header that stores the user who owns a group or transactional id, so that per-user usage of limits
+/// survives a coordinator reload. Apache Kafka ignores the header.
 public final class OwnerHeader {
     private static final String KEY = "highwater.user";
 

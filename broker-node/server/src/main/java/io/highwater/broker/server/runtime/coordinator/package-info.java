@@ -1,5 +1,5 @@
-/// What the coordinators of groups and of transactions share: each lives on the shard of one partition of an internal
-/// topic while this node leads it, and is loaded from that partition.
+/// Code shared by all kinds of coordinator. Each coordinator is loaded from one partition of an internal topic, and
+/// runs on that partition's shard while this node leads it.
 @NullMarked
 package io.highwater.broker.server.runtime.coordinator;
 

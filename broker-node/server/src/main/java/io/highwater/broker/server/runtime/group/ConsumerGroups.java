@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What consumer groups need to know of the cluster: whether they are served, its topics, and their settings. Every
-/// heartbeat asks, so the answers are worked out once for each image of the metadata.
+/// The cluster metadata that consumer groups need: whether they are enabled, the topics, and the group settings. Every
+/// heartbeat reads it, so it is computed once per metadata image.
 ///
 /// Thread-safety: any thread.
 public final class ConsumerGroups implements Topics {
@@ -57,7 +57,7 @@ public final class ConsumerGroups implements Topics {
         return settingsOf(groupId).heartbeatIntervalMs();
     }
 
-    /// What the group has set, else what counts for this node.
+    /// Returns the group's own settings, with this node's as the defaults.
     ConsumerSettings settingsOf(String groupId) {
         View now = view();
         ConsumerSettings defaults = now.defaults;

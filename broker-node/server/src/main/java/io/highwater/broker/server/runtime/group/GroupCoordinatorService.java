@@ -25,9 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// All group coordinators of the node.
+/// The entry point to all group coordinators of the node.
 ///
-/// Thread-safety: may be called from any shard; each coordinator is touched on its own.
+/// Thread-safety: may be called from any shard; each coordinator is accessed only on its own shard.
 public final class GroupCoordinatorService {
     /// The topic that holds the state of groups and their committed offsets.
     public static final String OFFSETS_TOPIC = InternalTopics.CONSUMER_OFFSETS;
@@ -146,6 +146,6 @@ public final class GroupCoordinatorService {
         coordinators.tellAll(host -> host.topicsDeleted(topics));
     }
 
-    /// The client, as far as a coordinator must know it.
+    /// The client details that a coordinator needs.
     public record Requester(short version, String clientId, String clientHost, String user) {}
 }

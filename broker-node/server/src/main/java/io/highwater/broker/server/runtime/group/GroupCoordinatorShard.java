@@ -36,7 +36,7 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs one group coordinator: appends to its partition, sends its responses, and keeps its timers.
+/// Runs one group coordinator: appends its records, sends its responses, and schedules its timers.
 ///
 /// Thread-safety: none; owned by the shard of its partition.
 final class GroupCoordinatorShard implements CoordinatorShard {
@@ -58,7 +58,7 @@ final class GroupCoordinatorShard implements CoordinatorShard {
     private long lastToken;
     private State state = State.LOADING;
 
-    /// Where the coordinator is in its life.
+    /// The lifecycle state of the coordinator.
     enum State {
         /// the log is being read
         LOADING,
@@ -138,9 +138,9 @@ final class GroupCoordinatorShard implements CoordinatorShard {
                 });
     }
 
-    /// One batch of the partition.
+    /// A decoded batch of the offsets partition.
     ///
-    /// @param producerId of its transaction, negative for none
+    /// @param producerId the producer id of its transaction; negative if it is not transactional
     private record Batch(long producerId, List<GroupRecord> records, Optional<TransactionMarker> marker) {
         static Batch of(RecordBatch batch) {
             return new Batch(

@@ -5,7 +5,7 @@ import io.highwater.broker.core.group.GroupEffect;
 import io.highwater.broker.core.group.RequestContext;
 import java.util.List;
 
-/// Hands a request to the coordinator, which may answer it later.
+/// Passes a request to the group coordinator, which may respond later.
 @FunctionalInterface
 public interface GroupOperation {
     /// On the shard of the coordinator.

@@ -1,5 +1,5 @@
-/// Where group coordinators live: each is the pure state machine of one partition of `__consumer_offsets`, on the shard
-/// of that partition, with its appends, answers and timers carried out here.
+/// Runs the group coordinators. Each is the pure state machine of one `__consumer_offsets` partition; this package
+/// executes its appends, responses and timers on that partition's shard.
 @NullMarked
 package io.highwater.broker.server.runtime.group;
 

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One replica on its way to another log directory of its node. A copy of its log grows there, batch by batch as that
-/// of a follower does, while the partition is in use. Once the copy has everything and is on the disk, the partition
-/// is closed for a moment and opened again on it. When the node stops, the copy stays for the next start.
+/// Moves one replica to another log directory of its node. The log is copied batch by batch, as by a follower, while
+/// the partition stays in use. Once the copy has caught up and is flushed, the partition is briefly closed and reopened
+/// on it. If the node stops, the copy is kept for the next start.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 final class DirectoryMove implements FutureReplica {
@@ -125,7 +125,7 @@ final class DirectoryMove implements FutureReplica {
                 });
     }
 
-    /// What an earlier life has copied may be more than was committed, and may have been taken back since.
+    /// Truncates the copy to the high watermark: an earlier run may have copied records that were since truncated.
     private void dropUncommitted(PartitionLog log) {
         if (partition.isInUse()) {
             partition

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Closes the partitions of a node that ends, and writes down where their logs are.
+/// Closes the partitions at shutdown, and checkpoints their offsets.
 public final class PartitionCloser {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionCloser.class);
 

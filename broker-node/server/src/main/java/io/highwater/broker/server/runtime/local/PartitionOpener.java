@@ -28,8 +28,8 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the logs of partitions and puts the partitions in service. One that cannot be opened is offline, and the
-/// others go on; for room on a full disk it waits.
+/// Opens partition logs and puts the partitions in service. A partition that fails to open goes offline without
+/// affecting the others. If the disk is full, opening waits for space.
 ///
 /// Thread-safety: any thread; each partition is opened for its shard.
 final class PartitionOpener {
@@ -48,25 +48,25 @@ final class PartitionOpener {
     private final LogMetrics metrics;
     private final Listener listener;
 
-    /// Hears of the partitions that were opened, each on its shard.
+    /// Receives the events of opened partitions, each on its partition's shard.
     interface Listener {
-        /// It is in service, without a role.
+        /// Called when the partition is in service, before it has a role.
         void opened(Partition partition);
 
-        /// Its disk has failed.
+        /// Called when the partition's disk has failed.
         void failed(Partition partition);
 
-        /// Some of its records could not be read because they are damaged.
+        /// Called when a read has found corrupt records.
         void damaged(TopicPartition partition);
 
         /// Records at the end of its log were dropped.
         void cut();
     }
 
-    /// What is to be opened.
+    /// The parameters for opening a partition.
     ///
-    /// @param settings of the topic
-    /// @param isNew    whether the topic has just come into being: then there is no folder yet
+    /// @param settings the topic's settings
+    /// @param isNew whether the topic was just created, so that the partition has no directory yet
     record Request(Uuid topicId, Map<String, String> settings, boolean isNew) {}
 
     PartitionOpener(
@@ -142,8 +142,8 @@ final class PartitionOpener {
                 });
     }
 
-    /// What recovery found may never have left the page cache: a producer that sends it again is told that it is
-    /// there, so it must be on the disk.
+    /// Flushes a recovered log. Its records may be only in the page cache, yet a producer's retry of them is
+    /// acknowledged as a duplicate, so they must be durable.
     private CompletionStage<LogManager.Opened> makeDurable(Shard shard, LogManager.Opened opened) {
         PartitionLog log = opened.log();
         Optional<FlushTask> flush = log.recoveryPoint() < log.nextOffset() ? log.prepareFlush() : Optional.empty();
@@ -228,8 +228,8 @@ final class PartitionOpener {
 
     // --- disks that fail later
 
-    /// After one fault nothing in the same directory is trusted any more, unless only the right to a file is missing:
-    /// that is found out when the file is first needed.
+    /// Fails the partition's whole log directory, because it is unreliable after one I/O error. A permission error,
+    /// which shows only when a file is first accessed, fails just the partition.
     private void failDirectoryOf(Partition failed, Throwable cause) {
         offline.add(List.of(failed.id()));
         listener.failed(failed);

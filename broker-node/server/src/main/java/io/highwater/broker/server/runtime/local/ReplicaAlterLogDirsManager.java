@@ -12,8 +12,7 @@ import io.highwater.broker.server.runtime.storage.LogManager;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Moves replicas between the log directories of this node. A move that the end of the node interrupts goes on with the
-/// next start. Source: KIP-113.
+/// Moves replicas between this node's log directories. An interrupted move resumes after a restart. Source: KIP-113.
 public final class ReplicaAlterLogDirsManager {
     private final LogManager storage;
     private final Background background;
@@ -22,7 +21,7 @@ public final class ReplicaAlterLogDirsManager {
     private final Reopening reopening;
     private final ReplicationThrottle throttle;
 
-    /// Closes a partition for a moment and opens it again.
+    /// Closes a partition briefly and reopens it.
     interface Reopening {
         /// @param exchange closes its log and says to the storage which one to open; may block
         void reopen(Partition partition, Runnable exchange);

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes the partitions of this node follow the image of the cluster: opens what is new, closes and deletes what is
-/// gone, and passes on changed roles and settings. Files are opened and deleted in the background.
+/// Reconciles this node's partitions with the metadata image: opens new ones, closes and deletes removed ones, and
+/// applies changed roles and settings. Files are opened and deleted in the background.
 public final class ReplicaManager {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaManager.class);
 
@@ -52,7 +52,7 @@ public final class ReplicaManager {
     private final ReplicaAlterLogDirsManager moves;
     private final Opened listener;
     private final PartitionOpener opener;
-    /// What the partitions follow. One that took long to open needs the image of now.
+    /// The latest image. A partition that was slow to open must use it, not the image that triggered the opening.
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
     /// @param onDamage         hears of partitions in which something could not be read
@@ -96,7 +96,7 @@ public final class ReplicaManager {
         this.opener = new PartitionOpener(shards, background, storage, partitions, offline, metrics, listener);
     }
 
-    /// What becomes of partitions that were opened.
+    /// Handles the events of opened partitions.
     private final class Opened implements PartitionOpener.Listener {
         private final Consumer<TopicPartition> onDamage;
         private final Runnable writeCheckpoints;
@@ -128,7 +128,7 @@ public final class ReplicaManager {
             onDamage.accept(partition);
         }
 
-        /// One file tells of all partitions, and many may be cut at a time.
+        /// Coalesces checkpoint writes: one file covers all partitions, and many may be truncated at once.
         @Override
         public void cut() {
             if (isCheckpointDue.compareAndSet(false, true)) {

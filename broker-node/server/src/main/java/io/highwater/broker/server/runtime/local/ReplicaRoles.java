@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Makes this node's replicas lead and follow as the image of the cluster says.
+/// Makes this node's replicas leaders or followers according to the metadata image.
 ///
 /// Thread-safety: each partition on its own shard.
 final class ReplicaRoles {
@@ -104,7 +104,7 @@ final class ReplicaRoles {
         }
     }
 
-    /// How many of `some` are not among `others`.
+    /// Counts the elements of `some` that are not in `others`.
     private static int missing(Set<Integer> some, Set<Integer> others) {
         return (int) some.stream().filter(replica -> !others.contains(replica)).count();
     }

@@ -1,5 +1,5 @@
-/// Makes the partitions of this node follow the image of the cluster: opens, closes, moves and deletes them, and gives
-/// each its role. Start at [io.highwater.broker.server.runtime.local.ReplicaManager].
+/// Reconciles this node's partitions with the metadata image: opens, closes, moves and deletes them, and assigns their
+/// roles. Start at [io.highwater.broker.server.runtime.local.ReplicaManager].
 @NullMarked
 package io.highwater.broker.server.runtime.local;
 

@@ -13,9 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Writes down how far all logs are safe, one at a time, so that an older state never takes the place of a newer one.
+/// Writes the offset checkpoints of all logs. Writes are serialized, so that an older state never replaces a newer one.
 ///
-/// Blocks: to be used off the shards. Thread-safety: any other thread.
+/// Thread-safety: any thread but a shard, because it blocks.
 public final class CheckpointWriter {
     private final Shard shard;
     private final Partitions partitions;
@@ -58,7 +58,8 @@ public final class CheckpointWriter {
                 .orElse(0L);
     }
 
-    /// Where the partition would start after a crash, as far as this run has written it down.
+    /// Returns the log start offset that this process last checkpointed, which would apply after a crash; 0 if
+    /// none.
     public long logStartOffset(TopicPartition partition) {
         return Optional.ofNullable(written.get(partition))
                 .map(LogManager.Position::logStartOffset)

@@ -1,12 +1,12 @@
 package io.highwater.broker.server.runtime.maintenance;
 
-/// How this node compacts. What is too little to compact at all counts as the least that does.
+/// The log cleaner's settings. Rates and sizes that are too small to work are raised to the minimum.
 ///
-/// @param threads           logs at the same time; `log.cleaner.threads`
-/// @param maxBytesPerSecond read and written by all of them; `log.cleaner.io.max.bytes.per.second`
-/// @param mapBytes          memory of all of them for keys; `log.cleaner.dedupe.buffer.size`
-/// @param bufferBytes       memory of all of them for reading and writing; `log.cleaner.io.buffer.size`
-/// @param backoffMs         how long to wait when nothing is due; `log.cleaner.backoff.ms`
+/// @param threads the number of logs compacted in parallel; `log.cleaner.threads`
+/// @param maxBytesPerSecond the total read and write rate; `log.cleaner.io.max.bytes.per.second`
+/// @param mapBytes the total memory for key maps; `log.cleaner.dedupe.buffer.size`
+/// @param bufferBytes the total memory for I/O buffers; `log.cleaner.io.buffer.size`
+/// @param backoffMs the pause when no log is due; `log.cleaner.backoff.ms`
 public record CompactionSetup(int threads, double maxBytesPerSecond, long mapBytes, int bufferBytes, long backoffMs) {
     private static final long LEAST_MAP_BYTES = 1024 * 1024;
     private static final int LEAST_BUFFER_BYTES = 4096;

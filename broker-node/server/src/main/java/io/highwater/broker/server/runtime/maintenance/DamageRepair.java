@@ -30,11 +30,10 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings back what has rotted on this node's disks: writes the damaged segment anew from the records of a replica that
-/// is in sync. Committed records are the same everywhere, so this node goes on leading or following meanwhile; the
-/// damaged part is not served before.
+/// Repairs a corrupt segment by rewriting it from the records of an in-sync replica. Committed records are identical on
+/// all replicas, so this node keeps leading or following meanwhile; only the corrupt range is not served.
 ///
-/// Thread-safety: [#begin] from anywhere; each repair is owned by the shard of its partition.
+/// Thread-safety: [#begin] from any thread; each repair is owned by the shard of its partition.
 public final class DamageRepair {
     private static final Logger LOG = LoggerFactory.getLogger(DamageRepair.class);
     private static final short FETCH_VERSION = 17;
@@ -51,7 +50,7 @@ public final class DamageRepair {
     private final Peers peers;
     private final LogMetrics metrics;
 
-    /// One damaged segment and the replicas that may still help.
+    /// A corrupt segment and the replicas that remain to be tried.
     private record Repair(Partition partition, LogRepair log, Uuid topicId, Deque<Peer> helpers) {}
 
     public DamageRepair(
@@ -71,7 +70,7 @@ public final class DamageRepair {
         this.metrics = metrics;
     }
 
-    /// Something of a partition was found damaged.
+    /// Starts repairing a partition in which corruption was found.
     public void begin(TopicPartition id) {
         shards.of(id).execute(() -> next(id));
     }
@@ -140,7 +139,7 @@ public final class DamageRepair {
         });
     }
 
-    /// As a consumer asks.
+    /// Builds a consumer fetch for the next records of the repair.
     private static FetchRequest request(Repair repair) {
         var partition = new FetchRequest.FetchPartition()
                 .partition(repair.partition().id().partition())

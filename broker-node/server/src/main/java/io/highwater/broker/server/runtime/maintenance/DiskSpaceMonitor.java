@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Measures the log directories every second, and tells the log and `/health` when one runs out of space. While a disk
-/// or a tenant is short of it, old records go at once: retention and deletion otherwise take minutes.
+/// Measures the log directories every second, and reports low space in the log and on `/health`. While a disk or a
+/// tenant is short of space, retention and file deletion run immediately instead of after minutes.
 ///
-/// Thread-safety: owned by the first shard, but for [#isFull].
+/// Thread-safety: owned by the first shard, except for [#isFull].
 public final class DiskSpaceMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
     private static final long INTERVAL_MS = 1_000;
@@ -59,7 +59,7 @@ public final class DiskSpaceMonitor implements AutoCloseable {
         }
     }
 
-    /// What the last measurement of one directory has shown.
+    /// The state of one log directory after its last measurement.
     private static final class Watch {
         volatile State state = State.ENOUGH;
         long failedWrites;

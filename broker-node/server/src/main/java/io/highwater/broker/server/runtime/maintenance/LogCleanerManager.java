@@ -34,11 +34,11 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Compacts logs in the background: the one that has waited longest beyond `max.compaction.lag.ms` first, then the one
-/// with the largest dirty share.
+/// Compacts logs in the background: first the one most overdue by `max.compaction.lag.ms`, then the one with the
+/// highest dirty ratio. The settings may change at runtime.
 ///
-/// Its settings may change while it runs. Threads of its own read and write; each finished segment is put in its place
-/// by the shard of the partition. A log with a damaged batch is left alone from then on and says so; the others go on.
+/// Cleaner threads read and write, and the partition's shard swaps in each finished segment. A log with a corrupt batch
+/// is reported and excluded from further compaction; the other logs are unaffected.
 public final class LogCleanerManager implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogCleanerManager.class);
     private static final long SHUTDOWN_MS = 10_000;
@@ -59,7 +59,7 @@ public final class LogCleanerManager implements AutoCloseable {
 
     private record Uncleanable(Uuid topicId, int partition) {}
 
-    /// A log that is due.
+    /// A compacted log with its dirtiness, and whether it is due.
     private record Candidate(Partition partition, LogToClean dirtiness, boolean isDue) {}
 
     /// @param setup  what holds now; asked again and again
@@ -275,7 +275,7 @@ public final class LogCleanerManager implements AutoCloseable {
                 .log("this log cannot be compacted and is left alone until the next start");
     }
 
-    /// Sees to the pace of one compaction, and to its end when it is not needed any more.
+    /// Throttles one compaction, and aborts it when it is no longer needed.
     private final class Watch implements CompactionObserver {
         private final Partition partition;
         private final long bytesToRead;

@@ -20,11 +20,11 @@ public final class LogMaintenance implements AutoCloseable {
     private final LogCleanerManager compactor;
     private final Scrubber scrubber;
 
-    /// @param retentionCheckMs     between two looks for old segments
-    /// @param producerExpirationMs how long a silent producer is remembered; asked again and again
-    /// @param compaction           what holds now; asked again and again
-    /// @param scrubBytesPerSecond  how fast closed segments are read again; 0 reads nothing
-    /// @param scrubIntervalMs      how long to rest between two rounds
+    /// @param retentionCheckMs the interval between retention checks
+    /// @param producerExpirationMs supplies the current time after which an idle producer expires
+    /// @param compaction supplies the current log cleaner settings
+    /// @param scrubBytesPerSecond the rate at which the scrubber reads closed segments; 0 disables it
+    /// @param scrubIntervalMs the pause between scrubber passes
     public record Settings(
             long retentionCheckMs,
             long producerCheckMs,
@@ -73,7 +73,7 @@ public final class LogMaintenance implements AutoCloseable {
         return checkpoints;
     }
 
-    /// Something of a partition could not be read: it is looked at soon.
+    /// Schedules an early scrub of a partition after a failed read.
     public void suspect(TopicPartition partition) {
         scrubber.hurry(partition);
     }

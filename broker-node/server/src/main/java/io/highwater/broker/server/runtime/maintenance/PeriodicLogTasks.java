@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Deletes old segments and writes checkpoints from time to time, so that a start after a crash has little to check.
+/// Periodically deletes old segments and writes checkpoints, which keeps recovery after a crash short.
 ///
 /// Thread-safety: owned by the first shard.
 public final class PeriodicLogTasks {

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads data that clients may never read: one segment after the other of all that are closed and on the disk, at a
-/// bounded rate, round after round. What has rotted is reported and not served any more; the rest of its segment is.
+/// Finds corruption in data that clients may never read: repeatedly scans all closed, flushed segments at a limited
+/// rate. A corrupt range is reported and no longer served; the rest of its segment still is.
 ///
-/// Kafka has no such thing: there, damage below the recovery point is found by the consumer that happens upon it.
+/// Kafka has no equivalent: there, corruption below the recovery point is found only when a consumer reads it.
 ///
 /// Thread-safety: owned by the first shard.
 public final class Scrubber implements AutoCloseable {

@@ -2,17 +2,17 @@ package io.highwater.broker.server.runtime.maintenance;
 
 import java.util.concurrent.locks.LockSupport;
 
-/// Holds threads up so that together they move no more than so many bytes in a second.
+/// Blocks threads to limit their combined throughput, in bytes per second.
 ///
 /// Thread-safety: any thread.
 final class Throttler {
     private static final double NANOS_PER_SECOND = 1e9;
-    /// What is not worth a pause.
+    /// Shorter waits are skipped.
     private static final long SHORTEST_NS = 1_000_000;
 
     private long freeAtNs = System.nanoTime();
 
-    /// So many bytes were moved: returns when the next may be.
+    /// Records transferred bytes, and blocks until the rate allows more.
     void moved(int bytes, double bytesPerSecond) {
         if (bytesPerSecond >= Long.MAX_VALUE) {
             return;

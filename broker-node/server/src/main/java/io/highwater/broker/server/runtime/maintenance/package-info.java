@@ -1,5 +1,4 @@
-/// What has to be done to logs from time to time: retention, compaction, checkpoints, and the
-/// search for damage and its repair.
+/// Periodic log maintenance: retention, compaction, checkpoints, scrubbing and repair.
 @NullMarked
 package io.highwater.broker.server.runtime.maintenance;
 

@@ -4,14 +4,13 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.record.RecordError;
 import java.util.List;
 
-/// How a produce to one partition ended.
+/// The result of producing to one partition.
 ///
-/// @param error       `NONE` when the records are written as firmly as was asked for
-/// @param baseOffset  of the first record; -1 after an error
-/// @param appendTime  the time the broker gave to the records, -1 when they keep their own
-/// @param logStartOffset first offset of the log
-/// @param message     what to do about the error; empty when there is none
-/// @param recordErrors the records that are to blame; empty when it is the batch as a whole
+/// @param error `NONE` if the records are as durable as `acks` requires
+/// @param baseOffset the offset of the first record; -1 after an error
+/// @param appendTime the log append time; -1 if the records keep their create time
+/// @param message the error message with a remedy; empty without an error
+/// @param recordErrors the invalid records; empty if the error concerns the whole batch
 public record AppendOutcome(
         ErrorCode error,
         long baseOffset,

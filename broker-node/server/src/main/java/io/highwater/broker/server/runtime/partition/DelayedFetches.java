@@ -4,8 +4,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Holds the fetches that wait for the records of one partition, as Apache Kafka's fetch purgatory does. A consumer's
-/// fetch is parked and woken once; a follower watches until the role changes.
+/// Holds the fetches that wait for one partition's records, like Apache Kafka's fetch purgatory. A consumer's fetch is
+/// parked and woken once; a follower's watch lasts until the role changes.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class DelayedFetches {
@@ -35,7 +35,7 @@ public final class DelayedFetches {
         }
     }
 
-    /// Tells a follower of everything new, until this node no longer leads or the watch ends.
+    /// Notifies a follower's watch of every change, until it is removed or this node stops leading.
     public void watch(ReplicaWatch watch) {
         watches.add(watch);
     }

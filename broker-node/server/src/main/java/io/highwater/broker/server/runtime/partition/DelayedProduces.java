@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// The producers that wait for a partition's high watermark, in the order of their offsets.
+/// The produce requests that wait for a partition's high watermark, in offset order.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 final class DelayedProduces {

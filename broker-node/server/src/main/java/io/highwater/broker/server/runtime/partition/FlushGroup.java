@@ -5,10 +5,10 @@ import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Begins the flushes of one shard's leaders together, when the [Linger] says that it pays. The requests that a
-/// producer has in flight are spread over its partitions, so none of them can tell alone whether more will come.
+/// Starts the flushes of one shard's leader partitions together, at a time chosen by [Linger]. A producer's in-flight
+/// requests span several partitions, so no single partition can predict whether more appends will arrive.
 ///
-/// A flush never waits for that of another partition to end, which may be on a slower disk.
+/// A flush never waits for another partition's flush to finish, because that may be on a slower disk.
 ///
 /// Thread-safety: none; owned by its shard.
 final class FlushGroup {
@@ -16,14 +16,15 @@ final class FlushGroup {
     private final Linger linger = new Linger();
     private final Alarm alarm;
     private List<Member> waiting = new ArrayList<>();
-    /// For the first of them. Each earlier flush that ends would otherwise renew the wait.
+    /// The deadline of the first waiting member. Without it, each earlier flush that completes would extend the
+    /// wait.
     private long latestMs;
 
     private boolean isPlanned;
 
-    /// A partition that has something to flush.
+    /// A partition with unflushed data.
     interface Member {
-        /// Of those that the group has heard of, and that its [Linger#counts].
+        /// Returns the number of unflushed appends that were reported to the group and satisfy [Linger#counts].
         int unflushedAppends();
 
         long unflushedBytes();
@@ -83,7 +84,8 @@ final class FlushGroup {
         }
     }
 
-    /// Flushes that share a commit of the journal end together, so the first stands for all.
+    /// Ends the round trip when its first flush completes, since flushes that share a journal commit complete
+    /// together.
     private final class FirstReturn implements Runnable {
         private final Linger.Trip trip;
         private boolean hasReturned;

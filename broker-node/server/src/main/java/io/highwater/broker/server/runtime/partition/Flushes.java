@@ -17,8 +17,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the flushes of a node's partitions. Small ones share a commit of their directory's journal, which one thread
-/// writes. Any other has a thread and an fsync of its own.
+/// Runs the flushes of a node's partitions. Small flushes share a commit of their directory's journal, which one thread
+/// writes. Every other flush gets its own thread and fsync.
 ///
 /// Thread-safety: any shard.
 public final class Flushes {
@@ -71,7 +71,7 @@ public final class Flushes {
                 .whenComplete((_, error) -> flush.end(error));
     }
 
-    /// Commits to one journal, while there is anything to commit.
+    /// Commits to one journal until no flush is waiting.
     private final class Writer {
         private final Journal journal;
         private final Queue<Waiting> waiting = new ArrayDeque<>();

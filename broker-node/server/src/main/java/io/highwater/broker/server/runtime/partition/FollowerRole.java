@@ -17,8 +17,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One partition that another node leads, for one leader epoch: brings what the leader answers into the log. The
-/// leader's bytes are appended as they are.
+/// The follower role of a partition for one leader epoch: appends the fetched batches to the log, byte for byte.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class FollowerRole implements Role {
@@ -159,7 +158,7 @@ public final class FollowerRole implements Role {
         return error;
     }
 
-    /// As many batches as a segment can hold: an answer may be larger.
+    /// Returns the size of the leading batches that fit into one segment; a fetch response may be larger.
     private int fitting(ByteBuf records, int from, int end) {
         int limit = log.config().segmentBytes();
         if (end - from <= limit) {

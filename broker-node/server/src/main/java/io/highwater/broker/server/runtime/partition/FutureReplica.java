@@ -2,8 +2,8 @@ package io.highwater.broker.server.runtime.partition;
 
 import java.nio.file.Path;
 
-/// The copy of a replica that grows in another log directory of its node and will take its place; Kafka's *future
-/// replica*. Owned by the shard of the partition.
+/// A *future replica*, as in Kafka: a copy of a replica that is built in another log directory of the same node, and
+/// will replace it. Owned by the partition's shard.
 public interface FutureReplica {
     /// The directory that it grows in.
     Path directory();

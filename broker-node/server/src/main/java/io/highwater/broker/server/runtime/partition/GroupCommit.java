@@ -6,9 +6,9 @@ import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.DiskFullException;
 
-/// Makes a log durable in the background, one flush at a time. Appends that arrive while one is under way share the
-/// next, and [Flushes] lets partitions share an fsync. In page-cache mode only closed segments are forced, and no
-/// producer waits for it.
+/// Flushes a log in the background, one flush at a time. Appends that arrive during a flush share the next, and
+/// [Flushes] lets partitions share an fsync. In page-cache mode, only closed segments are flushed, and producers do not
+/// wait for that.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 final class GroupCommit implements FlushGroup.Member {

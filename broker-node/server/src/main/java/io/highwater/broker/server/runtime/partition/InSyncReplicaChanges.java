@@ -4,7 +4,7 @@ import io.highwater.broker.core.replication.ReplicationEffect;
 import io.highwater.broker.core.replication.ReplicationEvent;
 import java.util.concurrent.CompletionStage;
 
-/// Asks the controller for other in-sync replicas, for the leaders of this node.
+/// Sends the ISR changes that this node's leaders propose to the controller.
 @FunctionalInterface
 public interface InSyncReplicaChanges {
     /// Completes on the partition's shard when the controller refuses. When it accepts, or has decided something

@@ -20,11 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// One partition that is led here, from the beginning of a leader epoch to its end: takes records, and answers
-/// producers when the records are as safe as they asked for.
+/// The leader role of a partition for one leader epoch: appends records, and responds to producers once the records are
+/// as durable as their `acks` require.
 ///
 /// ```
-/// append → log → flush or followers → high watermark → producers answered, consumers woken
+/// append → log → flush or followers → high watermark → producers acknowledged, consumers woken
 /// ```
 ///
 /// Thread-safety: none; owned by the partition's shard.
@@ -49,7 +49,7 @@ public final class LeaderRole implements Role {
     private long deferredFrom = NOTHING_DEFERRED;
     /// The high watermark that calls for a checkpoint; see [#checkpointIfDue].
     private long checkpointAt = Long.MAX_VALUE;
-    /// What producers hear once this leadership is over.
+    /// The result for producers after this leadership has ended; null until then.
     private @Nullable AppendOutcome end;
 
     LeaderRole(Partition partition, PartitionLeader leader, InSyncReplicaChanges changes, ValidationQueue validation) {
@@ -106,7 +106,7 @@ public final class LeaderRole implements Role {
 
     // --- append
 
-    /// What comes with a client's batch: see [Partition#append].
+    /// The parameters of a client's batch; see [Partition#append].
     record ProduceParams(
             short acks, int timeoutMs, @Nullable TransactionVerifier verifier, Runnable onConsumed) {}
 
@@ -168,8 +168,8 @@ public final class LeaderRole implements Role {
         return done(refusal);
     }
 
-    /// As [Partition#appendInternal], for a batch that nothing waits for. It wakes no follower: it goes with the next
-    /// answer to each, within `replica.fetch.wait.max.ms`, or after [#expedite].
+    /// Appends like [Partition#appendInternal], for a batch that nothing waits for. Followers are not woken: they
+    /// get it with their next fetch response, within `replica.fetch.wait.max.ms`, or after [#expedite].
     public CompletionStage<AppendOutcome> appendDeferred(ByteBuf batch) {
         deferredFrom = Math.min(deferredFrom, log.nextOffset());
         return write(batch, Partition.ACKS_ALL, Integer.MAX_VALUE, AppendOrigin.INTERNAL);
@@ -265,7 +265,7 @@ public final class LeaderRole implements Role {
         carryOut(effects);
     }
 
-    /// As [PartitionLeader#committed].
+    /// Delegates to [PartitionLeader#committed] and executes its effects.
     void committed(long offset) {
         carryOut(leader.committed(offset, partition.shard().monotonicMs()));
     }
@@ -283,9 +283,9 @@ public final class LeaderRole implements Role {
         return on(fetch);
     }
 
-    /// Something happened to the followers, or the controller has decided.
+    /// Handles an event from a follower or the controller.
     ///
-    /// @return `NONE`, or why a follower's fetch is refused
+    /// @return `NONE`, or the error for a follower's fetch
     public ErrorCode on(ReplicationEvent event) {
         ErrorCode refusal = carryOut(leader.on(event));
         lowWatermark.check();

@@ -5,13 +5,12 @@ import io.highwater.broker.core.replication.PartitionState;
 import io.highwater.broker.log.PartitionLog;
 import java.util.Map;
 
-/// What a leader must know that its log does not say.
+/// The state, besides the log, that a replica needs to become leader.
 ///
-/// @param nodeId    this node
-/// @param state     what the controller decided
-/// @param brokers   epochs of the brokers that may be in sync, by id
+/// @param state the partition state from the controller
+/// @param brokers the epochs of the brokers that may be in sync, by broker id
 /// @param minInSync `min.insync.replicas`
-/// @param maxLagMs  `replica.lag.time.max.ms`
+/// @param maxLagMs `replica.lag.time.max.ms`
 public record LeaderStart(int nodeId, PartitionState state, Map<Integer, Long> brokers, int minInSync, long maxLagMs) {
 
     PartitionLeader.Start at(long highWatermark, PartitionLog log) {

@@ -1,4 +1,4 @@
 package io.highwater.broker.server.runtime.partition;
 
-/// The partition has no leader, or the leader is not known yet.
+/// The role of a replica whose partition has no leader, or no known leader yet.
 public record Leaderless(int leaderEpoch, long highWatermark) implements Role {}

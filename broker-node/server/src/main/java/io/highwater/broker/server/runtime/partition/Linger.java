@@ -2,24 +2,24 @@ package io.highwater.broker.server.runtime.partition;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Decides when the next round trip, to a follower or to the disk, pays. A trip costs much the same for one batch as
-/// for five. Producers with five requests in flight send the next five as soon as they have their answers, so the trip
-/// waits for as many appends as were in flight during the last ones.
+/// Delays the next round trip, to a follower or to the disk, so that it carries more appends. A trip costs about the
+/// same for one batch as for five. A producer with five requests in flight sends the next five as soon as it has the
+/// responses, so a trip waits for as many appends as were in flight during recent trips.
 ///
-/// Requests differ in their number of batches, and to wait for one too many stalls the producers until the time is up.
-/// So it waits for the fewest of the last trips. It never waits after a lone append or after a pause, and never for a
-/// small append.
+/// Requests differ in their number of batches, and waiting for one too many stalls producers until the timeout, so the
+/// target is the minimum of the recent trips. There is no wait after a single append or an idle period, and none for
+/// small appends.
 ///
 /// Thread-safety: [#appended] may be called from any thread, the rest by one owner.
 public final class Linger {
-    /// After a smaller trip the producers are waiting for single events, and latency counts.
+    /// No wait follows a smaller trip: its producers send single events, for which latency matters.
     private static final int MIN_BYTES = 12 * 1024;
 
     /// A producer that is held up by its requests in flight fills its batches. A smaller one comes at its own pace,
     /// and to wait for it would slow down the others.
     private static final int MIN_APPEND_BYTES = 4 * 1024;
 
-    /// In a larger trip, the bytes cost more than the trip.
+    /// No wait follows a trip of this size or more: its bytes cost more than its fixed overhead.
     private static final int MAX_BYTES = 256 * 1024;
 
     static final long MAX_WAIT_MS = 5;
@@ -27,19 +27,19 @@ public final class Linger {
     private static final int REMEMBERED_TRIPS = 8;
 
     private final AtomicLong appended = new AtomicLong();
-    /// Of each of the last trips; 0 before there were so many.
+    /// The number of appends in flight during each recent trip; 0 for unused slots.
     private final long[] inFlight = new long[REMEMBERED_TRIPS];
 
     private int oldest;
     private long departed;
-    /// What [#appended] has to reach.
+    /// The value that [#appended] must reach before the next trip starts.
     private volatile long awaited;
 
     private long untilMs;
 
-    /// Appends on their way.
+    /// A round trip in progress.
     ///
-    /// @param earlier how many appends left before them
+    /// @param earlier the number of appends in all earlier trips
     public record Trip(long earlier, long bytes, long departedMs) {}
 
     /// Whether an append of this size is one of those that are counted and waited for.

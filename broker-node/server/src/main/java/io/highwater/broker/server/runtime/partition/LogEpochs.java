@@ -3,7 +3,7 @@ package io.highwater.broker.server.runtime.partition;
 import io.highwater.broker.core.replication.ReplicaLog;
 import io.highwater.broker.log.PartitionLog;
 
-/// A log on the disk as the rules of replication see it.
+/// Adapts a partition's log to the [ReplicaLog] interface of the replication logic.
 record LogEpochs(PartitionLog log) implements ReplicaLog {
     @Override
     public long logStartOffset() {

@@ -4,9 +4,9 @@ import io.highwater.broker.log.OffsetAndTimestamp;
 import io.highwater.broker.protocol.ErrorCode;
 import java.util.Optional;
 
-/// The result of a search by time.
+/// The result of an offset lookup by timestamp.
 ///
-/// @param found empty after an error, and when there is no such record
+/// @param found empty after an error, or if no record matches
 public record Lookup(ErrorCode error, Optional<OffsetAndTimestamp> found) {
     public static Lookup of(Optional<OffsetAndTimestamp> found) {
         return new Lookup(ErrorCode.NONE, found);

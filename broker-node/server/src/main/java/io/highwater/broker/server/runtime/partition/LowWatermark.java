@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Where the logs of the in-sync followers start, and the deletions that wait for them. Deleted records would otherwise
-/// be back when a follower leads.
+/// Tracks the log start offsets of the in-sync followers, and the DeleteRecords requests that wait for them. Without
+/// the wait, deleted records would reappear when a follower becomes leader.
 ///
 /// Thread-safety: none; owned by the partition's shard. Source: KIP-107.
 final class LowWatermark {
     private final PartitionLeader leader;
     private final DelayedProduces deletions;
 
-    /// By node id; 0 where there is none.
+    /// The followers' log start offsets by node id; a missing entry means 0.
     private final Map<Integer, Long> starts = new HashMap<>();
 
     LowWatermark(Shard shard, PartitionLeader leader) {
@@ -41,7 +41,7 @@ final class LowWatermark {
         }
     }
 
-    /// After a report, or a change of the in-sync replicas.
+    /// Completes the satisfied deletions; called after a follower's report or an ISR change.
     void check() {
         if (!deletions.isEmpty()) {
             deletions.completeUpTo(offset());

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A tiered partition on a node without a store. It drops nothing, and says what is missing.
+/// The remote tier of a tiered partition on a node without an object store: deletes nothing and reports the problem.
 final class MissingTier implements RemoteTier {
     private static final Logger LOG = LoggerFactory.getLogger(MissingTier.class);
     private static final String ADVICE =

@@ -21,10 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One partition that has a replica here: its log and this node's role.
+/// A partition with a replica on this node: its log and its current [Role]. The log outlives role changes.
 ///
-/// The log stays when the leader changes; [Role] is what comes and goes. A map of this file: plain facts, the role,
-/// append, the disk, the end.
+/// The file's sections are: accessors, role, append, disk, closing.
 ///
 /// Thread-safety: none; owned by its shard.
 public final class Partition {
@@ -119,7 +118,7 @@ public final class Partition {
         return role instanceof LeaderRole;
     }
 
-    /// Where the log is, for checkpoints.
+    /// Returns the log's offsets for the checkpoint files.
     public LogManager.Position position() {
         return new LogManager.Position(id, topicId, log.recoveryPoint(), logStartOffset(), highWatermark());
     }
@@ -133,7 +132,7 @@ public final class Partition {
         return log;
     }
 
-    /// Its copy in another log directory of this node, while it moves there.
+    /// Returns the future replica while the partition moves to another log directory.
     public Optional<FutureReplica> future() {
         return Optional.ofNullable(future);
     }
@@ -149,12 +148,11 @@ public final class Partition {
         }
     }
 
-    /// Its retention, its producers and the search for damage.
+    /// Returns the component for retention, producer expiry and scrubbing.
     public PartitionMaintenance maintenance() {
         return maintenance;
     }
 
-    /// Its history in the object store.
     public PartitionTiering tiering() {
         return tiering;
     }
@@ -169,7 +167,6 @@ public final class Partition {
         return fetches;
     }
 
-    /// Which of its replicas are throttled.
     public PartitionThrottling throttling() {
         return throttling;
     }
@@ -179,12 +176,11 @@ public final class Partition {
         return listeners;
     }
 
-    /// What compaction does here.
     public PartitionCompaction compaction() {
         return compaction;
     }
 
-    /// For those that do the work of its role to say that they cannot.
+    /// Returns the handle through which a coordinator or fetcher reports that it cannot make progress.
     public Stall stall() {
         return stall;
     }
@@ -215,7 +211,6 @@ public final class Partition {
         durable();
     }
 
-    /// What can be read here.
     public PartitionReader reader() {
         return reader;
     }
@@ -238,7 +233,7 @@ public final class Partition {
         change(new FollowerRole(this, epochs, leaderId, new PartitionFollower(leaderEpoch, highWatermark())));
     }
 
-    /// It has no leader.
+    /// Switches to the leaderless role.
     public void idle(int leaderEpoch) {
         change(new Leaderless(leaderEpoch, highWatermark()));
     }
@@ -391,7 +386,7 @@ public final class Partition {
         return closed;
     }
 
-    /// Something that worked on the files has ended.
+    /// Called when background work on the files has ended; completes a pending close if no other work is running.
     public void workEnded() {
         if (closing && future == null && !commit.isUnderWay() && !compaction.isUnderWay() && !tiering.isUnderWay()) {
             closed.complete(null);

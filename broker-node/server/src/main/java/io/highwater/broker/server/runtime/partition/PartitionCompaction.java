@@ -7,10 +7,9 @@ import io.highwater.broker.log.cleanup.CompactionCancelledException;
 import io.highwater.broker.log.cleanup.LogToClean;
 import java.util.Optional;
 
-/// What compaction does with a partition on the shard of the partition: looks, prepares, and puts finished segments in
-/// their place.
+/// The compaction steps that run on the partition's shard: measuring, preparing, and swapping in finished segments.
 ///
-/// Thread-safety: the partition's shard; [#isWanted] may be asked by any thread.
+/// Thread-safety: the partition's shard; [#isWanted] may be called from any thread.
 public final class PartitionCompaction {
     private final Partition partition;
     private boolean underWay;

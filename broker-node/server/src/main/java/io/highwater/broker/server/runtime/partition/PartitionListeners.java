@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.partition;
 
 import java.util.function.Consumer;
 
-/// Tells the node what has happened to the log of one partition. Each event has one listener.
+/// Notifies the node of events in one partition's log. Each event has one listener.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class PartitionListeners {

@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Expires the producers of one partition, deletes its old records, and looks for damage.
+/// Expires one partition's producers, deletes its old records, and scrubs its segments.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class PartitionMaintenance {
@@ -50,7 +50,7 @@ public final class PartitionMaintenance {
         return producers;
     }
 
-    /// Tells from now on how many more producers are remembered, or fewer: at first all of them.
+    /// Sets the listener for changes in the number of tracked producers. Its first call reports the current total.
     void onProducers(IntConsumer listener) {
         onProducers = listener;
         producers = 0;

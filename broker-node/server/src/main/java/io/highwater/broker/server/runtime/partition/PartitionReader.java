@@ -21,11 +21,11 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What consumers, followers and this node itself read from a partition.
+/// Serves reads of a partition for consumers, followers and the node itself.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class PartitionReader {
-    /// In place of a number of bytes: only the offsets are wanted. Any number gets at least one batch.
+    /// A `maxBytes` value that requests only the offsets. Any other value returns at least one batch.
     public static final int NO_RECORDS = -1;
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionReader.class);
@@ -59,7 +59,7 @@ public final class PartitionReader {
         return knownLeaderEpoch < leaderEpoch ? ErrorCode.FENCED_LEADER_EPOCH : ErrorCode.UNKNOWN_LEADER_EPOCH;
     }
 
-    /// As [#check], for what only the leader knows.
+    /// Runs [#check], and also requires that this node is the leader.
     public ErrorCode checkLeader(int knownLeaderEpoch) {
         ErrorCode error = check(knownLeaderEpoch);
         return error == ErrorCode.NONE && !partition.isLeader() ? ErrorCode.NOT_LEADER_OR_FOLLOWER : error;
@@ -153,9 +153,9 @@ public final class PartitionReader {
 
     /// A follower's fetch.
     ///
-    /// @param brokerEpoch the follower's registration
-    /// @param offset      the end of its log
-    /// @param lastEpoch   the epoch of its last record, -1 when it has none
+    /// @param brokerEpoch the epoch of the follower's registration
+    /// @param offset the follower's log end offset
+    /// @param lastEpoch the leader epoch of its last record; -1 if it has none
     public record ReplicaFetch(
             int replica, long brokerEpoch, int leaderEpoch, long offset, int lastEpoch, long logStartOffset) {}
 
@@ -240,14 +240,14 @@ public final class PartitionReader {
 
     // --- offsets
 
-    /// Where readers of committed records stop: before the first open transaction.
+    /// Returns the last stable offset, at which `read_committed` consumers stop because of an open transaction.
     public long stableOffset() {
         return log.lastStableOffset(partition.highWatermark());
     }
 
-    /// Where consumers stop for now.
+    /// Returns the offset up to which consumers may currently read.
     ///
-    /// @param committedOnly whether they read no transaction before its end
+    /// @param committedOnly whether the isolation level is `read_committed`
     public long end(boolean committedOnly) {
         return committedOnly ? stableOffset() : partition.highWatermark();
     }
@@ -260,12 +260,12 @@ public final class PartitionReader {
                 .isPresent();
     }
 
-    /// As [#offsetForTimestamp], over both tiers. Completes on this shard.
+    /// Searches like [#offsetForTimestamp], in both the local and the remote tier. Completes on this shard.
     public CompletionStage<Lookup> lookUp(long timestamp) {
         return lookUp(() -> offsetForTimestamp(timestamp), (remote, _) -> remote.offsetForTimestamp(timestamp));
     }
 
-    /// As [#offsetOfMaxTimestamp], over both tiers. Completes on this shard.
+    /// Searches like [#offsetOfMaxTimestamp], in both the local and the remote tier. Completes on this shard.
     public CompletionStage<Lookup> lookUpMaxTimestamp() {
         return lookUp(
                 this::offsetOfMaxTimestamp,
@@ -313,8 +313,8 @@ public final class PartitionReader {
         return offset == log.nextOffset() ? latestEpoch() : log.epochs().epochOf(offset);
     }
 
-    /// Where `epoch` ended. The epoch of this leader ends with its log, whether it has written anything yet or not,
-    /// unless the log comes from another cluster and knows newer ones.
+    /// Returns the end offset of `epoch`. This leader's epoch ends at the log end, even if it has no records yet,
+    /// unless the log comes from another cluster and contains newer epochs.
     public EpochEnd endOffsetFor(int epoch) {
         return epoch == partition.leaderEpoch()
                         && partition.isLeader()

@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Whether one partition may grow: its disk must have more than the reserve, and its tenant less than its limit.
+/// Decides whether a partition may grow: its disk needs free space above the reserve, and its tenant must be below its
+/// storage limit.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class PartitionSpace {

@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.partition;
 
 import java.util.Map;
 
-/// Decides which replicas of one partition are held to a rate while they catch up.
+/// Decides which replicas of one partition are throttled while they catch up.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class PartitionThrottling {

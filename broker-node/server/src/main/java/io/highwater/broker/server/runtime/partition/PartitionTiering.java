@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Joins a partition to its [RemoteTier], which exists only once the topic's settings call for it, and changes the
-/// local log on its behalf.
+/// Connects a partition to its [RemoteTier], which is created only when the topic's settings require it, and modifies
+/// the local log on the tier's behalf.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class PartitionTiering {

@@ -16,10 +16,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The partitions that are led here, each known to its shard only.
+/// The partitions with a replica on this node. Each is accessed only on its own shard.
 public final class Partitions {
     private final Shards shards;
-    /// By the id of the shard; each map is touched on its shard only.
+    /// The partitions, indexed by shard id; each map is accessed only on its shard.
     private final List<Map<TopicPartition, Partition>> byShard;
     private final ProducerBudget producers;
     private volatile Function<Partition, RemoteTier> tiers = MissingTier::new;
@@ -61,8 +61,8 @@ public final class Partitions {
                 .thenApply(parts -> parts.stream().flatMap(List::stream).toList());
     }
 
-    /// As [#askAll], but the shards serve their clients in between: 10,000 partitions take a tenth of a second. A
-    /// partition that comes or goes meanwhile may be left out.
+    /// Queries all partitions like [#askAll], but lets the shards serve clients in between: 10,000 partitions take
+    /// a tenth of a second. A partition that is added or removed meanwhile may be omitted.
     public <T> CompletionStage<List<T>> survey(Shard home, Function<Partition, T> question) {
         return ScatterGather.gather(home, shards.all(), shard -> shard, shard -> surveyOwn(shard, question))
                 .thenApply(parts -> parts.stream().flatMap(List::stream).toList());
@@ -81,7 +81,7 @@ public final class Partitions {
                 .thenApply(_ -> answers);
     }
 
-    /// Only on the shard that owns the partition.
+    /// Adds a partition; must be called on its shard.
     public void add(Partition partition) {
         byShard.get(partition.shard().id()).put(partition.id(), partition);
         partition.maintenance().onProducers(producers::changed);
@@ -89,7 +89,7 @@ public final class Partitions {
         partition.space().joinCount(tenants);
     }
 
-    /// Only on the shard that owns the partition.
+    /// Removes and returns a partition, or null if it is absent; must be called on its shard.
     @Nullable
     public Partition remove(TopicPartition id) {
         Partition removed = byShard.get(shards.of(id).id()).remove(id);

@@ -17,11 +17,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/// Bounds how many idempotent producers the partitions of a node remember together: a client may begin a new one for
-/// each message. Beyond the limit, those that were silent longest are forgotten, as if they had expired: a partition
-/// takes any sequence from a producer that it does not know. Only the topics with the most producers lose some, so a
-/// client cannot make the node forget the producers of a topic that it may not write to. All topics of a tenant count
-/// as one.
+/// Limits the total number of idempotent producers that a node's partitions track, because a client may create one per
+/// message. Above the limit, the longest idle producers are evicted as if they had expired; a partition accepts any
+/// sequence number from an unknown producer. Only the topics with the most producers lose any, so a client cannot evict
+/// the producers of a topic that it may not write to. All topics of a tenant count as one.
 ///
 /// Thread-safety: any thread.
 final class ProducerBudget {
@@ -45,7 +44,7 @@ final class ProducerBudget {
         this.partitions = partitions;
     }
 
-    /// So many more producers are remembered, or fewer.
+    /// Adjusts the count of tracked producers, and starts eviction above the limit.
     void changed(int by) {
         usage.changed(by);
         if (remembered.addAndGet(by) > limit && makingRoom.compareAndSet(false, true)) {

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// What one partition has for a fetch.
+/// The result of reading one partition for a fetch.
 ///
-/// @param error          `NONE` when there is something or nothing to read
-/// @param highWatermark  -1 after an error
-/// @param stableOffset   where readers of committed records stop; -1 after an error
+/// @param error `NONE` after a successful read, even an empty one
+/// @param highWatermark -1 after an error
+/// @param stableOffset the last stable offset; -1 after an error
 /// @param logStartOffset -1 after an error
-/// @param aborted        transactions whose records a reader of committed records must pass over
-/// @param records        a share of the file that must be sent or released; empty when there is nothing new
+/// @param aborted the aborted transactions, whose records a `read_committed` consumer must skip
+/// @param records a file slice that must be sent or released; empty if there are no new records
 /// @param preferredReplica the replica that the client should read from instead (KIP-392)
-/// @param divergence     set when the log of the client went another way than ours (KIP-595)
+/// @param divergence present if the client's log has diverged from this one (KIP-595)
 public record ReadOutcome(
         ErrorCode error,
         long highWatermark,
@@ -41,10 +41,10 @@ public record ReadOutcome(
         this(error, highWatermark, stableOffset, logStartOffset, aborted, records, divergence, OptionalInt.empty());
     }
 
-    /// Where the client's log and ours part.
+    /// The point at which the client's log diverges from this one.
     ///
-    /// @param epoch     the largest epoch that both know
-    /// @param endOffset where it ends with us
+    /// @param epoch the largest epoch that both logs share
+    /// @param endOffset the end offset of that epoch in this log
     public record Divergence(int epoch, long endOffset) {}
 
     /// Nothing but the error.
@@ -84,7 +84,7 @@ public record ReadOutcome(
         return records.isPresent() && records.get().hasMore();
     }
 
-    /// The same without the records, which go back to their file.
+    /// Releases the records, and returns a copy without them.
     public ReadOutcome withoutRecords() {
         release();
         return new ReadOutcome(

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
-/// The part of a partition that lies in the object store, as the partition sees it.
+/// A partition's interface to its data in the object store.
 ///
 /// Thread-safety: none; owned by the partition's shard, on which all stages complete.
 public interface RemoteTier {
-    /// What there is at an offset before the local start.
+    /// The result of a read below the local log start offset.
     sealed interface Read {
-        /// @param records a share of a file, which must be sent or released
+        /// @param records a file slice that must be sent or released
         record Found(FileRecords records, List<AbortedTransaction> aborted) implements Read {}
 
-        /// An earlier compaction has left no records before `nextOffset`.
+        /// A gap: an earlier compaction removed all records up to `nextOffset`.
         record Hole(long nextOffset) implements Read {}
 
-        /// Nothing yet. The partition's parked fetches are woken when that changes.
+        /// The data is not available yet. The partition's parked fetches are woken when it is.
         record Pending() implements Read {}
 
         record Failed(ErrorCode error) implements Read {}
@@ -28,7 +28,7 @@ public interface RemoteTier {
     /// The role, the settings, the start or the segments of the partition have changed, or it has stopped.
     void changed();
 
-    /// As [PartitionLog#read], with at least one batch.
+    /// Reads like [PartitionLog#read], returning at least one batch.
     Read read(long offset, int maxBytes, long upper);
 
     /// A reader has arrived at the local start, perhaps through the records before it.

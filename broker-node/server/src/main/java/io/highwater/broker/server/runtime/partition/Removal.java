@@ -5,8 +5,8 @@ import io.highwater.broker.protocol.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Deletes files that are no part of a partition any more. Nothing waits for that, so a failed disk only costs a
-/// warning here; the next start finds what is left.
+/// Deletes files that no longer belong to a partition. Nothing waits for the deletion, so a disk failure only logs a
+/// warning; the next start finds the remaining files.
 public record Removal(TopicPartition partition, Runnable deletion) implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Removal.class);
 

@@ -1,7 +1,7 @@
 package io.highwater.broker.server.runtime.partition;
 
-/// A follower's standing interest in a partition that is led here. Called on the partition's shard, often: must be
-/// cheap while the follower is busy with what it got before.
+/// A follower's subscription to changes of a partition that this node leads. It is called frequently on the partition's
+/// shard, so it must be cheap while the follower is processing its last response.
 public interface ReplicaWatch {
     /// The log has more records. Wakes a fetch that waits, unless its [Linger] holds it.
     void appended(int bytes);

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.partition;
 
-/// What this node's replica is to its partition. It changes with the leader epoch; the log stays.
+/// The role of this node's replica in its partition. It changes with the leader epoch, while the log remains.
 public sealed interface Role permits LeaderRole, FollowerRole, Leaderless {
     /// The epoch in which it has this role.
     int leaderEpoch();

@@ -3,14 +3,14 @@ package io.highwater.broker.server.runtime.partition;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Says that a replica does not do the work of its role, although its disk counts as sound: its coordinator is not
-/// loaded, or it does not follow. A stall ends with the role at the latest.
+/// Reports that a replica cannot perform its role although its disk is online: its coordinator is not loaded, or it
+/// cannot follow the leader. A stall ends at the latest when the role changes.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class Stall {
     private Consumer<Optional<String>> listener = _ -> {};
 
-    /// Hears the reason of a stall, and nothing in its place when there is none.
+    /// Sets the listener, which receives the reason when a stall begins, and an empty value when it ends.
     public void onChange(Consumer<Optional<String>> hears) {
         listener = hears;
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/// The bytes that each tenant's replicas take on this node. They are counted by prefix, because a tenant may adopt
-/// topics that are older than it.
+/// Counts the bytes of each tenant's replicas on this node. They are counted by topic name prefix, because a tenant may
+/// adopt topics that predate it.
 ///
 /// Thread-safety: any thread.
 public final class TenantStorage {
@@ -32,7 +32,7 @@ public final class TenantStorage {
         return bytes.getOrDefault(tenant.owner(), 0L);
     }
 
-    /// How many of its batches the limit has refused.
+    /// Returns the number of the tenant's batches that its storage limit has rejected.
     public long refusals(Tenant tenant) {
         return refusals.getOrDefault(tenant.owner(), 0L);
     }
@@ -46,7 +46,7 @@ public final class TenantStorage {
         return tenants.get().withOwner(prefix).filter(this::isFull);
     }
 
-    /// All that have reached their limit.
+    /// Returns the tenants that have reached their storage limit.
     public List<Tenant> full() {
         return tenants.get().active().stream().filter(this::isFull).toList();
     }

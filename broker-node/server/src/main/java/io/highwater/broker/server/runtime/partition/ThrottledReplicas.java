@@ -4,11 +4,11 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Which replicas of a partition are held to a rate while they catch up: `leader.replication.throttled.replicas` for
-/// what a leader sends them, `follower.replication.throttled.replicas` for what they fetch.
+/// The replicas of a partition that are throttled while they catch up, from `leader.replication.throttled.replicas`
+/// (for sending) or `follower.replication.throttled.replicas` (for fetching).
 ///
-/// @param all      whether it is all nodes
-/// @param replicas else these nodes
+/// @param all whether every replica is throttled
+/// @param replicas the throttled node ids, unless `all` is set
 record ThrottledReplicas(boolean all, Set<Integer> replicas) {
     static final ThrottledReplicas NONE = new ThrottledReplicas(false, Set.of());
 
@@ -16,7 +16,7 @@ record ThrottledReplicas(boolean all, Set<Integer> replicas) {
         replicas = Set.copyOf(replicas);
     }
 
-    /// What a topic's setting says about one of its partitions: `*`, or pairs of partition and node such as `0:1,1:2`.
+    /// Parses a topic's setting for one partition: `*`, or `partition:node` pairs such as `0:1,1:2`.
     static ThrottledReplicas of(Map<String, String> settings, String key, int partition) {
         String value = settings.getOrDefault(key, "");
         if (value.isEmpty()) {

@@ -16,18 +16,18 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Lets a transaction into a partition only when its coordinator knows of that, and a marker only when it is not stale.
-/// A transaction that the coordinator does not know would never end, and readers of committed records would stop there.
+/// Admits transactional writes to a partition only if the coordinator knows of the partition, and rejects stale
+/// markers. A transaction unknown to its coordinator would never end, and would block `read_committed` consumers.
 ///
-/// The first write of a transaction waits for the coordinator. Later writes of that producer wait behind it; other
-/// producers do not.
+/// A transaction's first write waits for the coordinator. Later writes of the same producer queue behind it; other
+/// producers are unaffected.
 ///
 /// Thread-safety: none; owned by the partition's shard. Source: KIP-890, KIP-1228.
 public final class TransactionGate {
     private final Partition partition;
     private final LeaderRole leading;
 
-    /// By producer id; there while the coordinator is asked.
+    /// The writes that wait for the coordinator's response, by producer id.
     private final Map<Long, Line> lines = new HashMap<>();
 
     private record Write(

@@ -5,7 +5,7 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import java.util.concurrent.CompletionStage;
 
-/// Makes sure for a leader that the coordinator of a transaction knows its partition, and will send a marker.
+/// Ensures for a leader that the transaction coordinator knows of the partition, and will therefore send a marker.
 public interface TransactionVerifier {
     /// The protocol that the producer speaks.
     TransactionVersion version();

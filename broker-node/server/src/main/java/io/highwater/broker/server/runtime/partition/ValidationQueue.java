@@ -12,11 +12,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Validates the batches of producers before they go to the log of their partition, in the order in which they came.
-/// Nearly all are judged at once on the shard. One that needs another codec, or grows a lot when it is decompressed,
-/// goes to a background thread, and those behind it queue up: a producer's sequence must not be overtaken.
+/// Validates produced batches in arrival order before they are appended. Most are validated immediately on the shard. A
+/// batch that needs recompression, or expands greatly when decompressed, goes to a background thread, and later batches
+/// queue behind it to keep the producer's sequence in order.
 ///
-/// How many wait is bounded by the requests that the connections may have in flight.
+/// The queue is bounded by the connections' limits on in-flight requests.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 final class ValidationQueue {
@@ -33,7 +33,7 @@ final class ValidationQueue {
         this.config = config;
     }
 
-    /// @param next what to do with the verdict; must be done with the batch in it when it returns
+    /// @param next handles the validation result; must not use the result's batch after it returns
     private record Waiting(
             ByteBuf produced,
             Function<BatchValidation, CompletionStage<AppendOutcome>> next,

@@ -1,4 +1,4 @@
-/// One replica on this node: its log, its role, and the requests that wait for it. Start at
+/// One replica on this node: its log, its role, and its delayed requests. Start at
 /// [io.highwater.broker.server.runtime.partition.Partition].
 @NullMarked
 package io.highwater.broker.server.runtime.partition;

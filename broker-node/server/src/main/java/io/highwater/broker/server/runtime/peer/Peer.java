@@ -1,8 +1,8 @@
 package io.highwater.broker.server.runtime.peer;
 
-/// Another node of the cluster and where it listens for its kind.
+/// Another node of the cluster, and the address of its broker or controller listener.
 public record Peer(int id, String host, int port, Role role) {
-    /// Which of its listeners this is. Each may ask for other credentials.
+    /// The kind of listener. Each may require different credentials.
     public enum Role {
         CONTROLLER,
         BROKER

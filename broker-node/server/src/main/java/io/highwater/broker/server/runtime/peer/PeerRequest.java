@@ -5,11 +5,11 @@ import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.protocol.wire.MessageReader;
 import java.util.function.BiFunction;
 
-/// A question to another node.
+/// A request to another node.
 ///
-/// @param reader    the generated `read` of the answer
-/// @param timeoutMs how long to wait for the answer, connecting included
-/// @param <R>       the answer
+/// @param reader the generated `read` method of the response class
+/// @param timeoutMs the timeout for the response, including the time to connect
+/// @param <R> the response type
 public record PeerRequest<R extends Message>(
         ApiKey key, short version, Message body, BiFunction<MessageReader, Short, R> reader, int timeoutMs) {
     /// Whether the other node may hold its answer back: for records, for replicas, or for the end of a transaction.

@@ -5,8 +5,8 @@ import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/// Asks other nodes of the cluster. Connections are opened on demand and kept; requests to a node follow one another
-/// without waiting for answers, and one whose answer may take its time does not delay other kinds of requests.
+/// Sends requests to other nodes. Connections are opened on demand and reused. Requests are pipelined, and one whose
+/// response may be delayed does not block other kinds of request.
 ///
 /// Thread-safety: any thread.
 public interface Peers {
@@ -17,7 +17,7 @@ public interface Peers {
     /// with its callbacks attached at once.
     <R extends Message> CompletionStage<R> ask(Shard home, Peer to, PeerRequest<R> request);
 
-    /// Hears when an established connection to a node broke: its process died, or the way there. Each of several
-    /// connections to a node is told of, on the shard that owned it.
+    /// Registers a listener for established connections that break, through a process or network failure. It is
+    /// called once for each connection, on the shard that owned it.
     void onDisconnected(Consumer<Peer> listener);
 }

@@ -1,4 +1,4 @@
-/// Other nodes, as far as this one asks them something. Connections are made in `server.net`.
+/// The interface for requests to other nodes. The connections are implemented in `server.net`.
 @NullMarked
 package io.highwater.broker.server.runtime.peer;
 

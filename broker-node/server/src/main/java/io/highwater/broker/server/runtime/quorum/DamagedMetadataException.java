@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.quorum;
 
 import java.nio.file.Path;
 
-/// What the cluster has agreed on cannot be read from this node's disk.
+/// Thrown when the cluster metadata on this node's disk is corrupt.
 public final class DamagedMetadataException extends RuntimeException {
     DamagedMetadataException(Path file, String reason) {
         super(("%s is damaged: %s; if other nodes of the cluster are alive, delete the folder %s and start again: "

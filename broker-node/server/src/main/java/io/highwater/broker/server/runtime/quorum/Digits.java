@@ -1,9 +1,9 @@
 package io.highwater.broker.server.runtime.quorum;
 
-/// Numbers with leading zeros, as names and contents of files have them.
+/// Formats numbers with leading zeros, for file names and contents.
 ///
-/// Each start writes some. A `Formatter` would load the symbols of the language first, which takes longer than to read
-/// the metadata of a thousand partitions.
+/// Every start needs some. A `Formatter` would first load the locale's symbols, which takes longer than reading the
+/// metadata of a thousand partitions.
 final class Digits {
     private Digits() {}
 

@@ -4,8 +4,8 @@ import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.server.runtime.shard.Shard;
 import org.slf4j.Logger;
 
-/// Waits for room on a full disk, and says so once. A full disk heals by itself: until then this replica is silent, as
-/// if it were slow.
+/// Retries writes to the metadata log while the disk is full, and logs the condition once. It is temporary: until there
+/// is space, this replica is unresponsive, like a slow one.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 final class DiskSpaceWaiter {
@@ -15,15 +15,15 @@ final class DiskSpaceWaiter {
     private final Logger log;
     private boolean isMissing;
 
-    /// @param log hears once that there is no room, and once that there is some again
+    /// @param log receives one warning when the disk is full, and one message when it has space again
     DiskSpaceWaiter(Shard shard, Logger log) {
         this.shard = shard;
         this.log = log;
     }
 
-    /// Something could not be written.
+    /// Schedules a retry of a write that failed on a full disk.
     ///
-    /// @param again tries it once more, in a second
+    /// @param again the retry, which runs after one second
     void await(DiskFullException reason, Runnable again) {
         if (!isMissing) {
             isMissing = true;
@@ -34,7 +34,7 @@ final class DiskSpaceWaiter {
         shard.schedule(CHECK_MS, again);
     }
 
-    /// What had to wait was written.
+    /// Records that the retried write succeeded.
     void found() {
         if (isMissing) {
             isMissing = false;

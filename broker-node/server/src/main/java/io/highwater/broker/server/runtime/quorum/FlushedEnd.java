@@ -11,10 +11,10 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/// The file `flushed-end` beside the metadata log: everything before this offset was on the disk. A crash may tear off
-/// what comes behind; whatever else is missing was damaged.
+/// The file `flushed-end` next to the metadata log, with the offset up to which the log was flushed. A crash may lose
+/// records after that offset; records missing before it indicate corruption.
 ///
-/// A higher offset is not forced to the disk: what a crash leaves is a lower one, or none that can be read.
+/// An increase is not fsynced, so a crash may leave a lower offset or an unreadable file.
 final class FlushedEnd {
     private static final String FILE_NAME = "flushed-end";
     private static final Pattern CONTENT = Pattern.compile("(\\d{20}) ([0-9a-f]{8})\n");

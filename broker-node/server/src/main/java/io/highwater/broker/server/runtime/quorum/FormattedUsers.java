@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The SCRAM users that `kafka-storage format --add-scram` has left in the metadata directory for a new cluster.
+/// Reads the SCRAM users that `kafka-storage format --add-scram` wrote to the metadata directory of a new cluster.
 public final class FormattedUsers {
     /// The tool writes a file of its own, or the first snapshot (KIP-1170).
     private static final List<String> FILES =

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Asks other nodes for the leader while this one has no quorum. Raft only talks to the voters in its own log. Those
-/// may have been replaced meanwhile, or name a leader whose address that log does not have.
+/// Queries other nodes for the leader while this node has no quorum. Raft only contacts the voters in its own log,
+/// which may have been replaced, or may name a leader whose address is not in that log.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 final class LeaderDiscovery {
-    /// The others follow in later rounds, so that a large cluster without a quorum does not flood itself.
+    /// Nodes to query per round, so that a large cluster without a quorum does not flood itself.
     private static final int NODES_PER_ROUND = 8;
 
     private final RaftRequest.Fetch question;

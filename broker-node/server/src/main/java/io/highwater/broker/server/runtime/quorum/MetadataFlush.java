@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Forces the metadata log to the disk in the background, one flush at a time.
+/// Flushes the metadata log in the background, one flush at a time.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 final class MetadataFlush {
@@ -25,7 +25,7 @@ final class MetadataFlush {
     private boolean isUnderWay;
     private boolean isStopped;
 
-    /// Hears how flushes end.
+    /// Receives the outcome of each flush.
     interface Listener {
         /// Everything before `end` is on the disk.
         void flushed(long end);

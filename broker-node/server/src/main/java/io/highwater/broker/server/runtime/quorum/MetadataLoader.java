@@ -21,16 +21,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Folds the metadata log into the image that all handlers read.
+/// Replays the metadata log into the image that handlers read.
 public final class MetadataLoader {
     private static final int CHUNK_BYTES = 4 * 1024 * 1024;
 
     private MetadataLoader() {}
 
-    /// What the log says up to an offset.
+    /// The result of replaying the log up to an offset.
     ///
-    /// @param nextOffset one past the last record in it
-    /// @param voters     the sets of voters on the way there
+    /// @param nextOffset the offset after the last replayed record
+    /// @param voters the voter sets encountered during the replay
     public record Folded(MetadataImage image, long nextOffset, List<VotersAt> voters) {}
 
     /// Folds the newest snapshot and everything behind it, up to the end of the log or the first batch that is damaged.

@@ -22,8 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/// The log of `__cluster_metadata` as the quorum sees it: an ordinary partition's log, with snapshots beside it
-/// that stand for what comes before.
+/// The `__cluster_metadata` log as used by the quorum: an ordinary partition log, plus snapshots that replace the
+/// records before its start offset.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 public final class MetadataLog implements RaftLog {
@@ -50,7 +50,7 @@ public final class MetadataLog implements RaftLog {
         flushedEnd.rise(log.recoveryPoint());
     }
 
-    /// Hears up to where the log is still what it was, whenever something was cut off or replaced.
+    /// Sets the listener for truncation or replacement of the log. It receives the end of the unchanged prefix.
     public void onTruncated(LongConsumer listener) {
         onTruncated = listener;
     }
@@ -70,7 +70,6 @@ public final class MetadataLog implements RaftLog {
         return log;
     }
 
-    /// What stands for the log before its start.
     public Snapshots snapshots() {
         return snapshots;
     }

@@ -15,8 +15,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// A look into the folder of a metadata log before anything there is opened: a program that cannot go on with the
-/// folder leaves it exactly as it was.
+/// A read-only inspection of a metadata log directory before it is opened, so that a broker that cannot use the
+/// directory leaves it unchanged.
 final class MetadataPreview {
     private static final Pattern SEGMENT = Pattern.compile("\\d{20}\\.log");
 

@@ -10,14 +10,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The metadata log as a start finds it, and what it says.
+/// The metadata log as opened at startup, with its replayed content.
 ///
-/// What a crash tears off was never acknowledged. If more is missing, the disk has lost what this node has
-/// promised to keep, and others count on it: they may take for decided what only this node and a dead one have seen.
-/// So a voter begins anew then, with an empty log and without a vote.
+/// Records that a crash cuts off were never acknowledged. If more is missing, the disk has lost acknowledged records,
+/// and the quorum may treat records as committed that only this node and a dead one had. A voter then starts over with
+/// an empty log and without a vote.
 ///
-/// @param flushedEnd    up to where the log was on the disk for sure
-/// @param needsSnapshot whether Apache Kafka could read the folder only with a snapshot of everything in the log
+/// @param flushedEnd the offset up to which the log is known to have been flushed
+/// @param needsSnapshot whether Apache Kafka needs a snapshot of the whole log to read the directory
 public record OpenedMetadata(
         PartitionLog log, Snapshots snapshots, FlushedEnd flushedEnd, Folded folded, boolean needsSnapshot) {
     private static final Logger LOG = LoggerFactory.getLogger(OpenedMetadata.class);
@@ -76,7 +76,8 @@ public record OpenedMetadata(
         }
     }
 
-    /// So it is after a crash between storing a leader's snapshot and dropping the log that it replaces.
+    /// Whether the log is older than the snapshot, as after a crash between storing a leader's snapshot and
+    /// dropping the log.
     private static boolean isBehind(PartitionLog log, LogPosition snapshot) {
         boolean isOlder = log.epochs().count() > 0 && log.epochs().latestEpoch() < snapshot.epoch();
         if (isOlder && log.nextOffset() > snapshot.offset()) {

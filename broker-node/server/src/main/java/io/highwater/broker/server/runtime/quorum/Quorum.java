@@ -37,11 +37,9 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// This node's part in the quorum of the metadata log: carries out what [Raft] decides. [RaftDriver] gives it the
-/// events.
+/// This node's replica in the metadata quorum: executes the effects of [Raft], whose events come from [RaftDriver].
 ///
-/// Thread-safety: public methods from anywhere unless they say otherwise; the rest is owned by the controller's
-/// shard.
+/// Thread-safety: public methods from any thread, unless stated otherwise; the rest is owned by the controller's shard.
 public final class Quorum {
     /// Most records that one answer carries.
     private static final int MAX_BYTES = 8 * 1024 * 1024;
@@ -66,12 +64,12 @@ public final class Quorum {
     private long tokens;
     private volatile Optional<Peer> leader = Optional.empty();
 
-    /// What became of a change of voters.
+    /// The result of a voter change.
     ///
-    /// @param message why it was refused, and what would help
+    /// @param message the reason and remedy, if the change was rejected
     public record VotersChanged(ErrorCode error, String message) {}
 
-    /// Nothing happens before there is a listener.
+    /// A no-op listener, used until the real one is set.
     private static final class Silence implements QuorumListener {
         @Override
         public void committed(long offset) {}
@@ -183,7 +181,7 @@ public final class Quorum {
         return loop.standing();
     }
 
-    /// What this node waits for, in words for an operator; empty when its [#standing] is sound.
+    /// Returns a message for operators on what this node is waiting for; empty if its [#standing] is healthy.
     public Optional<String> problem() {
         return switch (standing()) {
             case NO_QUORUM -> Optional.of("this node has no quorum: it must reach a majority of the voters");
@@ -234,7 +232,7 @@ public final class Quorum {
         return leader;
     }
 
-    /// Where a voter can be reached. Only on the controller's shard.
+    /// Returns a voter's address. Must be called on the controller's shard.
     public Optional<Peer> voter(int id) {
         return addresses.of(id, raft.voters()).or(() -> addresses.of(id, configured));
     }
@@ -389,7 +387,7 @@ public final class Quorum {
         });
     }
 
-    /// What an answer brought is needed until the event has been dealt with.
+    /// Returns the response's buffer, which must be retained until its event has been processed.
     private static ByteBuf bytes(RaftResponse answer) {
         Records records = switch (answer) {
             case RaftResponse.Fetched fetched -> fetched.records();

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// Where the replicas of the quorum can be reached. Addresses change with the configuration, so that comes first; then
-/// what leaders say of themselves, because our log may not know yet that they vote; then the log.
+/// Resolves the addresses of quorum replicas. The configuration takes precedence, because addresses change with it.
+/// Next come addresses that leaders announce, because the local log may not list them as voters yet, and then the log.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 final class QuorumAddresses {
@@ -25,7 +25,7 @@ final class QuorumAddresses {
     private final Map<Integer, Peer> configured = new HashMap<>();
     private final SequencedMap<Integer, Heard> heard = new LinkedHashMap<>();
 
-    /// What a leader said of itself: news until the log says something else than it did then.
+    /// An address that a leader announced. It is valid until the leader's endpoints in the log change.
     private record Heard(Peer leader, List<Voter.Endpoint> inLog) {}
 
     QuorumAddresses(List<Peer> configured) {

@@ -11,8 +11,7 @@ import io.highwater.broker.protocol.message.UpdateRaftVoterRequest;
 import io.highwater.broker.protocol.message.UpdateRaftVoterResponse;
 import java.util.concurrent.CompletionStage;
 
-/// Takes voters in and out, as `kafka-metadata-quorum` asks for it (KIP-853). Answered when the change is
-/// committed.
+/// Adds and removes voters for `kafka-metadata-quorum` (KIP-853). Responds once the change is committed.
 public record QuorumChanges(Quorum quorum) {
     /// A node that follows the metadata log already becomes a voter.
     public CompletionStage<AddRaftVoterResponse> add(AddRaftVoterRequest request) {

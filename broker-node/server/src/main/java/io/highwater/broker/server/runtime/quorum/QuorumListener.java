@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.quorum;
 
 import java.util.OptionalInt;
 
-/// Hears what the quorum has come to; always on the controller's shard.
+/// Receives commits, leader changes and failures of the quorum, always on the controller's shard.
 public interface QuorumListener {
     /// Everything in the metadata log before `offset` will never be taken back.
     void committed(long offset);

@@ -25,7 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// The quorum's own records in the metadata log and its snapshots: control records in Kafka's formats.
+/// Builds the quorum's control records for the metadata log and its snapshots, in Kafka's formats.
 final class QuorumRecords {
     private static final short VERSION = 0;
     /// The level of `kraft.version` from which on the log names the voters (KIP-853).
@@ -55,14 +55,14 @@ final class QuorumRecords {
         return appendVoters(control(), voters, nowMs).build(ByteBufAllocator.DEFAULT);
     }
 
-    /// What a snapshot begins with.
+    /// Returns the first batch of a snapshot: the header and the voters, if any.
     static RecordBatchBuilder snapshotHeader(VoterSet voters, long lastTimestampMs, long nowMs) {
         var header = new SnapshotHeaderRecord().lastContainedLogTimestamp(lastTimestampMs);
         RecordBatchBuilder batch = append(control(), ControlRecordType.SNAPSHOT_HEADER, header, nowMs);
         return voters.isEmpty() ? batch : appendVoters(batch, voters, nowMs);
     }
 
-    /// What a whole snapshot ends with.
+    /// Returns the last batch of a complete snapshot.
     static RecordBatchBuilder snapshotFooter(long baseOffset, long nowMs) {
         return append(
                 control().baseOffset(baseOffset), ControlRecordType.SNAPSHOT_FOOTER, new SnapshotFooterRecord(), nowMs);

@@ -25,9 +25,9 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds the quorum for a node that knows nothing but where to ask (`controller.quorum.bootstrap.servers`).
+/// Discovers the quorum for a node that is configured only with `controller.quorum.bootstrap.servers`.
 ///
-/// Thread-safety: any thread may ask; answers come on the shard.
+/// Thread-safety: any thread; results complete on the shard.
 public final class QuorumSearch {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumSearch.class);
     private static final int TIMEOUT_MS = 2_000;

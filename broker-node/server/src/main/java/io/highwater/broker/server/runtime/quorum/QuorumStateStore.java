@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The file `quorum-state` beside the metadata log: what this replica must never forget of elections. Kafka's
+/// The file `quorum-state` next to the metadata log, with this replica's durable election state. The format is Kafka's
 /// version 1, a line of JSON.
 final class QuorumStateStore {
     private static final int NO_NODE = -1;
@@ -33,11 +33,11 @@ final class QuorumStateStore {
         return disk.exists(file) && new String(disk.readAll(file), UTF_8).endsWith("}");
     }
 
-    /// What was written last.
+    /// Reads the stored election state.
     ///
-    /// @param logEpoch the newest epoch in the log, for logs from before there were elections
-    /// @param isAlone  whether no other node votes: then an epoch begins in the log before it is noted here, and a
-    /// crash may come in between
+    /// @param logEpoch the latest epoch in the log, used for logs that predate elections
+    /// @param isAlone whether this is the only voter, which starts an epoch in the log before it stores it here,
+    ///     and may crash in between
     ElectionState read(int logEpoch, boolean isAlone) {
         if (!disk.exists(file)) {
             return new ElectionState(Math.max(0, logEpoch), OptionalInt.empty(), Optional.empty());

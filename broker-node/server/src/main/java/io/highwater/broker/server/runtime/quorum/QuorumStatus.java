@@ -6,15 +6,15 @@ import io.highwater.broker.core.raft.VoterSet;
 import java.util.Collection;
 import java.util.OptionalInt;
 
-/// The quorum as this node sees it.
+/// A snapshot of this node's view of the quorum.
 ///
-/// @param epoch         the newest epoch
-/// @param leaderId      its leader, where known
-/// @param highWatermark everything before it is committed; -1 on a new leader that does not know it yet
-/// @param nextOffset    the end of the log here
-/// @param replicas      what is known of the others; nothing unless this node leads
-/// @param nowMs         when this was so
-/// @param clockMs       what to add to times in `replicas` to get those of the wall clock
+/// @param epoch the latest epoch
+/// @param leaderId the leader of that epoch, if known
+/// @param highWatermark the end of the committed records; -1 on a new leader that does not know it yet
+/// @param nextOffset the end offset of the local log
+/// @param replicas the state of the other replicas; empty unless this node leads
+/// @param nowMs the time of this snapshot
+/// @param clockMs the offset that converts the times in `replicas` to wall-clock time
 public record QuorumStatus(
         ReplicaKey self,
         int epoch,

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Feeds [Raft] one event after the other, and has the effects of each carried out in their order. While a vote is on
-/// its way to the disk, everything else waits; records are forced to the disk beside it.
+/// Feeds events to [Raft] one at a time, and executes their effects in order. Everything waits while a vote is being
+/// persisted; records are flushed concurrently.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 final class RaftDriver {
@@ -44,7 +44,7 @@ final class RaftDriver {
     private volatile Standing standing = Standing.NO_QUORUM;
     private Optional<CompletableFuture<Void>> stopping = Optional.empty();
 
-    /// An event, and what holds the bytes that it brought.
+    /// An event, and the buffer that backs its data.
     private record Arrival(RaftEvent event, ByteBuf bytes) {}
 
     /// @param state            where votes are written
@@ -177,7 +177,7 @@ final class RaftDriver {
         }
     }
 
-    /// What becomes of flushes of the metadata log.
+    /// Handles the outcomes of metadata log flushes.
     private final class Flushes implements MetadataFlush.Listener {
         @Override
         public void flushed(long end) {
@@ -196,7 +196,7 @@ final class RaftDriver {
         }
     }
 
-    /// After the last event; from any thread.
+    /// Returns the standing after the last event; callable from any thread.
     Standing standing() {
         return standing;
     }

@@ -24,8 +24,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Answers what other replicas of the quorum ask, in Kafka's messages. A request that names another cluster,
-/// another voter or another topic is refused as a whole.
+/// Handles the Raft requests of other quorum replicas, in Kafka's protocol. A request for another cluster, voter or
+/// topic is rejected as a whole.
 public final class RaftRequestHandler {
     static final String TOPIC = "__cluster_metadata";
     /// Kafka's fixed id of the metadata topic.
@@ -33,7 +33,7 @@ public final class RaftRequestHandler {
 
     private static final int NO_NODE = -1;
 
-    /// Of a name in the DNS.
+    /// The maximum length of a DNS name.
     private static final int MAX_HOST_LENGTH = 255;
 
     private final Quorum quorum;

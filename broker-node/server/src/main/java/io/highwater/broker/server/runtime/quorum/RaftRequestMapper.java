@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Maps this replica's requests to Kafka's messages, and their responses back. [RaftRequestHandler] is the other side.
+/// Maps this replica's Raft requests to Kafka's messages, and the responses back. [RaftRequestHandler] receives them.
 final class RaftRequestMapper {
     /// Most records that a fetch asks for.
     private static final int MAX_BYTES = 8 * 1024 * 1024;
@@ -43,7 +43,7 @@ final class RaftRequestMapper {
     private final Supplier<Optional<Peer>> self;
     private final Consumer<Peer> leaders;
 
-    /// A question and the meaning of its answer.
+    /// A request, and the function that maps its response.
     record OutboundRequest<R extends Message>(PeerRequest<R> request, Function<R, RaftResponse> meaning) {}
 
     /// @param timeoutMs how long to wait for an answer
@@ -224,7 +224,7 @@ final class RaftRequestMapper {
         });
     }
 
-    /// Tells the leader where a voter is.
+    /// Builds the request that reports a voter's endpoints to the leader.
     PeerRequest<UpdateRaftVoterResponse> update(int epoch, Voter voter) {
         var body = new UpdateRaftVoterRequest()
                 .clusterId(clusterId)

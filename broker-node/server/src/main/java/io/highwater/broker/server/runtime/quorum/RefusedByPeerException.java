@@ -2,7 +2,7 @@ package io.highwater.broker.server.runtime.quorum;
 
 import io.highwater.broker.protocol.ErrorCode;
 
-/// Another node does not take part in a quorum with this one.
+/// Thrown when another node rejects this one as a member of its quorum.
 final class RefusedByPeerException extends RuntimeException {
     private final ErrorCode error;
 

@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.quorum;
 
-/// Most voters want nothing to do with this node.
+/// Thrown when a majority of the voters rejects this node.
 public final class RefusedByQuorumException extends RuntimeException {
     RefusedByQuorumException(String reason) {
         super("the quorum refuses this node: " + reason);

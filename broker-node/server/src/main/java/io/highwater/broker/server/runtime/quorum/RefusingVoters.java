@@ -8,7 +8,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The voters that refuse this node. One of them may be set up wrongly; when most refuse, this node is.
+/// Tracks the voters that reject this node. A single one may be misconfigured; if a majority rejects it, this node is.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 final class RefusingVoters {

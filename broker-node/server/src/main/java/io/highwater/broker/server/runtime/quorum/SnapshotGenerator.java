@@ -11,8 +11,8 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes a snapshot whenever the metadata log has grown enough, and when the node stops, so that the next start has
-/// little to read. Lets go of the log before it. Each node does so for itself.
+/// Writes a snapshot when the metadata log has grown enough, and at shutdown, so that the next start has little to
+/// replay. Then deletes the log before the snapshot. Each node does this independently.
 ///
 /// Thread-safety: none; owned by the controller's shard. The snapshot is written in the background.
 public final class SnapshotGenerator {
@@ -27,7 +27,7 @@ public final class SnapshotGenerator {
     private final Shard shard;
     private final Background background;
     private final long bytesPerSnapshot;
-    /// What the last snapshot could not take out of the log, because it shares a file with newer records.
+    /// Log bytes that remained after the last snapshot, because they share a segment with newer records.
     private long remainingBytes;
 
     private boolean writing;

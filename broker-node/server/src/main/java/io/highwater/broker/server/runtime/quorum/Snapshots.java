@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The snapshots beside the metadata log, in Kafka's files: each holds the records that make the image as it was
-/// where the snapshot ends. Only the newest is kept.
+/// The snapshots of the metadata log, in Kafka's file format. Each holds the records that rebuild the image at its end
+/// offset. Only the latest is kept.
 ///
-/// Thread-safety: one thread writes; [#newest] may be asked from any.
+/// Thread-safety: one thread writes; [#newest] may be called from any.
 public final class Snapshots {
     private static final String SUFFIX = ".checkpoint";
     private static final String PART_SUFFIX = ".part";
@@ -63,7 +63,7 @@ public final class Snapshots {
         return file.resolveSibling(file.getFileName() + PART_SUFFIX);
     }
 
-    /// Where the newest snapshot ends; offset 0 when there is none.
+    /// Returns the end position of the latest snapshot; offset 0 if there is none.
     public LogPosition newest() {
         return newest;
     }
@@ -100,9 +100,9 @@ public final class Snapshots {
         return count;
     }
 
-    /// From now on this snapshot stands for what comes before it.
+    /// Makes the given snapshot the latest one.
     ///
-    /// @return what is to be deleted later
+    /// @return a task that deletes the previous snapshot
     Runnable adopt(LogPosition snapshot) {
         LogPosition older = newest;
         newest = snapshot;
@@ -134,9 +134,9 @@ public final class Snapshots {
         return read(snapshot).voters();
     }
 
-    /// What is in a snapshot.
+    /// The content of a snapshot.
     ///
-    /// @param voters empty when it does not name them
+    /// @param voters empty if the snapshot has no voter set
     public record Content(List<MetadataRecord> records, VoterSet voters) {}
 
     /// Reads the newest snapshot. Blocking.
@@ -170,9 +170,9 @@ public final class Snapshots {
         return new Content(records, voters);
     }
 
-    /// A part of the newest snapshot for a replica that needs it.
+    /// A chunk of the latest snapshot, for a replica that fetches it.
     ///
-    /// @param size of the whole, in bytes
+    /// @param size the size of the whole snapshot, in bytes
     record Part(long size, ByteBuf bytes) {}
 
     /// Reads a part. Blocking.

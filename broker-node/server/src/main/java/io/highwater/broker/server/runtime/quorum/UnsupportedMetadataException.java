@@ -1,6 +1,6 @@
 package io.highwater.broker.server.runtime.quorum;
 
-/// The cluster has agreed on features that this version of the program cannot run.
+/// Thrown when the cluster metadata requires feature levels that this release does not support.
 public final class UnsupportedMetadataException extends RuntimeException {
     /// @param obstacle names the feature, and says what to do
     UnsupportedMetadataException(String obstacle) {

@@ -11,8 +11,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Compares what the log says of this voter with what is so: the metadata directory that it votes with, and where it
-/// listens.
+/// Checks this voter's directory id and endpoints against the voter set in the metadata log.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 final class VoterRegistrationCheck {
@@ -28,8 +27,8 @@ final class VoterRegistrationCheck {
     private boolean isLost;
     private boolean isTellingItsPlace;
 
-    /// @param voters     as the log names them now
-    /// @param tellLeader says where this voter listens; empty while there is no leader to tell
+    /// @param voters supplies the current voter set of the log
+    /// @param tellLeader sends this voter's endpoints to the leader; returns empty while there is no leader
     VoterRegistrationCheck(
             ReplicaKey self,
             MetadataLog log,
@@ -45,13 +44,13 @@ final class VoterRegistrationCheck {
         this.shard = shard;
     }
 
-    /// More of the log is committed.
+    /// Runs the checks; called when the committed offset advances.
     void compare(VoterSet committed) {
         compareDirectory(committed);
         comparePlace();
     }
 
-    /// A node with an empty disk must not vote as if it knew what was decided before.
+    /// Logs the loss or recovery of the vote. A node with an empty disk has lost its state, and must not vote.
     private void compareDirectory(VoterSet committed) {
         boolean wasLost = isLost;
         isLost = committed.voter(self.id()).isPresent() && !committed.contains(self);
@@ -64,7 +63,7 @@ final class VoterRegistrationCheck {
         }
     }
 
-    /// Others ask a voter for its vote where the log says that it is.
+    /// Reports changed endpoints to the leader, because candidates send Vote requests to the endpoints in the log.
     private void comparePlace() {
         Optional<Voter> moved = log.tellsVoters() ? addresses.moved(self, voters.get()) : Optional.empty();
         if (moved.isEmpty() || isTellingItsPlace) {

@@ -1,6 +1,5 @@
-/// This node's part in the quorum of the metadata log: carries out what [io.highwater.broker.core.raft.Raft]
-/// decides, on the log's files, with the messages of Kafka's quorum. Start at
-/// [io.highwater.broker.server.runtime.quorum.Quorum].
+/// This node's replica in the metadata quorum: executes the effects of [io.highwater.broker.core.raft.Raft] on the
+/// log's files and with Kafka's KRaft messages. Start at [io.highwater.broker.server.runtime.quorum.Quorum].
 @NullMarked
 package io.highwater.broker.server.runtime.quorum;
 

@@ -28,12 +28,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Holds clients to the quotas that the metadata names. Clients that share a quota may be connected to any shard;
-/// what they use is counted by one of them, so a charge is a message to it. Without quotas a charge is one look
-/// at the metadata.
+/// Enforces the client quotas in the metadata. Clients that share a quota may be connected to any shard, so one shard
+/// owns the quota's meter and receives charges as tasks. Without quotas, a charge is a single metadata lookup.
 ///
-/// Thread-safety: every method from every shard.
-/// Source: KIP-13, KIP-124, KIP-219, KIP-599.
+/// Thread-safety: any shard. Source: KIP-13, KIP-124, KIP-219, KIP-599.
 public final class ClientQuotaManager {
 
     private static final CompletionStage<Integer> FREE = CompletableFuture.completedFuture(0);
@@ -45,13 +43,13 @@ public final class ClientQuotaManager {
     private final Shards shards;
     private final QuotaSettings settings;
     private final QuotaMetrics metrics;
-    /// One for each shard, by its id; touched on that shard only.
+    /// The meters, indexed by shard id; each entry is accessed only on its shard.
     private final List<Meters<Sharers, SlidingRate>> rates = new ArrayList<>();
     /// Touched on the controller's shard only.
     private final Meters<Sharers, TokenBucket> mutations;
 
-    /// @param id its `client.id`
-    /// @param tenant whose rates count in addition to the client's quotas
+    /// @param id the `client.id`
+    /// @param tenant the tenant, whose rate limits apply in addition to the client's quotas
     public record Client(String user, String id, Optional<Tenant> tenant) {
         private String owner() {
             return tenant.map(Tenant::owner).orElse(user);
@@ -142,7 +140,7 @@ public final class ClientQuotaManager {
                 .orElse(Integer.MAX_VALUE);
     }
 
-    /// What is used within so many seconds is never too much if nothing was used before; see [SlidingRate].
+    /// Returns how many seconds' worth of quota an idle client may use at once; see [SlidingRate].
     private long burstSeconds() {
         return Math.max(1, settings.clients().count() - 1)
                 * TimeUnit.MILLISECONDS.toSeconds(settings.clients().sizeMs());
@@ -203,7 +201,7 @@ public final class ClientQuotaManager {
                         tenant -> counter.apply(metrics.ofTenant(tenant.name())).add(amount));
     }
 
-    /// Counts something and says how long to wait, on the shard that owns the rates.
+    /// Records usage and returns the throttle time; runs on the shard that owns the meters.
     @FunctionalInterface
     private interface Charge {
         long throttleMs(List<Rate> rates, long nowMs);
@@ -239,7 +237,7 @@ public final class ClientQuotaManager {
                 : limit;
     }
 
-    /// What one request may still do to partitions, and how long its client has to wait after it.
+    /// The partition mutation quota of one request, and the throttle time that results from it.
     ///
     /// Thread-safety: none; owned by the controller's shard.
     public final class Mutations implements ControllerMutationQuota {

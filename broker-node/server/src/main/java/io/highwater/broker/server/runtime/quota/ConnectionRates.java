@@ -17,9 +17,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Holds addresses to their rate of new connections. Connections of one address come in on any shard and must
-/// be judged before there is a shard to send a message to, so this is one of the few things with a lock; it is
-/// not taken as long as no quota is set.
+/// Enforces the connection creation rate per IP address. Connections of an address arrive on any shard, and are checked
+/// before they belong to one, so this class uses a lock. The lock is not acquired while no quota is set.
 ///
 /// Source: KIP-612.
 public final class ConnectionRates {
@@ -80,7 +79,7 @@ public final class ConnectionRates {
         return known.byAddress().getOrDefault(number, number);
     }
 
-    /// How addresses are named in quotas, where that is not the way in which Java writes them.
+    /// Maps IP addresses to their names in the quotas, which may be host names or differ from Java's notation.
     private record Names(ClientQuotasImage quotas, Map<String, String> byAddress) {
         @SuppressWarnings("ReferenceEquality") // whether it is this very image, not whether it looks the same
         boolean isOf(ClientQuotasImage image) {

@@ -1,5 +1,5 @@
-/// Holds clients to their quotas. What the quotas are is in the metadata; how much was used lately is kept by
-/// one shard for each that shares a quota, and not at all as long as no quota is set.
+/// Quota enforcement. The quotas are stored in the metadata. The recent usage of each quota is tracked by one shard,
+/// and not at all while no quota is set.
 @NullMarked
 package io.highwater.broker.server.runtime.quota;
 

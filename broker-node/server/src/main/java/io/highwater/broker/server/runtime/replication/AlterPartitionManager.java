@@ -22,11 +22,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings the proposals of this node's leaders to the controller: what comes together goes in one request, one
-/// request at a time, again and again until there is an answer.
+/// Sends the ISR changes of this node's leaders to the controller. Proposals are batched, one request is in flight at a
+/// time, and it is retried until there is a response.
 ///
-/// Thread-safety: [#propose] from any shard; the rest is owned by the first one.
-/// Source: KIP-497, KIP-903.
+/// Thread-safety: [#propose] from any shard; the rest is owned by the first shard. Source: KIP-497, KIP-903.
 public final class AlterPartitionManager implements InSyncReplicaChanges {
     private static final Logger LOG = LoggerFactory.getLogger(AlterPartitionManager.class);
     private static final long BACKOFF_MS = 50;

@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Fetches from one leader for partitions of one shard, one request after the other. A request names only the
-/// partitions whose position has changed: the leader remembers the rest (KIP-227).
+/// Fetches the partitions of one shard from one leader, one request at a time. A request lists only the partitions
+/// whose position has changed; the leader's fetch session holds the rest (KIP-227).
 ///
 /// ```
-/// add ──▶ request ──▶ answer ──▶ records in the logs, as safe as their flush mode demands ──▶ request …
+/// add ──▶ request ──▶ response ──▶ records appended, and flushed if the flush mode requires ──▶ request …
 /// ```
 ///
-/// The next request acknowledges what the last one brought.
+/// Each request acknowledges the records of the previous response.
 ///
 /// Thread-safety: none; owned by its shard.
 final class ReplicaFetcher {
@@ -53,7 +53,7 @@ final class ReplicaFetcher {
     private final Shard shard;
     private final int leaderId;
     private final Map<Key, Entry> entries = new HashMap<>();
-    /// What the next request has to name.
+    /// The partitions that the next request must list.
     private Set<Entry> changed = new LinkedHashSet<>();
     private final List<Key> forgotten = new ArrayList<>();
     /// Looked up for each session: a node gets another address only by a restart, which ends its sessions.
@@ -75,7 +75,7 @@ final class ReplicaFetcher {
         BUSY
     }
 
-    /// Compared by hand, because the generated methods are slow until C2 has seen them.
+    /// Has a handwritten `equals`, because a record's generated methods are slow until C2 has compiled them.
     private record Key(Uuid topicId, int partition) {
         @Override
         public boolean equals(@Nullable Object other) {
@@ -95,7 +95,7 @@ final class ReplicaFetcher {
         @Nullable
         FollowerFetch asked;
 
-        /// As the leader was told. A deletion of records waits to hear that it has moved.
+        /// The log start offset last sent to the leader, where DeleteRecords waits for it to advance.
         long logStartOffset;
 
         Entry(Partition partition) {

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/// Fetches for the partitions of this node what other nodes lead.
+/// Manages the fetchers for the partitions that this node follows.
 ///
-/// As a rule there is one [ReplicaFetcher] for each shard and leader. Its request may just be waiting at the leader
-/// when a partition has to be fetched at once, because its leader has changed and producers wait for us. Such a
-/// partition gets a fetcher of its own, which the first one takes over when its answer has come.
+/// There is normally one [ReplicaFetcher] per shard and leader. After a leader change, a partition must be fetched
+/// immediately because producers wait for this replica, but that fetcher's request may be parked at the leader. The
+/// partition then gets a temporary fetcher, which the regular one takes over when its response arrives.
 ///
 /// Thread-safety: each partition on its own shard.
 public final class ReplicaFetcherManager {
@@ -26,16 +26,15 @@ public final class ReplicaFetcherManager {
     private final ReplicationThrottle throttle;
     private final MetadataCache metadata;
     private final LongSupplier brokerEpoch;
-    /// By the id of the shard, then by the id of the leader; each touched on its shard only.
+    /// The fetchers by shard id and leader id; each map is accessed only on its shard.
     private final List<Map<Integer, List<ReplicaFetcher>>> byShard;
 
-    /// How replicas fetch.
+    /// The settings of replica fetchers.
     ///
-    /// @param nodeId            this node
-    /// @param waitMs            how long the leader keeps a request that finds nothing new
-    /// @param partitionMaxBytes most bytes of one partition in an answer
-    /// @param maxBytes          most bytes in an answer
-    /// @param backoffMs         pause after a failure
+    /// @param waitMs how long the leader holds a request that finds no new records
+    /// @param partitionMaxBytes the maximum bytes per partition in a response
+    /// @param maxBytes the maximum bytes in a response
+    /// @param backoffMs the back-off after a failure
     public record Settings(int nodeId, int waitMs, int partitionMaxBytes, int maxBytes, int backoffMs) {}
 
     /// @param throttle    for partitions that have to take their time

@@ -7,8 +7,8 @@ import io.highwater.broker.server.runtime.partition.Partitions;
 import io.highwater.broker.server.runtime.shard.Shard;
 import org.jspecify.annotations.Nullable;
 
-/// Lets the leaders of this node look, twice within the allowed lag, for followers that have fallen behind. A node
-/// alone has no followers and does not look.
+/// Checks this node's leader partitions for lagging followers, at half the interval of the maximum lag. A single-node
+/// cluster has no followers and skips the check.
 ///
 /// Thread-safety: owned by the first shard.
 public final class ReplicaLagCheck implements AutoCloseable {

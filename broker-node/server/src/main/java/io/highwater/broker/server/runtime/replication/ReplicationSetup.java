@@ -4,13 +4,13 @@ import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.server.metrics.ReplicationMetrics;
 import io.highwater.broker.server.runtime.partition.InSyncReplicaChanges;
 
-/// How the replicas of this node work together with those of others.
+/// The settings and collaborators for replication on this node.
 ///
-/// @param incarnationId of this process; the cluster may still know an earlier one under the same id
-/// @param maxLagMs `replica.lag.time.max.ms`: a replica that lacked records for longer is not in sync
-/// @param changes  brings proposals for in-sync replicas to the controller
-/// @param fetchers fetch what other nodes lead
-/// @param metrics  count replicas that get in sync or fall out of sync
+/// @param incarnationId the id of this process; an earlier one may still be registered under the same node id
+/// @param maxLagMs `replica.lag.time.max.ms`: a replica that lags for longer is out of sync
+/// @param changes sends ISR changes to the controller
+/// @param fetchers fetches the partitions that other nodes lead
+/// @param metrics counts ISR shrinks and expansions
 public record ReplicationSetup(
         Uuid incarnationId,
         long maxLagMs,

@@ -6,9 +6,9 @@ import io.highwater.broker.server.runtime.partition.Partition;
 import java.util.List;
 import java.util.Map;
 
-/// How well one partition is replicated, as its leader sees it.
+/// The replication state of one partition, as seen by its leader.
 ///
-/// @param lags how many records each follower lacks, by its id
+/// @param lags each follower's lag in records, by node id
 public record ReplicationState(
         int replicas, int inSync, boolean isUnderMinInSync, boolean isAtMinInSync, Map<Integer, Long> lags) {
     public ReplicationState {
@@ -19,7 +19,7 @@ public record ReplicationState(
         return inSync < replicas;
     }
 
-    /// One for a partition that is led here, else none. On the partition's shard.
+    /// Returns one state if this node leads the partition, otherwise none. Must be called on the partition's shard.
     public static List<ReplicationState> of(Partition partition) {
         return partition.leading().map(LeaderRole::rules).map(ReplicationState::of).stream()
                 .toList();

@@ -5,9 +5,9 @@ import io.highwater.broker.core.quota.Windows;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.DoubleSupplier;
 
-/// Holds what this node copies for throttled replicas, in one direction, to a rate:
-/// `leader.replication.throttled.rate` for what it sends, `follower.replication.throttled.rate` for what it fetches.
-/// Only replicas that are not in sync wait: producers wait for the others.
+/// Limits the replication traffic of throttled replicas in one direction: `leader.replication.throttled.rate` for sent
+/// bytes, `follower.replication.throttled.rate` for fetched bytes. In-sync replicas are never delayed, because
+/// producers wait for them.
 ///
 /// Thread-safety: any thread.
 public final class ReplicationThrottle {
@@ -33,7 +33,7 @@ public final class ReplicationThrottle {
         }
     }
 
-    /// Something was copied.
+    /// Records transferred bytes.
     public void copied(long bytes, long nowMs) {
         lock.lock();
         try {

@@ -2,8 +2,8 @@ package io.highwater.broker.server.runtime.shard;
 
 import org.jspecify.annotations.Nullable;
 
-/// One timer for deadlines that are nearly always met. It is set only for a deadline before the one it has, and is left
-/// to ring, so a busy owner sets almost none. The owner checks what is really due, and sets it again.
+/// A single timer for deadlines that rarely expire. It is rescheduled only for an earlier deadline and otherwise left
+/// to fire, so a busy owner schedules almost no timers. When it fires, the owner checks what is due and sets it again.
 ///
 /// Thread-safety: none; owned by its shard.
 public final class Alarm {

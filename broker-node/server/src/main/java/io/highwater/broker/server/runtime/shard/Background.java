@@ -5,22 +5,22 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/// Where work runs that may block or take its time: fsync, opening and recovering logs, deleting files, compressing
-/// anew. Work comes from a shard and its result returns to that shard as a task. What waits here is bounded by what the
-/// shards own: each partition has at most one flush, one clean-up and one conversion under way.
+/// Runs blocking or slow work off the shards: fsync, log opening and recovery, file deletion, recompression. The result
+/// returns to the submitting shard as a task. The queues are bounded by the number of partitions: each has at most one
+/// flush, one cleanup and one conversion in progress.
 ///
 /// Thread-safety: any thread.
 public interface Background {
     /// Runs the work and completes the result on `home`.
     <T> CompletionStage<T> submit(Shard home, Callable<T> work);
 
-    /// As [#submit] for work that keeps a core busy and touches no disk.
+    /// Variant of [#submit] for CPU-bound work without disk access.
     <T> CompletionStage<T> compute(Shard home, Callable<T> work);
 
-    /// As [#submit] for work that does nothing but wait for the disk.
+    /// Variant of [#submit] for work that only waits for the disk.
     <T> CompletionStage<T> flush(Shard home, Callable<T> work);
 
-    /// As [#submit], for a read that a client waits for: it does not queue behind recovery, deletion or flushes.
+    /// Variant of [#submit] for a read that a client waits for; never queues behind recovery, deletion or flushes.
     default <T> CompletionStage<T> read(Shard home, Callable<T> work) {
         return submit(home, work);
     }
@@ -28,7 +28,7 @@ public interface Background {
     /// Does the same to all, as many at a time as may wait for the disk, and returns when all is done. Blocking.
     <T> void inParallel(Collection<T> all, Consumer<T> work);
 
-    /// As [#run], for the writer of a journal and calls of an object store: it waits for no other work.
+    /// Variant of [#run] for journal writers and object store calls; never queues behind other work.
     default void runAtOnce(Runnable work) {
         run(work);
     }

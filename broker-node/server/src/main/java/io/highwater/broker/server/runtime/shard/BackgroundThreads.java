@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/// [Background] on threads of its own. They start when there is work and go when there has been none for a while.
+/// A [Background] on thread pools, whose threads start on demand and end when idle.
 public final class BackgroundThreads implements Background, AutoCloseable {
     private static final long IDLE_SECONDS = 30;
     private static final long SHUTDOWN_SECONDS = 30;

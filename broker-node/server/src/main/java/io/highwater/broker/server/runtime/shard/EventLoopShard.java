@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A shard on a Netty event loop: tasks and sockets take turns on the same thread.
+/// A shard on a Netty event loop: its tasks and its socket I/O run on the same thread.
 public final class EventLoopShard implements Shard {
     private static final Logger LOG = LoggerFactory.getLogger(EventLoopShard.class);
 
@@ -54,7 +54,7 @@ public final class EventLoopShard implements Shard {
         return System.nanoTime();
     }
 
-    /// The loop's last line of defence: a task that fails must neither vanish nor end the thread.
+    /// Logs a task's uncaught exception, so that it is neither lost nor ends the event loop's thread.
     private record Guarded(int shard, Runnable task) implements Runnable {
         @Override
         public void run() {

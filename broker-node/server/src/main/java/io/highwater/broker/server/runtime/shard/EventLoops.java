@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// The threads of a node's shards: one event loop each, on native epoll where there is one, else on NIO.
+/// The threads of a node's shards: one event loop each, with native epoll if available, otherwise NIO.
 public final class EventLoops implements AutoCloseable {
     private static final long QUIET_PERIOD_MS = 0;
     private static final long SHUTDOWN_TIMEOUT_MS = 5_000;
@@ -36,12 +36,11 @@ public final class EventLoops implements AutoCloseable {
         shards = new Shards(loops);
     }
 
-    /// What runs on the loops.
     public Shards shards() {
         return shards;
     }
 
-    /// The same with their loops, by id.
+    /// Returns the shards with access to their event loops, ordered by id.
     public List<EventLoopShard> all() {
         return loops;
     }

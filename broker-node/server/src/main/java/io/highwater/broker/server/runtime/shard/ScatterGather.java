@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the parts of a request to the shards that own them and collects what comes back.
+/// Sends the parts of a request to the shards that own them, and collects the results.
 public final class ScatterGather {
     private static final long TURN_NS = 500_000;
 
@@ -27,8 +27,8 @@ public final class ScatterGather {
         return new Gathering<>(home, parts, work, false).start(owner);
     }
 
-    /// As [#gather], but a shard serves its sockets between the parts when they take long. So the parts of a later
-    /// request may overtake them.
+    /// Variant of [#gather] in which a shard serves its sockets between slow parts. The parts of a later request
+    /// may therefore overtake them.
     public static <P, T> CompletionStage<List<T>> gatherInTurns(
             Shard home, List<P> parts, Function<P, Shard> owner, Function<P, CompletionStage<T>> work) {
         return new Gathering<>(home, parts, work, parts.size() > 1).start(owner);
@@ -49,7 +49,7 @@ public final class ScatterGather {
         return all;
     }
 
-    /// One call, and its results so far. Each is written by one thread; the counter publishes them.
+    /// One call and its results so far. Each result is written by one thread, and published by the counter.
     private static final class Gathering<P, T> implements Runnable {
         private final Shard home;
         private final List<P> parts;
@@ -71,7 +71,7 @@ public final class ScatterGather {
             this.missing = new AtomicInteger(parts.size());
         }
 
-        /// The other shards are asked first, so that they work while this one does.
+        /// Starts the other shards first, so that they work in parallel with the current one.
         CompletionStage<List<T>> start(Function<P, Shard> owner) {
             for (int index = 0; index < owners.length; index++) {
                 owners[index] = owner.apply(parts.get(index));

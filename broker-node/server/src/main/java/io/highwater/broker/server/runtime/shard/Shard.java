@@ -5,8 +5,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/// One thread and everything it owns: connections, partitions, coordinators. State of a shard is touched from its own
-/// thread only; other threads send a task. Nothing that runs on a shard may block.
+/// One thread and the state that it owns: connections, partitions and coordinators. Only that thread accesses the
+/// state; other threads submit tasks. Code that runs on a shard must not block.
 public interface Shard extends Executor {
     /// Position among the shards of the node, from 0.
     int id();
@@ -27,7 +27,7 @@ public interface Shard extends Executor {
     /// A clock that never jumps, in nanoseconds since some moment, to measure how long things take.
     long nanoTime();
 
-    /// As [#nanoTime] in milliseconds, for deadlines: the wall clock may be set back by minutes.
+    /// Returns [#nanoTime] in milliseconds. Deadlines use it, because the wall clock may be set back by minutes.
     default long monotonicMs() {
         return nanoTime() / 1_000_000;
     }
@@ -63,7 +63,7 @@ public interface Shard extends Executor {
         return answer;
     }
 
-    /// Something that will happen later and can be called off.
+    /// A scheduled task that can be cancelled.
     interface Timer {
         /// Calls it off; without effect when it already happened.
         void cancel();

@@ -3,7 +3,7 @@ package io.highwater.broker.server.runtime.shard;
 import io.highwater.broker.protocol.TopicPartition;
 import java.util.List;
 
-/// The shards of a node, and which of them owns what.
+/// The shards of a node, and the assignment of partitions to them.
 public final class Shards {
     private final List<Shard> shards;
 
@@ -12,7 +12,7 @@ public final class Shards {
         this.shards = List.copyOf(shards);
     }
 
-    /// All shards, by id.
+    /// Returns all shards, ordered by id.
     public List<Shard> all() {
         return shards;
     }

@@ -1,5 +1,5 @@
-/// Threads and what runs on them: a *shard* is one thread with everything it owns; blocking work goes to the background
-/// and comes back as a message.
+/// The threading model: a *shard* is one thread and the state that it owns. Blocking work runs on background threads,
+/// and its result returns to the shard as a task.
 @NullMarked
 package io.highwater.broker.server.runtime.shard;
 

@@ -7,18 +7,18 @@ import io.highwater.broker.protocol.message.ShareFetchResponse.AcquiredRecords;
 import java.util.List;
 import java.util.Optional;
 
-/// What one partition has for a share fetch.
+/// The records that a share fetch acquired from one partition.
 ///
-/// @param records  whole batches that hold the acquired offsets; must be sent or released
-/// @param mayHaveMore false when the reader is woken as soon as there may be
+/// @param records the whole batches that contain the acquired offsets; must be sent or released
+/// @param mayHaveMore false if the reader will be woken when more records may be available
 public record Acquisition(
         ErrorCode error, Optional<FileRecords> records, List<AcquiredRecords> acquired, boolean mayHaveMore) {
     public static final Acquisition NOTHING = new Acquisition(ErrorCode.NONE, Optional.empty(), List.of(), false);
 
-    /// What a fetch still wants.
+    /// The remaining demand of a share fetch.
     ///
-    /// @param minBytes nothing is acquired while the partition has less
-    /// @param maxBytes may be exceeded by the first batch
+    /// @param minBytes nothing is acquired while the partition has fewer bytes
+    /// @param maxBytes the size limit, which the first batch may exceed
     public record Params(FetchBudget demand, int minBytes, int maxBytes) {}
 
     public static Acquisition failed(ErrorCode error) {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Dead letters as a batch of records, with the headers of KIP-1191.
+/// Builds a record batch of dead letters, with the headers of KIP-1191.
 ///
 /// Thread-safety: none.
 final class DeadLetterBatch {
@@ -40,8 +40,8 @@ final class DeadLetterBatch {
     private RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE);
     private int copies;
 
-    /// @param count  it holds so many of the letters, from the first on; at least one
-    /// @param copies so many of them have the content of their records
+    /// @param count the number of leading dead letters in the batch; at least one
+    /// @param copies how many of them include the content of the original record
     record Built(ByteBuf bytes, int count, int copies) {}
 
     /// @param letters in the order of their offsets
@@ -57,9 +57,11 @@ final class DeadLetterBatch {
         return build();
     }
 
-    /// With the keys, values and headers of the records that can still be read. Blocking.
+    /// Builds the batch with the keys, values and headers of the original records that are still readable.
+    /// Blocking.
     ///
-    /// @param originals the log from the first letter on, or from its start if that is later; released here
+    /// @param originals the log from the first dead letter, or from its start if that is later; released by this
+    ///     method
     Built withCopies(FileRecords originals, long logStartOffset) {
         ByteBuf bytes = Unpooled.buffer(originals.sizeInBytes());
         try {
@@ -99,7 +101,7 @@ final class DeadLetterBatch {
         }
     }
 
-    /// Of the next letter; beyond all offsets when the batch takes no more.
+    /// Returns the offset of the next dead letter; `Long.MAX_VALUE` if the batch is complete.
     private long nextOffset() {
         return builder.recordCount() < letters.size() && builder.uncompressedSize() < FULL_BYTES
                 ? letters.get(builder.recordCount()).offset()

@@ -29,16 +29,16 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes dead letters to the topics that their groups name (KIP-1191).
+/// Writes dead letters to each share group's dead letter topic (KIP-1191).
 ///
-/// Thread-safety: each call on the shard of its source partition.
+/// Thread-safety: each call runs on the shard of its source partition.
 final class DeadLetterWriter {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterWriter.class);
     /// The last one that names topics.
     private static final short PRODUCE_VERSION = 12;
 
     private static final int TIMEOUT_MS = 5_000;
-    /// So many batches are in memory at a time.
+    /// Maximum number of batches in memory at a time.
     private static final int AT_ONCE = 16;
 
     private static final CompletionStage<Integer> NONE_WRITTEN = CompletableFuture.completedFuture(0);
@@ -56,8 +56,8 @@ final class DeadLetterWriter {
         this.configs = configs;
     }
 
-    /// One attempt. Completes on the source's shard with how many of the letters, from the first on, are done: they
-    /// are on all in-sync replicas, or the group wants dead letters no more.
+    /// Makes one attempt. Completes on the source's shard with the number of leading dead letters that are done:
+    /// they are on all in-sync replicas, or the group no longer has a dead letter topic.
     CompletionStage<Integer> send(String groupId, Partition source, List<DeadLetter> letters) {
         Namespace namespace = node.metadata().image().tenants().namespaceOf(groupId);
         String topic = namespace.qualifyTopic(configs.get(groupId, Settings.DEAD_LETTER_TOPIC));
@@ -113,7 +113,7 @@ final class DeadLetterWriter {
                 : Optional.of("give the topic " + optIn);
     }
 
-    /// As safe as the records that it is for.
+    /// Creates the dead letter topic with the replication factor of the source partition.
     private CompletionStage<Integer> create(Route route) {
         int replicas = node.metadata()
                 .partition(route.source.id())
@@ -135,7 +135,8 @@ final class DeadLetterWriter {
         });
     }
 
-    /// What is too large is halved. One record that is too large gets a dead letter that only says where it is.
+    /// Writes a batch, halving it while it is too large. A single oversized record gets a dead letter without
+    /// content.
     private CompletionStage<Integer> write(Route route, List<DeadLetter> letters, boolean copies) {
         Shard home = route.source.shard();
         return build(route, letters, copies)

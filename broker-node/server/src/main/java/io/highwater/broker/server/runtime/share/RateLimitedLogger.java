@@ -5,7 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// Logs one warning in ten seconds about what is retried, perhaps for a thousand groups.
+/// Logs at most one warning in ten seconds, for retries that may affect a thousand groups.
 ///
 /// Thread-safety: any thread.
 final class RateLimitedLogger {

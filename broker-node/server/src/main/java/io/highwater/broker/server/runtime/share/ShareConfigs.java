@@ -11,7 +11,7 @@ import io.highwater.broker.settings.Settings;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// The settings of share groups as they are now: what a group has set, else what counts for this node.
+/// The current settings of share groups: a group's own values, with this node's as the defaults.
 ///
 /// Thread-safety: any thread.
 public record ShareConfigs(MetadataCache metadata, DynamicBrokerConfig live) {
@@ -46,7 +46,7 @@ public record ShareConfigs(MetadataCache metadata, DynamicBrokerConfig live) {
                 && Features.shareVersion(metadata.image()) != WITHOUT_DEAD_LETTERS;
     }
 
-    /// For one thread. Every batch asks, so they are worked out again only when the metadata has changed.
+    /// Returns a single-threaded supplier. It is read for every batch, so it caches until the metadata changes.
     Supplier<DeliverySettings> delivery(String groupId) {
         return new Supplier<>() {
             private long version = metadata.committedOffset();

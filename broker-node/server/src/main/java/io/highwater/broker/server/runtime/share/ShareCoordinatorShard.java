@@ -23,14 +23,14 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One share coordinator with its partition.
+/// Runs the share coordinator of one `__share_group_state` partition.
 ///
 /// Thread-safety: none; owned by the shard of its partition.
 final class ShareCoordinatorShard implements CoordinatorShard {
     private static final Logger LOG = LoggerFactory.getLogger(ShareCoordinatorShard.class);
     /// The log is pruned after so many records, which bounds the time that the next coordinator loads.
     private static final int RECORDS_PER_PRUNING = 10_000;
-    /// With many states it is pruned less often, so that snapshots stay a small part of the writes.
+    /// Each stored state delays pruning by this many records, so that snapshots stay a small part of the writes.
     private static final int RECORDS_PER_SNAPSHOT = 4;
     /// Shorter than another node waits. The answers for other partitions are behind this one on its connection.
     private static final long COMMIT_TIMEOUT_MS = 2_000;

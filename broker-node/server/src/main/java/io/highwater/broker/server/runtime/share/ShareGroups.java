@@ -12,12 +12,12 @@ import io.highwater.broker.server.runtime.shard.Shards;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// The parts of a node that serve share groups, beside the group coordinators, which have the members.
+/// A node's share group components, except for the group coordinators, which manage the members.
 public record ShareGroups(
         ShareConfigs configs, ShareStatePersister states, SharePartitionManager partitions, ShareOffsets offsets) {
-    /// What they need of their node.
+    /// The node's components that share groups depend on.
     ///
-    /// @param creation makes a topic, and completes with the reason why it is not there, or `NONE`
+    /// @param creation creates a topic, and completes with the error, or `NONE` if the topic exists
     public record Setup(
             int nodeId,
             Shards shards,

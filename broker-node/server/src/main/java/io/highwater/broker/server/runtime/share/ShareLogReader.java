@@ -20,10 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-/// Reads a log once for a share fetch. It reads the headers of batches and offers their offsets to the share partition.
+/// Performs one log read for a share fetch: reads the batch headers and offers their offsets to the share partition.
 /// The records stay in the file.
 ///
-/// Thread-safety: none; on the partition's shard.
+/// Thread-safety: none; runs on the partition's shard.
 final class ShareLogReader {
     /// Several headers of small batches, and little of a large one.
     private static final int READ_AHEAD_BYTES = 2 * 1024;

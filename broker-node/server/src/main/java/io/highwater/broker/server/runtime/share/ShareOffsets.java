@@ -18,14 +18,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// How far share groups have come, from their stored states and the ends of their partitions.
+/// Computes the start offsets and lag of share groups from their stored states and the partitions' end offsets.
 ///
 /// Thread-safety: any thread.
 public final class ShareOffsets {
     private final ShareGroups.Setup node;
     private final ShareStatePersister states;
 
-    /// @param lag [ShareState#UNKNOWN] also when the partition's leader does not answer
+    /// @param lag the lag, or [ShareState#UNKNOWN], for example if the partition's leader does not respond
     public record Position(SharePartitionKey key, TopicPartition id, StateResult stored, long lag) {}
 
     ShareOffsets(ShareGroups.Setup node, ShareStatePersister states) {

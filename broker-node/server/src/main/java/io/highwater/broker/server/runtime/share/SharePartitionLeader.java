@@ -26,9 +26,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// One share partition during one leader epoch, with its log, its readers, its timer and its stored state.
+/// Runs one share partition for one leader epoch, with its log, readers, timer and persisted state.
 ///
-/// A map of this file: loading, readers, what follows each change, storing, dead letters, the end.
+/// The file's sections are: loading, readers, follow-up to changes, persistence, dead letters, closing.
 ///
 /// Thread-safety: none; owned by the shard of its partition.
 final class SharePartitionLeader implements FetchWaiter {
@@ -37,7 +37,7 @@ final class SharePartitionLeader implements FetchWaiter {
     /// quiet for this long writes its state again, which is fenced after a reset and appends nothing otherwise.
     private static final long PROBE_MS = 3_000;
 
-    /// So many records may be unfinished when the memory for them is full, so that no group comes to a halt.
+    /// Records that may be in flight even when their memory budget is exhausted, so that no group stalls.
     private static final int CRAMPED_RECORDS = 5;
 
     private static final int BYTES = 1_000 + CRAMPED_RECORDS * SharePartition.RECORD_BYTES;
@@ -70,7 +70,7 @@ final class SharePartitionLeader implements FetchWaiter {
     /// A start at `earliest`, which is stored only with the first change. Tools then show what they do on Apache Kafka.
     private long unstoredStart = ShareState.UNKNOWN;
 
-    /// What all share partitions of a node have in common.
+    /// The resources that all share partitions of a node use.
     record Context(
             ShareConfigs configs,
             ShareStatePersister states,
@@ -92,7 +92,7 @@ final class SharePartitionLeader implements FetchWaiter {
         this.alarm = new Alarm(shard, () -> change(this::onTime));
     }
 
-    /// What one takes on the heap without its records.
+    /// Returns the heap size of a share partition without its in-flight records, in bytes.
     static long bytes(SharePartitionKey key) {
         return BYTES + 2L * key.groupId().length();
     }
@@ -224,7 +224,7 @@ final class SharePartitionLeader implements FetchWaiter {
         parked.clear();
     }
 
-    /// For how many new records. None while acknowledgements cannot be stored: all of them might come again.
+    /// Returns how many new records may be acquired; 0 while state writes fail, because all might be redelivered.
     private int room() {
         if (isFailing) {
             return 0;
@@ -286,13 +286,13 @@ final class SharePartitionLeader implements FetchWaiter {
 
     // --- storing
 
-    /// As [#changed]. Completes when everything so far is stored, or could not be.
+    /// Calls [#changed], and completes when all changes so far are persisted or the write has failed.
     private CompletionStage<ErrorCode> whenStored() {
         changed();
         return share != null && share.hasChanged() ? nextWrite : lastWrite;
     }
 
-    /// One write at a time. What changes meanwhile is written together.
+    /// Persists the state, one write at a time. Changes during a write are batched into the next.
     private void store(SharePartition loaded) {
         if (isWriting || !loaded.hasChanged()) {
             return;
@@ -350,8 +350,8 @@ final class SharePartitionLeader implements FetchWaiter {
         return loaded.deadLetters().limit(DEAD_LETTERS_AT_ONCE).toList();
     }
 
-    /// Only for records that are stored as given up, so that none is delivered again after its dead letter. Each round
-    /// ends with a write, which brings the next.
+    /// Sends dead letters, only for records persisted as undeliverable, so that none is redelivered afterwards.
+    /// Each round ends with a state write, which triggers the next round.
     private void sendDeadLetters(List<DeadLetter> givenUp) {
         if (givenUp.isEmpty()) {
             return;

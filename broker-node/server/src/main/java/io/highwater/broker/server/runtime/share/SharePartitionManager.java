@@ -20,13 +20,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.LoggerFactory;
 
-/// The share partitions of this node. One is loaded when a session first reads it, and dropped when it is not used.
+/// The share partitions of this node. Each is loaded when a session first reads it, and unloaded when it is unused.
 ///
-/// Thread-safety: each method on the shard that owns the partition, unless it says otherwise.
+/// Thread-safety: each method runs on the shard that owns the partition, unless stated otherwise.
 public final class SharePartitionManager {
     private final ShareGroups.Setup node;
     private final SharePartitionLeader.Context around;
-    /// By the id of the shard; each map is touched on its shard only.
+    /// The share partitions, indexed by shard id; each map is accessed only on its shard.
     private final List<Map<SharePartitionKey, SharePartitionLeader>> hosts;
 
     SharePartitionManager(ShareGroups.Setup node, ShareConfigs configs, ShareStatePersister states) {
@@ -97,7 +97,8 @@ public final class SharePartitionManager {
         }
     }
 
-    /// By group id, how many records wait for their dead letters. Any thread; completes on `home`.
+    /// Counts the records that wait to be dead-lettered, by group id. Callable from any thread; completes on
+    /// `home`.
     public CompletionStage<Map<String, Long>> waitingDeadLetters(Shard home) {
         var counts = new ConcurrentHashMap<String, Long>();
         return ScatterGather.gather(home, node.shards().all(), shard -> shard, shard -> {

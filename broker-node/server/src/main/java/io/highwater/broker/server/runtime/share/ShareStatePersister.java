@@ -24,7 +24,7 @@ import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings requests to the share coordinators, here or on other nodes.
+/// Sends share state requests to the share coordinators, whether local or remote.
 ///
 /// Thread-safety: any shard.
 public final class ShareStatePersister {
@@ -34,7 +34,7 @@ public final class ShareStatePersister {
 
     private static final long FIRST_BACKOFF_MS = 10;
     private static final long MAX_BACKOFF_MS = 250;
-    /// So many requests of one caller are under way at a time.
+    /// Maximum concurrent requests per caller.
     private static final int AT_ONCE = 200;
 
     private final ShareGroups.Setup node;
@@ -118,7 +118,7 @@ public final class ShareStatePersister {
         return failure.orElse(ErrorCode.NONE);
     }
 
-    /// One attempt for each key. On `home`, and completes there.
+    /// Reads the state summaries, with one attempt per key. Must be called on `home`, and completes there.
     CompletionStage<List<StateResult>> summarize(Shard home, List<SharePartitionKey> keys) {
         if (node.metadata().partitionCount(topic.name()) == 0) {
             return CompletableFuture.completedFuture(Collections.nCopies(keys.size(), StateResult.of(ErrorCode.NONE)));
@@ -147,7 +147,7 @@ public final class ShareStatePersister {
         return done.thenApply(_ -> results);
     }
 
-    /// One request on its way.
+    /// One request in progress, with its retries.
     private final class Attempts {
         private final Shard home;
         private final SharePartitionKey key;

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
-/// One [StateRequest] to another node, in Apache Kafka's messages.
+/// Sends one [StateRequest] to another node, using Apache Kafka's share state APIs.
 record StateCall(Peers peers, Shard home, Peer coordinator, SharePartitionKey key) {
     private static final int TIMEOUT_MS = 3_000;
 

@@ -1,5 +1,5 @@
-/// Runs the machines of share groups: a share partition beside each partition that members read here, and a share
-/// coordinator for each partition of `__share_group_state` that is led here.
+/// Runs the state machines of share groups: a share partition for each partition that a group reads on this node, and a
+/// share coordinator for each `__share_group_state` partition that this node leads.
 @NullMarked
 package io.highwater.broker.server.runtime.share;
 

@@ -5,8 +5,7 @@ import io.highwater.broker.protocol.TopicPartition;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The three checkpoint files of one log directory: how far the logs are flushed, where they start, and what consumers
-/// may see.
+/// The three checkpoint files of one log directory: recovery points, log start offsets and high watermarks.
 final class Checkpoints {
     private final Map<TopicPartition, Long> recoveryPoints = new HashMap<>();
     private final Map<TopicPartition, Long> logStartOffsets = new HashMap<>();

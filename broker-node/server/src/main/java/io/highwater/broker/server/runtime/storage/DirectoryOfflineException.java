@@ -3,7 +3,7 @@ package io.highwater.broker.server.runtime.storage;
 import io.highwater.broker.protocol.TopicPartition;
 import java.util.Collection;
 
-/// A partition lies in a log directory that failed, or must be supposed to: it is in no other one.
+/// Thrown for a partition that is in a failed log directory, or is assumed to be because no other directory has it.
 final class DirectoryOfflineException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

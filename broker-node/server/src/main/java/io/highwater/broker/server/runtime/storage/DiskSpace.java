@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/// The free space under one log directory, and its reserve: the last bytes, which producers do not get.
+/// The free space of one log directory, and its reserve, which producers may not use.
 ///
-/// Writers count down an allowance and ask the file system only when it is used up. The allowance is a part of the room
-/// above the reserve, because other directories and other nodes may be on the same file system.
+/// Writers draw on an allowance, and query the file system only when it is used up. The allowance is a fraction of the
+/// space above the reserve, because other directories and nodes may share the file system.
 ///
 /// Thread-safety: any thread.
 public final class DiskSpace {
@@ -35,7 +35,7 @@ public final class DiskSpace {
     private final AtomicLong allowance = new AtomicLong();
     private volatile long reserveBytes;
 
-    /// One measurement.
+    /// One measurement of the file system.
     public record Usage(long freeBytes, long totalBytes, long reserveBytes) {
         /// Whether an operator should hear of it.
         public boolean isLow() {

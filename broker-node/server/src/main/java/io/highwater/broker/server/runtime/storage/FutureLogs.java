@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/// Logs that grow beside a partition's own, in another directory, and will take its place.
+/// Manages future logs: copies that are built in another log directory, and will replace a partition's current log.
 ///
-/// All methods block: to be run off the shards. Thread-safety: any thread.
+/// Thread-safety: any thread but a shard, because all methods block.
 public final class FutureLogs {
     private final LogDirectories directories;
     private final Placements placements;
@@ -29,7 +29,7 @@ public final class FutureLogs {
     /// Copies that grew in an earlier life, by the directory that they are in.
     private final Map<UnfinishedCopy, LogDirectory> unfinished = new ConcurrentHashMap<>();
 
-    /// One of them.
+    /// One future log.
     public record Copy(LogDirectory directory, Path path, PartitionLog log) {}
 
     /// @param closed hears of logs that were closed well and will be opened again
@@ -45,7 +45,7 @@ public final class FutureLogs {
         unfinished.put(copy, directory);
     }
 
-    /// Where a partition was on its way to when the last broker ended.
+    /// Returns the target log directory of a move that the previous run did not finish.
     public Optional<Path> unfinishedMove(TopicPartition partition, Uuid topicId) {
         return unfinished(partition, topicId).map(found -> found.getValue().path());
     }

@@ -27,11 +27,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The entries of `log.dirs` and the directory of the metadata log: opened, given an identity, and watched.
+/// Opens, assigns ids to, and monitors the directories in `log.dirs` and the metadata log directory.
 ///
-/// A directory that cannot be used, from the beginning or later, is *failed*: the node goes on with the others. It has
-/// [#ended] when its metadata directory or every directory of data has failed. A failed directory is tried again by
-/// the next start.
+/// A directory that is or becomes unusable is marked *failed* until the next start, and the node continues with the
+/// others. The node has [#ended] when its metadata directory or all data directories have failed.
 ///
 /// Thread-safety: any thread.
 public final class LogDirectories implements AutoCloseable {
@@ -234,14 +233,14 @@ public final class LogDirectories implements AutoCloseable {
                 .toList();
     }
 
-    /// One of them; empty when it cannot be used.
+    /// Returns the directory with the given path; empty if it is not online.
     Optional<LogDirectory> online(Path path) {
         return online().stream()
                 .filter(directory -> directory.path().equals(path))
                 .findFirst();
     }
 
-    /// As [#online], and the metadata directory where it is one of its own.
+    /// Returns [#online], plus the metadata directory if it is a separate one.
     List<LogDirectory> onlineWithMetadata() {
         var all = new ArrayList<>(online());
         if (!dataPaths.contains(metadataPath) && !isFailed(metadataPath)) {
@@ -293,9 +292,9 @@ public final class LogDirectories implements AutoCloseable {
                 .toList();
     }
 
-    /// Those get no new partitions. By default there are none.
+    /// Sets the cordoned directories, which get no new partitions. By default there are none.
     ///
-    /// @param names the folders as settings name them, or `*` for all; asked each time
+    /// @param names supplies the current paths as written in the settings, or `*` for all
     public void cordon(Supplier<List<String>> names) {
         cordoned = names;
     }

@@ -31,14 +31,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds, opens and deletes the logs in the log directories of the node. Prepares empty directories by itself: there is
-/// no separate step to format them.
+/// Finds, opens and deletes the logs in the node's log directories. Empty directories are formatted automatically.
 ///
-/// A map of this file: opening, logs, moving, what must go, checkpoints, plain facts. [LogDirectories] knows which
-/// directories can be used and whose they are.
+/// The file's sections are: opening, logs, moving, deletion, checkpoints, accessors. [LogDirectories] tracks which
+/// directories are usable, and which node and cluster they belong to.
 ///
-/// All methods block: to be run off the shards. Thread-safety: partitions may be opened and deleted by several threads
-/// at a time.
+/// Thread-safety: all methods block, and must run off the shards. Partitions may be opened and deleted concurrently.
 public final class LogManager implements AutoCloseable {
     /// The log of decisions about the cluster.
     public static final TopicPartition METADATA = new TopicPartition("__cluster_metadata", 0);
@@ -49,7 +47,7 @@ public final class LogManager implements AutoCloseable {
 
     private final LogDirectories directories;
     private final SecureRandom random;
-    /// What was found at the start and has not been opened yet.
+    /// The partitions found at startup that have not been opened yet.
     private final Map<TopicPartition, HostedPartition> found = new ConcurrentHashMap<>();
     /// Further folders of a name, with another id: a topic was made anew, and a failed directory or a power loss has
     /// kept the old folder. Only the metadata tells which counts.
@@ -57,12 +55,12 @@ public final class LogManager implements AutoCloseable {
 
     private final Placements placements;
     private final FutureLogs copies;
-    /// What the logs knew when they were closed, for the next start.
+    /// The state of closed logs, to be stored for the next start.
     private final Map<TopicPartition, ClosedPartition> closed = new ConcurrentHashMap<>();
 
     private volatile boolean hasLostFolders;
 
-    /// A folder to open a log in.
+    /// The directory and initial state with which a log is opened.
     private record Folder(LogDirectory directory, Path path, LogState state, long highWatermark) {}
 
     private record Namesake(LogDirectory directory, HostedPartition hosted) {}
@@ -166,12 +164,12 @@ public final class LogManager implements AutoCloseable {
 
     // --- logs
 
-    /// Where the metadata log was found.
+    /// Returns the directory in which the metadata log was found at startup.
     public Optional<Path> metadataFolder() {
         return Optional.ofNullable(found.get(METADATA)).map(HostedPartition::path);
     }
 
-    /// From now on the logs change: until the next clean stop, a start has to check them.
+    /// Marks the directories as in use: until the next clean shutdown, a start must recover their logs.
     public void begin() {
         directories.begin();
     }
@@ -205,10 +203,10 @@ public final class LogManager implements AutoCloseable {
         directories.renewMetadata(random);
     }
 
-    /// A log that was opened.
+    /// An opened log.
     ///
-    /// @param highWatermark last known, 0 when it is not known
-    /// @param space         of its log directory
+    /// @param highWatermark the last known high watermark; 0 if unknown
+    /// @param space the disk space of its log directory
     public record Opened(PartitionLog log, long highWatermark, DiskSpace space) {}
 
     /// Opens the log of a partition, where it was found or in the directory with the fewest partitions. A new folder
@@ -420,17 +418,17 @@ public final class LogManager implements AutoCloseable {
                 .log("a folder was set aside: {}; delete it if its data is not needed", reason);
     }
 
-    /// Where is noted up to which offset the logs of a partition's directory are compacted.
+    /// Returns the cleaner offset checkpoint of the partition's log directory.
     public Optional<OffsetCheckpointFile> cleanedOffsets(TopicPartition partition) {
         return placements.of(partition).map(placement -> placement.directory().cleanedOffsets());
     }
 
     // --- checkpoints
 
-    /// Where the logs are, for the next start.
+    /// A log's offsets, as checkpointed for the next start.
     ///
-    /// @param topicId       tells the partition from a later one of the same name
-    /// @param recoveryPoint everything before was flushed
+    /// @param topicId distinguishes the partition from a later one of the same name
+    /// @param recoveryPoint the offset up to which the log is flushed
     public record Position(
             TopicPartition partition, Uuid topicId, long recoveryPoint, long logStartOffset, long highWatermark) {}
 
@@ -498,9 +496,10 @@ public final class LogManager implements AutoCloseable {
         closed.put(partition, new ClosedPartition(partition, topicId, log));
     }
 
-    /// All logs are closed and all checkpoints written.
+    /// Records a clean shutdown; called after all logs are closed and all checkpoints are written.
     ///
-    /// @param unclean partitions whose log is not known to be whole: their directories must be checked
+    /// @param unclean the partitions whose logs may be incomplete; their directories are recovered at the next
+    ///     start
     public void markCleanShutdown(long brokerEpoch, Collection<TopicPartition> unclean) {
         var unchecked = new ArrayList<>(unclean);
         // What was never opened was not recovered from an earlier crash either.
@@ -542,7 +541,7 @@ public final class LogManager implements AutoCloseable {
         return directories;
     }
 
-    /// As [LogDirectories#formerBrokerEpoch], but also -1 when the folder of a partition is gone.
+    /// Returns [LogDirectories#formerBrokerEpoch], or -1 if a partition's directory was lost.
     public long formerBrokerEpoch() {
         return hasLostFolders ? -1 : directories.formerBrokerEpoch();
     }

@@ -14,21 +14,21 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
-/// Which partition lies in which log directory.
+/// The assignment of partitions to log directories.
 ///
-/// Thread-safety: any thread. A change of several steps holds the monitor of this object, so that the
-/// partition is never found in between.
+/// Thread-safety: any thread. A multi-step change holds this object's monitor, so that no intermediate state is
+/// visible.
 final class Placements {
     private final LogDirectories directories;
     private final Map<TopicPartition, Placement> placed = new ConcurrentHashMap<>();
-    /// Where administrators want partitions that are to come.
+    /// The log directories that administrators requested for partitions that do not exist here yet.
     private final Map<TopicPartition, Path> preferred = new ConcurrentHashMap<>();
     /// Directories whose names have changed since they were last forced.
     private final Set<LogDirectory> unforced = ConcurrentHashMap.newKeySet();
 
-    /// Where a partition lies.
+    /// A partition's log directory.
     ///
-    /// @param topicId tells it from an older one of the same name; [Uuid#ZERO] when its folder does not say
+    /// @param topicId distinguishes it from an older partition of that name; [Uuid#ZERO] if its directory has no id
     record Placement(LogDirectory directory, Uuid topicId) {}
 
     Placements(LogDirectories directories) {

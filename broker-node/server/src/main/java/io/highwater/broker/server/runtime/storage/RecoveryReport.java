@@ -4,7 +4,7 @@ import io.highwater.broker.log.recovery.RecoveryEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes into the log what the recovery of a partition found.
+/// Logs the findings of a partition's recovery.
 final class RecoveryReport {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryReport.class);
 

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A disk whose reports of damage go to the log and the metrics.
+/// A disk that reports corruption in the application log and the metrics.
 public final class ReportingDisk extends ForwardingDisk {
     private static final Logger LOG = LoggerFactory.getLogger(ReportingDisk.class);
 

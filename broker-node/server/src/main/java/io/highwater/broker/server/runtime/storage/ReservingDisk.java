@@ -13,14 +13,14 @@ import io.netty.buffer.ByteBuf;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/// The disk of one log directory. Each kind of file must leave a part of the reserve free, so followers, compaction
-/// and thousands of small files cannot take the room that the metadata log needs to delete a topic.
+/// The disk of one log directory. Each kind of file must leave part of the reserve free, so that followers, compaction
+/// and thousands of small files cannot use the space that the metadata log needs to delete a topic.
 ///
-/// Thread-safety: as the other disk.
+/// Thread-safety: that of the wrapped disk.
 final class ReservingDisk extends ForwardingDisk {
     private final DiskSpace space;
 
-    /// What a file is needed for, and how many sixteenths of the reserve it must leave.
+    /// The kind of a file, and the sixteenths of the reserve that it must leave free.
     private enum Priority {
         /// Segments of users' topics, the journal and the cache of tiered storage.
         RECORDS(8),

@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells the operator of a partition's [Manifest#abandoned] segments. A note in the store lists them, and the leader's
-/// health fails until that note is deleted.
+/// Reports a partition's [Manifest#abandoned] segments to the operator. A marker object in the store lists them, and
+/// the leader's health check fails until that object is deleted.
 ///
-/// Thread-safety: none but for [#prepare]; owned by the partition's shard.
+/// Thread-safety: none, except for [#prepare]; owned by the partition's shard.
 final class AbandonedSegments {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedSegments.class);
 
@@ -38,7 +38,7 @@ final class AbandonedSegments {
         this.alarm = new Alarm(shard, this::look);
     }
 
-    /// Before a manifest is replaced: deletes the segments that have expired, and notes new ones. Blocking.
+    /// Deletes expired abandoned segments and lists new ones, before the manifest is replaced. Blocking.
     void prepare(List<RemoteLogSegmentMetadata> before, List<RemoteLogSegmentMetadata> after) {
         Set<RemoteLogSegmentMetadata> kept = Set.copyOf(after);
         before.stream()

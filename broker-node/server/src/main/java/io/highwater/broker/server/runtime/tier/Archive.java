@@ -19,14 +19,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A cluster's place in the object store: whose it is, and which topics lie there.
+/// A cluster's root in the object store: the id of the owning cluster, and the topics.
 ///
 /// ```
 /// cluster-id
 /// topics/<topic>-<topic id>/<partition>/…     see RemoteLog
 /// ```
 ///
-/// Thread-safety: any thread. All but [#open] and [#close] block.
+/// Thread-safety: any thread. All methods except [#open] and [#close] block.
 final class Archive {
     private static final String OWNER = "cluster-id";
     private static final String TOPICS = "topics/";

@@ -5,7 +5,7 @@ import io.highwater.broker.log.segment.FileRecords;
 import io.highwater.broker.protocol.record.RecordBatch;
 import java.util.Optional;
 
-/// What tells a batch from another one at the same offset.
+/// The header fields that distinguish two batches at the same offset.
 record BatchHeader(long baseOffset, long nextOffset, int leaderEpoch, long crc, int recordCount, int sizeInBytes) {
     static BatchHeader of(RecordBatch batch) {
         return new BatchHeader(
@@ -17,8 +17,8 @@ record BatchHeader(long baseOffset, long nextOffset, int leaderEpoch, long crc, 
                 batch.sizeInBytes());
     }
 
-    /// Of the first batch of the records, which are released. Empty when compaction has removed records at `offset`:
-    /// each replica did that by itself before the topic was tiered, so their batches differ.
+    /// Returns the first batch's header, and releases the records. Empty if compaction has removed records at
+    /// `offset`: replicas compacted independently before the topic was tiered, so their batches differ.
     static Optional<BatchHeader> at(long offset, FileRecords records) {
         try (BatchScanner walk = records.scan(RecordBatch.HEADER_SIZE)) {
             return walk.advanceOrFail()

@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Downloaded blocks in a file, with one share of it. Thread-safety: immutable.
+/// Downloaded blocks of a remote segment, held as one reference to a local file. Thread-safety: immutable.
 ///
-/// @param positions of some batches by their base offset, and of the first one under the lowest number
+/// @param positions a sparse index from base offset to file position; the first batch has the key `Long.MIN_VALUE`
 record Chunk(RemoteIndex blocks, FileRecords records, NavigableMap<Long, Integer> positions) implements AutoCloseable {
     private static final int WINDOW_BYTES = 8 * 1024;
 
@@ -36,12 +36,12 @@ record Chunk(RemoteIndex blocks, FileRecords records, NavigableMap<Long, Integer
         return new Chunk(blocks, records, positions).share();
     }
 
-    /// The same with another share of the file.
+    /// Returns a copy with its own reference to the file.
     Chunk share() {
         return new Chunk(blocks, records.between(0, records.sizeInBytes()), positions);
     }
 
-    /// As [RemoteTier#read].
+    /// Reads from this chunk; see [RemoteTier#read].
     Read read(long offset, int maxBytes, long upper) {
         Optional<BatchPosition> first = find(offset);
         if (first.isEmpty()) {
@@ -95,7 +95,7 @@ record Chunk(RemoteIndex blocks, FileRecords records, NavigableMap<Long, Integer
         return found;
     }
 
-    /// Of the whole batches from `fromOffset` on. Blocking.
+    /// Returns the largest timestamp in the batches that start at or after `fromOffset`. Blocking.
     long maxTimestamp(long fromOffset) {
         long max = RecordBatch.NO_TIMESTAMP;
         try (BatchScanner walk = records.scan(WINDOW_BYTES)) {

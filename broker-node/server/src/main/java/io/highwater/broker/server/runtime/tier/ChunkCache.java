@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
-/// The downloaded chunks of a node. A chunk is in use until a reader asks for what lies behind it.
+/// A node's cache of downloaded chunks. A chunk is in use until a reader requests the offset after it.
 ///
-/// A download reserves its room first. It takes that of finished chunks, and then displaces those that have been in
-/// use for longest without a read: their readers may have gone. A reader that comes back proves that they have not.
-/// Such readers wait for room and seldom displace another, or all would take turns at downloading in vain.
+/// A download first reserves space. It evicts finished chunks, and then the least recently read chunks in use, whose
+/// readers may have left. If the reader of an evicted chunk returns, it waits for space and only rarely evicts another
+/// chunk in use, because the cache would otherwise thrash.
 ///
-/// Thread-safety: any thread. Times are by the monotonic clock.
+/// Thread-safety: any thread. Times are from the monotonic clock.
 final class ChunkCache {
     /// A chunk stays at least until the fetch that has waited for it is answered.
     private static final long PROTECTED_MS = 3_000;
@@ -62,7 +62,7 @@ final class ChunkCache {
     private int aborted;
     private boolean closed;
 
-    /// @param segment the key of its object
+    /// @param segment the segment's object key
     record Place(String segment, long offset) {
         boolean isIn(Place base, long endOffset) {
             return segment.equals(base.segment) && offset < endOffset;
@@ -241,7 +241,7 @@ final class ChunkCache {
         clear();
     }
 
-    /// With the downloads under way.
+    /// Returns the cache's size, including downloads in progress.
     synchronized long sizeInBytes() {
         return bytes;
     }

@@ -11,9 +11,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The topics whose deletion this node has read in the metadata log, until the store has nothing of them. A topic that
-/// the metadata merely lacks may be younger than a backup. The list is a file, because the store may be down until a
-/// snapshot has replaced those records.
+/// The topics whose deletion this node has read in the metadata log, kept until their objects are deleted. Absence from
+/// the metadata is no proof of deletion: a topic may be newer than a restored backup. The list is stored in a file,
+/// because the object store may be down until a snapshot has replaced the deletion records.
 ///
 /// Thread-safety: any thread. All methods block.
 final class DeletedTopics {
@@ -30,7 +30,7 @@ final class DeletedTopics {
         topics.addAll(CheckpointFile.read(disk, file, fields -> fields[0], "the store keeps these topics"));
     }
 
-    /// As [Archive#topic] names them.
+    /// Returns the topics, named as by [Archive#topic].
     List<String> all() {
         return List.copyOf(topics);
     }

@@ -8,7 +8,7 @@ import io.netty.buffer.Unpooled;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The frame of manifests and indexes: u32 CRC-32C of the rest, i16 version, the content.
+/// The binary framing of manifests and indexes: u32 CRC-32C of the rest, i16 version, content.
 final class Envelope {
     private static final short VERSION = 1;
 

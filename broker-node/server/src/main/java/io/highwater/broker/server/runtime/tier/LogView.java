@@ -7,7 +7,7 @@ import io.highwater.broker.log.PartitionLog;
 import io.highwater.broker.server.runtime.partition.Partition;
 import org.jspecify.annotations.Nullable;
 
-/// A partition as the rules of tiering see it.
+/// Adapts a partition to the [TieredLog] interface of the tiering logic.
 final class LogView implements TieredLog {
     private final Partition partition;
     private final PartitionLog log;

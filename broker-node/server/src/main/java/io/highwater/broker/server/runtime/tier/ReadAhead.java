@@ -4,16 +4,16 @@ import io.highwater.broker.core.tier.RemoteLogSegmentMetadata;
 import java.util.List;
 import java.util.Optional;
 
-/// What a chunk leaves to the download behind it. A reader begins with one block, and each chunk that it passes
-/// doubles the next. So what is downloaded in vain stays in proportion to what was read.
+/// The read-ahead state that a chunk passes to the next download. A reader starts with one block, and each chunk that
+/// it finishes doubles the next, so wasted downloads stay proportional to the bytes read.
 ///
-/// @param bytes how much to download, if the cache has the room
-/// @param index the blocks of the chunk and some behind it, because a whole index can be larger than a chunk
+/// @param bytes the size to download, if the cache has space
+/// @param index the blocks of the chunk and some after it, because a whole index can be larger than a chunk
 record ReadAhead(int bytes, RemoteIndex index) {
     static final int MAX_BYTES = 4 * 1024 * 1024;
     static final int INDEXED_BYTES = 3 * MAX_BYTES;
 
-    /// For a reader that does not come from a chunk.
+    /// The initial state, for a reader that does not continue from a chunk.
     static final ReadAhead FIRST = new ReadAhead(RemoteIndex.BLOCK_BYTES, new RemoteIndex(List.of(), List.of()));
 
     /// @param bytes what was allowed to the chunk, which may be smaller at the end of a segment

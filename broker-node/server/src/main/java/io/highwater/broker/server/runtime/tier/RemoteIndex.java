@@ -15,14 +15,14 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
-/// Divides a remote segment into blocks of whole batches. A download takes one or several.
+/// Divides a remote segment into blocks of whole batches. A download covers one or more blocks.
 ///
 /// @param aborted see [SegmentRange#aborted]
 record RemoteIndex(List<Entry> entries, List<AbortedTransaction> aborted) {
     /// A single batch can make a larger block, and those of release a98b8572 have 4 MiB.
     static final int BLOCK_BYTES = 128 * 1024;
 
-    /// @param checksum CRC-32C of all its bytes; those of the batches leave out offsets and epochs
+    /// @param checksum the CRC-32C of the whole block, because batch checksums exclude offsets and epochs
     record Entry(long baseOffset, long endOffset, int position, int size, long maxTimestamp, int checksum) {}
 
     /// Reads and verifies the whole range: the upload becomes the only copy. Blocking.
@@ -83,7 +83,7 @@ record RemoteIndex(List<Entry> entries, List<AbortedTransaction> aborted) {
         return entries.stream().dropWhile(entry -> entry.endOffset <= offset).toList();
     }
 
-    /// As many of [#from] as fit into `maxBytes`, and at least the first.
+    /// Returns the blocks of [#from] that fit into `maxBytes`, and at least the first.
     RemoteIndex slice(long offset, int maxBytes) {
         List<Entry> rest = from(offset);
         if (rest.isEmpty()) {
@@ -108,7 +108,7 @@ record RemoteIndex(List<Entry> entries, List<AbortedTransaction> aborted) {
         return entries.getLast().endOffset;
     }
 
-    /// In the object.
+    /// Returns the position of the first block in the segment's object.
     int position() {
         return entries.getFirst().position;
     }

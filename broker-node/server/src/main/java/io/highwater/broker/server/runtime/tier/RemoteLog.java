@@ -18,24 +18,24 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The objects of one partition.
+/// The objects of one partition in the object store.
 ///
 /// ```
 /// manifest
 /// abandoned.txt                         see AbandonedSegments
 /// <base offset>-<revision>.log          the batches, as on the disk
 /// <base offset>-<revision>.chunks       a RemoteIndex
-/// <base offset>-<revision>.prehistory   for a replica that begins behind them
+/// <base offset>-<revision>.prehistory   the state for a replica that starts after the segment
 /// ```
 ///
-/// Thread-safety: any thread. All but [#key] block, and may throw [StoreException].
+/// Thread-safety: any thread. All methods except [#key] block, and may throw [StoreException].
 ///
 /// @param scratch opens a file for a download
 record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
     private static final String MANIFEST = "manifest";
     private static final String INDEX = ".chunks";
 
-    /// @param version the store's
+    /// @param version the object store's version of the manifest object
     record Versioned(Manifest manifest, String version) {}
 
     Versioned load() {
@@ -103,7 +103,7 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
                 && BatchHeader.of(new RecordBatch(header, 0)).equals(batch);
     }
 
-    /// As [BatchHeader#at].
+    /// Downloads the header of the batch at an offset; see [BatchHeader#at].
     Optional<BatchHeader> batchAt(RemoteLogSegmentMetadata segment, long offset) {
         try (Chunk chunk = download(segment, index(segment).slice(offset, 0))) {
             return chunk.read(offset, 1, Long.MAX_VALUE) instanceof RemoteTier.Read.Found(var records, var _)
@@ -122,8 +122,8 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
         Stream.of(SegmentNames.LOG, RemoteLogAuxState.SUFFIX, INDEX).forEach(suffix -> store.delete(key + suffix));
     }
 
-    /// As [#auxState], for a leader. A restored controller gives out the same producer ids again, and the batches of
-    /// their new owners would pass for duplicates. So the producers are removed, also for the followers.
+    /// Reads [#auxState] for a leader, and removes its producers, also from the store for the followers. A restored
+    /// controller reissues producer ids, so the new producers' batches would be mistaken for duplicates.
     RemoteLogAuxState adopt(RemoteLogSegmentMetadata segment) {
         RemoteLogAuxState epochs = auxState(segment).withoutProducers();
         store.put(key(segment) + RemoteLogAuxState.SUFFIX, ObjectStore.Content.of(epochs.toBytes()));

@@ -25,8 +25,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import java.util.function.IntSupplier;
 
-/// Runs the tiered storage of one node. Besides serving its partitions, it checks the store at intervals and removes
-/// deleted topics from it. The node starts whether the store answers or not, and takes writes after a [StoreWait].
+/// Runs a node's tiered storage: serves its partitions, checks the object store periodically, and removes deleted
+/// topics from it. The node starts even if the store is unavailable, and accepts writes after a [StoreWait].
 ///
 /// Thread-safety: any thread.
 public final class RemoteLogManager implements AutoCloseable {
@@ -41,7 +41,7 @@ public final class RemoteLogManager implements AutoCloseable {
     private final AtomicLong scratchFiles = new AtomicLong();
     private volatile boolean closed;
 
-    /// @param shard owns the timers
+    /// @param shard the shard that runs the timers
     public record Setup(
             Shard shard,
             Background background,

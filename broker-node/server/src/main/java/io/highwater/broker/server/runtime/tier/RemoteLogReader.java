@@ -24,12 +24,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Reads what only the object store has of one partition. A read never waits: it finds its chunk in the cache, or
-/// starts a download and is woken after it. So a download outlives the fetch that asked for it.
+/// Reads the records of one partition that exist only in the object store. A read never blocks: it finds its chunk in
+/// the cache, or starts a download and is woken afterwards. A download may outlive the fetch that started it.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 final class RemoteLogReader {
-    /// Before a reader hears of a failure, or looks for room again. Clients repeat a failed fetch at once.
+    /// Delay before reporting a failure or rechecking for cache space. Clients retry a failed fetch immediately.
     private static final long PAUSE_MS = 100;
 
     /// How long a failure waits for its reader.
@@ -56,7 +56,7 @@ final class RemoteLogReader {
     /// The least room that a download needs, as far as the last one could tell.
     private int blockBytes;
 
-    /// @param chunk empty when the first block is larger than the reserved room; the reader then asks again
+    /// @param chunk empty if the first block is larger than the reserved space; the reader then retries
     private record Download(RemoteIndex index, Optional<Chunk> chunk) {}
 
     RemoteLogReader(LogView log, RemoteLog remote, TieringContext context) {
@@ -75,7 +75,7 @@ final class RemoteLogReader {
 
     // --- records
 
-    /// As [RemoteTier#read].
+    /// Implements [RemoteTier#read].
     Read read(long offset, int maxBytes, long upper) {
         ReadAhead plan = reach(offset);
         ErrorCode failure = failures.remove(offset);
@@ -90,8 +90,8 @@ final class RemoteLogReader {
         return new Read.Pending();
     }
 
-    /// Only the next request shows that a reader has taken a chunk: an answer may have had no room for the records,
-    /// and a member of a share group takes few of them.
+    /// Marks the chunk that ends at `offset` as finished. Only the next request proves that: a response may have
+    /// had no space for the records, and a share group member acquires only a few.
     ReadAhead reach(long offset) {
         return placeOf(offset - 1).flatMap(cache::pass).orElse(ReadAhead.FIRST);
     }

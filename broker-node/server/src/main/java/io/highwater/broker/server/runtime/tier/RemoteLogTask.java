@@ -27,13 +27,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Carries out the steps of one partition's [TierRole], one at a time in each leader epoch.
+/// Executes the steps of one partition's [TierRole], one at a time per leader epoch.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 final class RemoteLogTask {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteLogTask.class);
 
-    /// After a change: a segment that has just been closed is flushed and replicated by then, as a rule.
+    /// Delay after a change, by which a newly closed segment is usually flushed and replicated.
     private static final long SOON_MS = 100;
 
     /// Between attempts while clients wait for the result.
@@ -58,10 +58,11 @@ final class RemoteLogTask {
     private boolean hasReportedDamage;
     private boolean hasEnded;
 
-    /// Of all terms. A new leader does not wait for the upload of an earlier term, because clients may wait for it.
+    /// Running steps of all terms. A new leader does not wait for an earlier term's upload, which could delay
+    /// clients.
     private int stepsUnderWay;
 
-    /// What holds for one leader epoch. A step that ends after it reports to the old term, without effect.
+    /// The state of one leader epoch. A step that finishes later reports to its old term, without effect.
     private static final class Term {
         final int leaderEpoch;
         final TierLeader leader;
@@ -97,7 +98,7 @@ final class RemoteLogTask {
                 .filter(known -> term.leader.hasClaimed() && known.leaderEpoch() == partition.leaderEpoch());
     }
 
-    /// As [RemoteTier#changed].
+    /// Implements [RemoteTier#changed].
     void changed() {
         if (term.leaderEpoch != partition.leaderEpoch() || !partition.isInUse()) {
             term = new Term(partition.leaderEpoch());
@@ -111,7 +112,7 @@ final class RemoteLogTask {
         }
     }
 
-    /// As [RemoteTier#skip].
+    /// Implements [RemoteTier#skip].
     void skip() {
         term.follower.refused(log.nextOffset());
         if (failures == 0) {

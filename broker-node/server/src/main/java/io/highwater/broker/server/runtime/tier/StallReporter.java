@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells the operator what tiering waits for. A store that is down fails every partition again and again, and makes
-/// one line in the log.
+/// Reports to the operator why tiering is stalled. An unavailable store, which fails every partition repeatedly, is
+/// logged once an hour.
 ///
 /// Thread-safety: any thread.
 final class StallReporter {
@@ -65,7 +65,7 @@ final class StallReporter {
         return stalled.size();
     }
 
-    /// What fails because the node stops is not worth a line.
+    /// Stops logging, because failures during shutdown are expected.
     void close() {
         closed = true;
     }

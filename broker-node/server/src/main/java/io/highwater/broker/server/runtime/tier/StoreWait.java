@@ -4,7 +4,7 @@ import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.shard.Alarm;
 import java.util.function.BooleanSupplier;
 
-/// Limits the time for which a leader [PartitionTiering#awaitsStore]. It then serves what its disk has.
+/// Limits how long a leader waits in [PartitionTiering#awaitsStore]. After that, it serves its local log.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 final class StoreWait {

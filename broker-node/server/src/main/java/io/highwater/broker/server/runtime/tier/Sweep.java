@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One portion of a [TierStep.Sweep], so that uploads need not wait for all of it.
+/// One bounded batch of a [TierStep.Sweep], so that uploads need not wait for the whole sweep.
 ///
-/// An object that the manifest does not name is left from a deletion or from an interrupted upload. After a restore of
-/// the disks or of the manifest, it may also be the only copy. So it is deleted only when it lies before the start of
-/// the log, or when a published segment has its records.
+/// An object that the manifest does not list is left over from a deletion or an interrupted upload. After a restore of
+/// the disks or the manifest, it may also be the only copy. It is therefore deleted only if it lies before the log
+/// start offset, or if a published segment contains its records.
 ///
-/// Thread-safety: made on the partition's shard, and run once on another thread.
+/// Thread-safety: created on the partition's shard, and run once on another thread.
 final class Sweep {
     static final int PORTION = 300;
 
@@ -36,7 +36,7 @@ final class Sweep {
     private final List<RemoteLogSegmentMetadata> strays = new ArrayList<>();
     private boolean awaitsUpload;
 
-    /// What the objects of a segment have in common.
+    /// The common key prefix of a segment's objects, with its base offset and revision.
     private record Name(String key, long baseOffset, long revision) {
         static Optional<Name> of(String object) {
             return Optional.of(OBJECT.matcher(object))

@@ -13,10 +13,10 @@ import java.util.function.DoubleSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/// Runs calls of the object store in their order, a limited number at a time, and holds their bytes to a rate. They
-/// get threads of their own, so a store that hangs delays no work on the disk.
+/// Runs object store calls in order, with limits on their concurrency and byte rate. They run on their own threads, so
+/// that a hanging store does not delay disk work.
 ///
-/// Thread-safety: any thread; its state belongs to one shard.
+/// Thread-safety: any thread; its state is owned by one shard.
 final class ThrottledExecutor {
     private final Shard shard;
     private final Background background;
@@ -93,7 +93,7 @@ final class ThrottledExecutor {
         startMore();
     }
 
-    /// What has not begun fails.
+    /// Fails the calls that have not started.
     void close() {
         closed = true;
         shard.execute(this::startMore);

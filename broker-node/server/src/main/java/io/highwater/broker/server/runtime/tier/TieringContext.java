@@ -4,10 +4,10 @@ import io.highwater.broker.server.metrics.TierMetrics;
 import io.highwater.broker.server.runtime.cluster.DynamicBrokerConfig;
 import io.highwater.broker.server.runtime.cluster.MetadataCache;
 
-/// What the tiered partitions of a node have in common.
+/// The resources that all tiered partitions of a node share.
 ///
-/// @param catalogue for manifests, which must not wait behind segments
-/// @param deletions for sweeps, which may take long
+/// @param catalogue the executor for manifests, which must not wait behind segments
+/// @param deletions the executor for sweeps, which may be slow
 record TieringContext(
         Archive archive,
         ThrottledExecutor catalogue,

@@ -5,9 +5,9 @@ import io.highwater.broker.log.OffsetAndTimestamp;
 import java.util.List;
 import java.util.Optional;
 
-/// A search by time in remote segments. Manifest and indexes lead it to one block, as a rule. Blocking.
+/// A timestamp search in remote segments. The manifest and indexes usually narrow it to one block. Blocking.
 ///
-/// @param fromOffset the start of the log, which may lie within the first segment
+/// @param fromOffset the log start offset, which may lie within the first segment
 record TimeSearch(RemoteLog remote, List<RemoteLogSegmentMetadata> segments, long fromOffset) {
     /// The first record whose timestamp is `timestamp` or later.
     Optional<OffsetAndTimestamp> first(long timestamp) {

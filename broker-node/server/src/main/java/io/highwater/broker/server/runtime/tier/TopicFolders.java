@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Compares the topics in the store with the metadata: removes the deleted ones, and reports unknown ones.
+/// Compares the topics in the object store with the metadata: removes deleted topics, and reports unknown ones.
 ///
 /// Thread-safety: [#follow] on the node's first shard; one [#check] at a time, on any other thread.
 final class TopicFolders {
@@ -27,7 +27,7 @@ final class TopicFolders {
     private final Archive archive;
     private final DeletedTopics deleted;
 
-    /// Their partitions are all known. Only a restore changes that, so they cost no more listings in this process.
+    /// Topics without unknown partitions. Only a restore changes that, so this process does not list them again.
     private final Set<Uuid> searched = ConcurrentHashMap.newKeySet();
 
     private List<TopicImage> noted = List.of();
@@ -42,7 +42,7 @@ final class TopicFolders {
                 node.directories().metadataDisk(), node.directories().metadataPath());
     }
 
-    /// As [RemoteLogManager#follow].
+    /// Implements [RemoteLogManager#follow].
     CompletionStage<Void> follow(MetadataImage image) {
         if (image.deletedTieredTopics().equals(noted)) {
             return CompletableFuture.completedFuture(null);

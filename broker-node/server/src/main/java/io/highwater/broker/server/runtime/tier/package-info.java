@@ -1,4 +1,4 @@
-/// Tiered storage at work: carries out the steps of `core.tier` on an object store, and reads history from there.
+/// The tiered storage runtime: executes the steps of `core.tier` on an object store, and serves reads from it.
 @NullMarked
 package io.highwater.broker.server.runtime.tier;
 

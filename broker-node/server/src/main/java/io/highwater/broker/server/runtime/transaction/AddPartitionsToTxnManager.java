@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/// Sends the requests of this node's leaders to transaction coordinators, here or on other nodes.
+/// Sends AddPartitionsToTxn for this node's partition leaders to local or remote transaction coordinators.
 ///
 /// Thread-safety: any shard.
 public final class AddPartitionsToTxnManager {
@@ -42,9 +42,10 @@ public final class AddPartitionsToTxnManager {
         this.peers = peers;
     }
 
-    /// For the partitions of one request. Those that ask on a shard at the same time share one question.
+    /// Creates the verifier for one request. Partitions that enlist together on a shard share one coordinator
+    /// request.
     ///
-    /// @param forClient turns the coordinator's answer into an error that the client knows for its request
+    /// @param forClient maps the coordinator's error to one that the client expects for its request
     public TransactionVerifier of(
             String transactionalId, TransactionVersion version, UnaryOperator<ErrorCode> forClient) {
         return new OfRequest(transactionalId, version, forClient);

@@ -28,8 +28,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out what a loaded [TransactionCoordinator] decides: appends its records, and sends answers and markers when
-/// the records are committed.
+/// Executes the effects of a loaded [TransactionCoordinator]: appends its records, and sends responses and markers once
+/// they are committed.
 ///
 /// Thread-safety: none; owned by the shard of its partition.
 final class RunningCoordinator {
@@ -55,10 +55,10 @@ final class RunningCoordinator {
     private Shard.Timer timeouts = () -> {};
     private Shard.Timer expirations = () -> {};
 
-    /// What all coordinators of a node use.
+    /// The resources that all transaction coordinators of a node share.
     ///
-    /// @param producerIds gives an id that was never used
-    /// @param version     the protocol that the cluster has agreed on
+    /// @param producerIds supplies an unused producer id
+    /// @param version supplies the cluster's transaction protocol version
     record Environment(
             TransactionSetup setup,
             TransactionMarkerChannel markers,
@@ -67,7 +67,7 @@ final class RunningCoordinator {
             TransactionMetrics metrics,
             Limits limits) {}
 
-    /// One input of the coordinator.
+    /// One operation on the coordinator.
     interface Decision<T> {
         T make(TransactionCoordinator coordinator, TransactionCoordinator.Context context);
     }
@@ -119,7 +119,7 @@ final class RunningCoordinator {
         return written.thenApply(isCommitted -> isCommitted ? answer : refusal.apply(ErrorCode.NOT_COORDINATOR));
     }
 
-    /// As [#decide], for a decision that may bump the epoch of a transactional id.
+    /// Variant of [#decide] for an operation that may bump the producer epoch, and so may need a new producer id.
     <T> CompletionStage<T> decideEpoch(String id, Decision<T> decision, Function<ErrorCode, T> refusal) {
         if (!coordinator.needsProducerId(id)) {
             return decide(decision, refusal);

@@ -26,10 +26,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// All transaction coordinators of the node. Each method is that of [TransactionCoordinator] with the same name; it
-/// completes on any shard, when the answer is committed.
+/// The entry point to all transaction coordinators of the node. Each method calls the [TransactionCoordinator] method
+/// of the same name, and completes on any shard once the result is committed.
 ///
-/// Thread-safety: may be called from any shard; each coordinator is touched on its own.
+/// Thread-safety: may be called from any shard; each coordinator is accessed only on its own shard.
 public final class TransactionCoordinatorService {
     private final TransactionSetup setup;
     private final TransactionMarkerChannel markers;

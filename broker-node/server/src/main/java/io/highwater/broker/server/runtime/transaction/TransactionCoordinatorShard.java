@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps a coordinator running while this node leads its partition. The log is the truth: after a failed append the
-/// coordinator in memory is ahead of it, so it is dropped and loaded again.
+/// Runs a transaction coordinator while this node leads its partition. The log is authoritative: after a failed append,
+/// the in-memory state is ahead of it, and is discarded and reloaded.
 ///
 /// Thread-safety: none; owned by the shard of its partition.
 final class TransactionCoordinatorShard implements CoordinatorShard {
@@ -106,7 +106,7 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
         return running == null ? ErrorCode.COORDINATOR_LOAD_IN_PROGRESS : ErrorCode.NONE;
     }
 
-    /// Only while [#unavailability] is `NONE`.
+    /// Returns the running coordinator; valid only while [#unavailability] is `NONE`.
     RunningCoordinator coordinator() {
         return Objects.requireNonNull(running);
     }

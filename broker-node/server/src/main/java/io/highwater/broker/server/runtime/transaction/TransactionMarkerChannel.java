@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the markers that end transactions: to partitions that are led here, and by WriteTxnMarkers to the others.
+/// Writes transaction markers: directly to local leader partitions, and with WriteTxnMarkers to remote ones.
 ///
 /// Thread-safety: any shard.
 public final class TransactionMarkerChannel {
@@ -42,11 +42,11 @@ public final class TransactionMarkerChannel {
     private final GroupCoordinatorService groups;
     private final Peers peers;
 
-    /// A coordinator.
+    /// The coordinator that sends a marker.
     ///
-    /// @param partition its own partition
-    /// @param epoch     the leader epoch in which it was loaded
-    /// @param isActive  whether it still coordinates; asked on its shard
+    /// @param partition the coordinator's own partition
+    /// @param epoch the leader epoch in which it was loaded
+    /// @param isActive whether it is still the coordinator; evaluated on its shard
     record Sender(TopicPartition partition, int epoch, Shard shard, BooleanSupplier isActive) {}
 
     public TransactionMarkerChannel(
@@ -93,7 +93,7 @@ public final class TransactionMarkerChannel {
         new Delivery(sender, marker, new HashSet<>(targets), onWritten).attempt(targets, FIRST_BACKOFF_MS);
     }
 
-    /// One marker on its way. Each leader is tried by itself, so a partition without one delays no other.
+    /// The delivery of one marker. Each leader is retried independently, so a leaderless partition delays no other.
     private final class Delivery {
         private final Sender sender;
         private final TxnMarker marker;

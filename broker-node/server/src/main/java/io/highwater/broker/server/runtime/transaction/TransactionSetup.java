@@ -3,14 +3,14 @@ package io.highwater.broker.server.runtime.transaction;
 import io.highwater.broker.core.transaction.TransactionSettings;
 import java.util.function.BooleanSupplier;
 
-/// How the transaction coordinators of a node work.
+/// The settings of a node's transaction coordinators.
 ///
-/// @param maxTimeoutMs      the longest time-out that a producer may ask for
-/// @param coordinator       the limits of each coordinator
-/// @param timeoutCheckMs    how often transactions that took too long are looked for
-/// @param expirationCheckMs how often unused ids are looked for
-/// @param endWaitMs         how long a request waits for the end of the transaction before it
-/// @param verifies          whether leaders check that producers of version 1 have added their partition
+/// @param maxTimeoutMs the maximum transaction timeout that a producer may request
+/// @param coordinator the limits of each coordinator
+/// @param timeoutCheckMs the interval between checks for timed-out transactions
+/// @param expirationCheckMs the interval between checks for expired transactional ids
+/// @param endWaitMs how long a request waits for the previous transaction to complete
+/// @param verifies whether leaders verify that producers with transaction version 1 have added the partition
 public record TransactionSetup(
         int maxTimeoutMs,
         TransactionSettings coordinator,

@@ -1,4 +1,4 @@
-/// Runs the transaction coordinators, and carries what they and the leaders of partitions tell each other.
+/// Runs the transaction coordinators, and carries the requests between them and the partition leaders.
 ///
 /// ```
 /// Produce ─► TransactionGate ─AddPartitionsToTxnManager─► TransactionCoordinatorShard ◄─ InitProducerId, EndTxn

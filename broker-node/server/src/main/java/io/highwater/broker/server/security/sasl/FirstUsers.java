@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// The SCRAM users of a new cluster, in the notation of `kafka-storage.sh format --add-scram`.
+/// Parses the initial SCRAM users of a new cluster, in the syntax of `kafka-storage.sh format --add-scram`.
 public final class FirstUsers {
     private static final Pattern USER =
             Pattern.compile("\\G\\s*SCRAM-SHA-(256|512)=\\[(.*?)]\\s*(?:[;,](?=\\s*SCRAM-)|;?$)");

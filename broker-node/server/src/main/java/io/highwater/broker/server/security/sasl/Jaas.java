@@ -21,8 +21,8 @@ import javax.security.auth.login.Configuration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The login module of one mechanism: from `sasl.jaas.config`, else from the JVM's JAAS file. Only Kerberos loads the
-/// class; for other mechanisms the options are all that counts.
+/// The JAAS login module of one mechanism, from `sasl.jaas.config` or else the JVM's JAAS file. Only Kerberos loads the
+/// module's class; the other mechanisms use only its options.
 record Jaas(String module, Map<String, String> options) {
     private static final Logger LOG = LoggerFactory.getLogger(Jaas.class);
     private static final String FILE_PROPERTY = "java.security.auth.login.config";

@@ -27,7 +27,7 @@ import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
 
-/// GSSAPI by the JVM's Kerberos. The node's principal is `service/host@REALM`, with its key in a keytab.
+/// The GSSAPI mechanism, on the JVM's Kerberos. The node's principal is `service/host@REALM`, with its key in a keytab.
 final class Kerberos implements Mechanism {
     static final String NAME = "GSSAPI";
 

@@ -3,7 +3,7 @@ package io.highwater.broker.server.security.sasl;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A login is refused. The message is for the log and never holds a secret.
+/// Thrown when SASL authentication fails. The message is for the log, and never contains a secret.
 public final class LoginFailedException extends Exception {
     private final @Nullable String forClient;
 

@@ -4,9 +4,9 @@ import io.highwater.broker.server.security.Principal;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// One way to log in on one listener.
+/// One SASL mechanism on one listener.
 ///
-/// Thread-safety: any thread. A conversation belongs to one connection, and its steps may block.
+/// Thread-safety: any thread. An exchange belongs to one connection, and its steps may block.
 public interface Mechanism {
     /// Begins to check a client.
     Verifier verifier();
@@ -19,12 +19,12 @@ public interface Mechanism {
     /// Called once a second, to read again in the background what has become old. Must not block.
     default void refresh() {}
 
-    /// The server's side of a conversation.
+    /// The server side of a SASL exchange.
     interface Verifier {
         Step evaluate(byte[] message) throws LoginFailedException;
     }
 
-    /// The client's side of a conversation.
+    /// The client side of a SASL exchange.
     interface Prover {
         /// The next message; null when the login is complete.
         ///
@@ -32,8 +32,8 @@ public interface Mechanism {
         byte @Nullable [] respond(byte @Nullable [] challenge) throws LoginFailedException;
     }
 
-    /// @param principal   null while the conversation goes on
-    /// @param expiresAtMs when the credential ends, since 1970, or [#NEVER]
+    /// @param principal the authenticated user; null until the exchange is complete
+    /// @param expiresAtMs the credential's expiry in epoch milliseconds, or [#NEVER]
     @SuppressWarnings("ArrayRecordComponent")
     record Step(byte[] challenge, @Nullable Principal principal, long expiresAtMs) {
         public static final long NEVER = Long.MAX_VALUE;

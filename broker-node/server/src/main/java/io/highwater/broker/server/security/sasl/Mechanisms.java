@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The mechanisms of one listener, by name in the order of `sasl.enabled.mechanisms`.
+/// The SASL mechanisms of one listener, by name, in the order of `sasl.enabled.mechanisms`.
 public record Mechanisms(ListenerConfig config, Map<String, Mechanism> byName) {
     /// Blocking: a mechanism may ask its identity provider.
     ///

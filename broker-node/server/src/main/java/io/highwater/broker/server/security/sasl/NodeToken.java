@@ -14,7 +14,7 @@ import org.jose4j.jwt.JwtClaims;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 import org.jose4j.lang.JoseException;
 
-/// The JWT with which this node logs in to others: from a file, by the client credentials grant, or unsigned.
+/// The JWT with which this node authenticates to other nodes: from a file, a client credentials grant, or unsigned.
 ///
 /// Thread-safety: any thread; may block.
 final class NodeToken {

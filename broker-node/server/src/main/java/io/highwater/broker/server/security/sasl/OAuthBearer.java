@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// OAUTHBEARER: the client shows a JWT. Source: RFC 7628, KIP-255, KIP-768.
+/// The OAUTHBEARER mechanism: the client presents a JWT. Source: RFC 7628, KIP-255, KIP-768.
 final class OAuthBearer implements Mechanism {
     static final String VALIDATOR = "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler";
 
@@ -133,7 +133,8 @@ final class OAuthBearer implements Mechanism {
                 : "the token is malformed, unsigned, not valid yet, or lacks exp or iat";
     }
 
-    /// A bad token is answered with a challenge; the login fails when the client has acknowledged that.
+    /// The server side. An invalid token gets an error challenge, and the login fails once the client acknowledges
+    /// it.
     private final class Conversation implements Verifier {
         private @Nullable String refusal;
 

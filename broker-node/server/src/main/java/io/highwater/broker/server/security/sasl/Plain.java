@@ -8,7 +8,7 @@ import io.highwater.broker.server.security.Principal;
 import java.security.MessageDigest;
 import java.util.function.Function;
 
-/// PLAIN: the client sends its password. Users are the options `user_<name>` of the login module. Source: RFC 4616.
+/// The PLAIN mechanism (RFC 4616): the client sends its password. The login module's `user_<name>` options list users.
 final class Plain implements Mechanism {
     private static final String USER = "user_";
 

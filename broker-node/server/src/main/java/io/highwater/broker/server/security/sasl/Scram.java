@@ -41,7 +41,7 @@ final class Scram implements Mechanism {
     private final TokenSecret tokens;
     private final byte[] decoyKey = ScramHash.nonce().getBytes(UTF_8);
 
-    /// @param principal null for a decoy, which makes an unknown name look like a wrong password
+    /// @param principal null for a decoy account, which makes an unknown user look like a wrong password
     private record Account(
             UserScramCredentialRecord credential, @Nullable Principal principal, long expiresAtMs) {}
 
@@ -86,7 +86,7 @@ final class Scram implements Mechanism {
         return new Account(hash.credential(name, decoyKey, salt(name), ScramControlManager.MIN_ITERATIONS), null, 0);
     }
 
-    /// In the form that Apache Kafka's tools give to salts.
+    /// Derives a decoy account's salt, in the format that Apache Kafka's tools generate.
     private byte[] salt(String name) {
         return Arrays.copyOf(
                 new BigInteger(1, hash.hmac(decoyKey, name))

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Logs this node in to others by SCRAM, and checks that they know its credential.
+/// Authenticates this node to other nodes with SCRAM, and verifies that they know its credential.
 final class ScramClient {
     private static final Pattern CHALLENGE = Pattern.compile("r=([^,]+),s=([^,]+),i=(\\d{1,5})(?:,.*)?");
 
@@ -29,7 +29,7 @@ final class ScramClient {
         return new Conversation();
     }
 
-    /// All nodes ask with the same salt, so the last result is kept.
+    /// Returns the salted password. The last result is cached, because all nodes send the same salt.
     private synchronized byte[] salted(String salt, int iterations) {
         if (!saltedWith.equals(salt + "," + iterations)) {
             salted = hash.salted(password, Base64.getDecoder().decode(salt), iterations);

@@ -15,7 +15,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/// The functions of RFC 5802 for one hash. As in Apache Kafka, passwords are taken in UTF-8 without SASLprep.
+/// The RFC 5802 functions for one hash algorithm. As in Apache Kafka, passwords are UTF-8 without SASLprep.
 public enum ScramHash {
     SHA_256(1, 256),
     SHA_512(2, 512);
@@ -31,7 +31,7 @@ public enum ScramHash {
         this.bits = bits;
     }
 
-    /// What the metadata log stores for a salted password. Its mechanism must be 1 or 2.
+    /// Returns the metadata record for a salted password. The mechanism must be 1 (SHA-256) or 2 (SHA-512).
     public static UserScramCredentialRecord credential(ScramCredentialUpsertion user) {
         return (user.mechanism() == SHA_256.id ? SHA_256 : SHA_512)
                 .credential(user.name(), user.saltedPassword(), user.salt(), user.iterations());
@@ -88,7 +88,7 @@ public enum ScramHash {
         }
     }
 
-    /// As long as the first.
+    /// Returns the XOR of two arrays, with the length of `first`.
     static byte[] xor(byte[] first, byte[] second) {
         byte[] result = Arrays.copyOf(second, first.length);
         for (int index = 0; index < result.length; index++) {

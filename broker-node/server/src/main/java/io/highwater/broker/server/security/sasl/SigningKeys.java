@@ -22,8 +22,8 @@ import org.jose4j.lang.UnresolvableKeyException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The public keys of an OAuth provider (JWKS). They are read again in the background, when they are old or a token
-/// names another key. While the provider is away, the known keys stay in use and no login with them waits.
+/// The public keys of an OAuth provider (JWKS). They are refreshed in the background when they are stale or a token has
+/// an unknown key id. While the provider is unreachable, the known keys stay in use without delaying logins.
 ///
 /// Thread-safety: any thread.
 final class SigningKeys implements VerificationKeyResolver {

@@ -6,7 +6,7 @@ import java.security.MessageDigest;
 import java.util.Collection;
 import java.util.Optional;
 
-/// `delegation.token.secret.key`. The password of a token follows from it and the token's id, and is stored nowhere.
+/// The `delegation.token.secret.key`. A token's password is derived from it and the token id, and is never stored.
 public final class TokenSecret {
     private final byte[] key;
 

@@ -1,4 +1,4 @@
-/// The SASL mechanisms, each with the side that checks a client and the side by which a node logs in to another.
+/// The SASL mechanisms, each with a server side for clients and a client side for connections to other nodes.
 @NullMarked
 package io.highwater.broker.server.security.sasl;
 

@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.X509TrustManager;
 
-/// A private key and its certificates, with checks for the usual mistakes.
+/// A private key and its certificate chain, with checks for common configuration mistakes.
 ///
-/// @param chain the node's own certificate first
+/// @param chain the certificates, starting with the node's own
 record Identity(PrivateKey key, List<X509Certificate> chain) {
     static Identity of(PrivateKeyEntry entry) {
         return new Identity(

@@ -18,8 +18,8 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/// Certificates and keys in PEM. Text around the blocks and white space in them are ignored, and so are line breaks
-/// that are written as a backslash and a letter.
+/// Parses PEM certificates and keys. Ignores text around the blocks, and white space and escaped line breaks such as
+/// `\n` within them.
 final class Pem {
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END");
 

@@ -27,8 +27,8 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the key store and the trust store that `ssl.*` names: JKS, PKCS12 or PEM, from files or inline. Blocking.
-/// A store that cannot be read throws [InvalidConfigurationException], with the file and without its password.
+/// Reads the key store and trust store of the `ssl.*` settings: JKS, PKCS12 or PEM, from files or inline. Blocking. An
+/// unreadable store throws [InvalidConfigurationException], which names the file but not the password.
 public record Stores(ListenerConfig config) {
     private static final String PEM = "PEM";
     private static final String JKS_MARK = "\u00fe\u00ed\u00fe\u00ed";
@@ -133,7 +133,7 @@ public record Stores(ListenerConfig config) {
         }
     }
 
-    /// What a file looks like.
+    /// Guesses the store type from the file's content.
     private static Optional<String> typeOf(Path file) throws IOException {
         String content = Files.isReadable(file) ? Files.readString(file, ISO_8859_1) : "";
         if (content.contains("-----BEGIN ")) {

@@ -22,8 +22,8 @@ import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// TLS of one listener, for the connections that it accepts and for those to the same listener of other nodes. A
-/// renewal affects new connections only, and stores that cannot work never replace those in use.
+/// The TLS configuration of one listener, for inbound connections and for connections to that listener on other nodes.
+/// A reload affects only new connections, and unusable stores never replace the current ones.
 ///
 /// Thread-safety: any thread. The constructor, [#refresh] and [#problem] read files.
 public final class Tls {
@@ -82,12 +82,12 @@ public final class Tls {
                 .toList();
     }
 
-    /// For an accepted connection.
+    /// Creates the TLS handler for an inbound connection.
     public SslHandler accept(ByteBufAllocator allocator) {
         return withTimeout(Objects.requireNonNull(contexts.server()).newHandler(allocator));
     }
 
-    /// For a connection to another node, whose certificate must name the host.
+    /// Creates the TLS handler for a connection to another node; `host` is the name to verify in its certificate.
     public SslHandler connect(ByteBufAllocator allocator, String host, int port) {
         return withTimeout(contexts.client().newHandler(allocator, host, port));
     }

@@ -22,9 +22,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// What the stores of a listener held at one moment. Immutable.
+/// The TLS contexts built from one version of a listener's stores. Immutable.
 ///
-/// @param server null without a key: the node only connects to such listeners of other nodes
+/// @param server null without a private key, if the node uses this listener only to connect to other nodes
 record TlsContexts(
         List<Identity> identities,
         X509TrustManager trust,
@@ -107,7 +107,7 @@ record TlsContexts(
         return config.get(Settings.SSL_PROVIDER).equalsIgnoreCase("BoringSSL");
     }
 
-    /// One of the JVM's; empty for the default.
+    /// Returns the name of the JVM security provider; empty for the default.
     private static String provider(ListenerConfig config) {
         return wantsBoringSsl(config) ? "" : config.get(Settings.SSL_PROVIDER);
     }

@@ -1,4 +1,4 @@
-/// Certificates and TLS contexts, and their renewal while the node runs.
+/// Certificates and TLS contexts, and their reloading at runtime.
 @NullMarked
 package io.highwater.broker.server.security.tls;
 
