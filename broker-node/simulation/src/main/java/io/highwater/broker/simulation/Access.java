@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Who may do what in a history with the authorizer. Nodes and operators are super users, and the clients of the
-/// workload have ACLs: to refuse one of them is a violation. The [UnauthorizedClient] has no rights.
+/// The authorization setup of a run. Nodes and operators are super users, and the workload's clients have ACLs, so
+/// denying one of them is a violation. The [UnauthorizedClient] has no permissions.
 enum Access {
     /// There is no authorizer.
     OPEN,
@@ -29,7 +29,7 @@ enum Access {
     private static final String APPLICATION = "application";
     private static final Set<String> OPERATORS = Set.of("admin", "operator", "watch", Tiering.WRITER);
 
-    /// For all nodes.
+    /// Returns the authorizer settings for every node.
     Map<String, String> properties() {
         return this == OPEN
                 ? Map.of()

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// A process that talks to brokers: requests to one follow one another on a connection without waiting for answers.
+/// A simulated Kafka client, which pipelines its requests on a connection to each broker.
 final class Client {
     private static final int SIZE_BYTES = 4;
 
@@ -40,12 +40,12 @@ final class Client {
         this.onBroken = onBroken;
     }
 
-    /// Reads a response in a version; generated messages have it as `read`.
+    /// Parses a response of a given version; implemented by the `read` method of generated messages.
     interface Reading<R> {
         R read(MessageReader in, short version);
     }
 
-    /// There is no answer, and it is unknown whether the request arrived.
+    /// Thrown when there is no response. The request may or may not have arrived.
     static final class NoAnswerException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -72,7 +72,7 @@ final class Client {
         return send(line(node, false), key, version, request, reading, timeoutMs);
     }
 
-    /// As [#send] on a connection on which nothing else waits, for a request whose answer may take its time.
+    /// Variant of [#send] on an otherwise idle connection, for a request whose response may be delayed.
     <R> CompletionStage<R> sendApart(
             int node, ApiKey key, int version, Message request, Reading<R> reading, long timeoutMs) {
         return send(line(node, true), key, version, request, reading, timeoutMs);
@@ -105,7 +105,7 @@ final class Client {
         });
     }
 
-    /// An open connection and the answers it owes, in order.
+    /// An open connection and its pending responses, in order.
     private final class Line implements SimulatedNetwork.Listener {
         private final int node;
         private final boolean apart;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
 
-/// A consumer with `isolation.level=read_committed`: it passes over the transactions that a fetch names as aborted.
+/// A consumer with `isolation.level=read_committed`, which skips the transactions that a fetch lists as aborted.
 final class CommittedReader {
     private static final int VERSION = 17;
     private static final byte READ_COMMITTED = 1;

@@ -22,9 +22,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// A consumer in a group, by the consumer protocol. One fiber sends heartbeats. The other follows the assignment, reads
-/// on from where the group has committed, and commits. It subscribes by name or by a regular expression, and leaves and
-/// comes back now and then.
+/// A group member that uses the consumer protocol. One fiber sends heartbeats; the other follows the assignment, reads
+/// from the committed offsets, and commits. It subscribes by name or by regular expression, and occasionally leaves and
+/// rejoins.
 final class ConsumerGroupMember {
     private static final long REQUEST_TIMEOUT_MS = 1_500;
     private static final int REBALANCE_TIMEOUT_MS = 3_000;
@@ -46,7 +46,7 @@ final class ConsumerGroupMember {
     private final Client pulse;
     private final boolean usesRegex;
 
-    /// What the coordinator has said last, and what this member has not given up yet; by partition.
+    /// The coordinator's latest assignment, by partition; `owned` has the partitions not yet revoked.
     private final Map<Integer, Grants.Grant> assigned = new TreeMap<>();
 
     private final Map<Integer, Grants.Grant> owned = new TreeMap<>();

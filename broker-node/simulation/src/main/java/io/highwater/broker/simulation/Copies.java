@@ -19,16 +19,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// Finds the records on disks and in the store without asking a broker.
+/// Finds the records on disks and in the object store directly, without a broker.
 final class Copies {
     private static final LogConfig CONFIG = LogConfig.of(Map.of());
 
     private Copies() {}
 
-    /// A record in its place. No value is written twice.
+    /// A record's offset and value. Values are unique.
     record Copy(long offset, Value value) {}
 
-    /// Those that a start of the node would find. Its disk stays as it is.
+    /// Returns the records that the node would find at startup, without modifying its disk.
     static Set<Copy> on(SimulatedNode node) {
         SimulatedDisk disk = node.disk().copy();
         var found = new HashSet<Copy>();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/// Moves replicas between the log directories of their nodes, those of coordinators too, whatever else is going on.
+/// Moves replicas, including those of coordinators, between their node's log directories, regardless of faults.
 final class DirectoryMover {
     private static final long TIMEOUT_MS = 1_000;
 
@@ -20,7 +20,7 @@ final class DirectoryMover {
     private final RandomGenerator random;
     private final Client client;
 
-    /// Where each replica was when it was asked to move.
+    /// The log directory of each replica when its last move was requested.
     private final Map<Replica, Path> origins = new HashMap<>();
 
     private record Replica(int node, TopicPartition partition) {}

@@ -9,12 +9,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
-/// Runs seeds for a given time, or one of them with its whole journal.
+/// Runs seeds for a given time, or a single seed with its whole journal.
 ///
 /// ```
-/// Explore 300          seeds for 300 seconds, beginning at a random one
-/// Explore 300 1000     the same, beginning at seed 1000
-/// Explore seed 42      seed 42, every line
+/// Explore 300          runs seeds for 300 seconds, starting at a random one
+/// Explore 300 1000     runs seeds for 300 seconds, starting at seed 1000
+/// Explore seed 42      runs seed 42 and prints every line
 /// ```
 public final class Explore {
     private Explore() {}

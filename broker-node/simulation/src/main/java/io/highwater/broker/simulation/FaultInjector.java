@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// What goes wrong, one thing after the other and sometimes several at a time.
+/// Injects random process, disk, network and clock faults, which may overlap.
 final class FaultInjector {
     private final Simulation simulation;
     private final List<SimulatedNode> nodes;
@@ -25,7 +25,7 @@ final class FaultInjector {
         this.random = random;
     }
 
-    /// On a fiber.
+    /// Injects faults until [#end] is called; runs on a fiber.
     void run() {
         if (settings.hasUnreliableReads()) {
             nodes.forEach(node -> node.disk().failReadsWhere(this::failsToLoad));
@@ -38,7 +38,7 @@ final class FaultInjector {
         }
     }
 
-    /// Starts what has stopped, after a while, and stops a node that has lost a log directory; on a fiber.
+    /// Restarts stopped nodes after a delay, and stops nodes with a failed log directory; runs on a fiber.
     void restart() {
         while (true) {
             simulation.fibers().sleepMs(over ? 10 : random.nextInt(10, 1_000));
@@ -54,13 +54,13 @@ final class FaultInjector {
         }
     }
 
-    /// Nothing more happens, and what is broken is mended.
+    /// Stops injecting faults and repairs all nodes.
     void end() {
         over = true;
         nodes.forEach(SimulatedNode::mend);
     }
 
-    /// Ends a node within the time that a few messages take.
+    /// Crashes a node within a millisecond, the time of a few messages.
     void crashSoon(SimulatedNode node) {
         simulation.time().after(random.nextLong(VirtualTime.NS_PER_MS), () -> {
             if (!over) {
@@ -69,7 +69,7 @@ final class FaultInjector {
         });
     }
 
-    /// Only the reads of coordinators that load: after any other failed read a node gives up the directory at once.
+    /// Whether to fail this read. Only coordinator loads fail: any other read error takes the directory offline.
     private boolean failsToLoad(Path file) {
         boolean isOfGroups = file.toString().contains(InternalTopics.CONSUMER_OFFSETS);
         if (over
@@ -82,7 +82,7 @@ final class FaultInjector {
         return true;
     }
 
-    /// A coordinator that has loaded may append at once, and that can read, too.
+    /// Whether a coordinator is loading. Excludes the reads of an append that directly follows the load.
     private static boolean isLoading() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.takeWhile(frame -> !frame.getMethodName().equals("appendInternal"))
@@ -134,7 +134,7 @@ final class FaultInjector {
         };
     }
 
-    /// In the middle of something: the power fails, or the disk does.
+    /// Fails the power or the disk after a random number of disk operations; below `MACHINES`, crashes the node.
     private void loseTheDisk(SimulatedNode node, boolean withPower) {
         if (danger != Danger.MACHINES) {
             node.crash(mayLosePower() ? End.POWER_LOSS : End.KILLED);
@@ -149,7 +149,7 @@ final class FaultInjector {
         }
     }
 
-    /// Some of the others do not hear a node any more, or it does not hear them, or neither.
+    /// Partitions a node from some of the others, in one or both directions, for a random time.
     private void separate(SimulatedNode node) {
         boolean bothWays = random.nextInt(3) > 0;
         for (SimulatedNode other : nodes) {

@@ -9,12 +9,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/// Code that may block, on virtual threads that the simulation schedules itself: a thread runs until it waits for
-/// something, and goes on as a happening of its own when that is there. So a broker's blocking parts run unchanged,
-/// one at a time, in an order that depends on the seed only.
+/// Runs blocking code on virtual threads that the simulation schedules. A thread runs until it blocks, and resumes as a
+/// separate event. The broker's blocking code therefore runs unchanged, one thread at a time, in an order that depends
+/// only on the seed.
 ///
-/// The JDK has no public way to choose the scheduler of a virtual thread; this needs
-/// `--add-opens java.base/java.lang=ALL-UNNAMED`.
+/// The JDK has no public API to set a virtual thread's scheduler, so this requires `--add-opens
+/// java.base/java.lang=ALL-UNNAMED`.
 final class Fibers {
     private static final MethodHandle NEW_VIRTUAL_THREAD = newVirtualThread();
 

@@ -3,14 +3,14 @@ package io.highwater.broker.simulation;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The last receiver of each partition of a consumer group. A member that was removed reads on until it hears of that,
-/// so two readers prove nothing. The violation is a coordinator that still accepts the former one.
+/// Tracks the latest assignee of each partition of a consumer group. A removed member keeps reading until it is
+/// notified, so two concurrent readers are no violation. A coordinator that still accepts the former one is.
 final class Grants {
     private final Simulation simulation;
     private final Map<Integer, Grant> newest = new HashMap<>();
     private boolean hasOffsets;
 
-    /// A member was given a partition, at an epoch.
+    /// The assignment of a partition to a member at an epoch.
     record Grant(int partition, String memberId, int epoch) {}
 
     Grants(Simulation simulation) {

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// A consumer in a group, by the classic protocol: joins, gets its share of the partitions, reads on from where the
-/// group has committed, and commits. It leaves and comes back now and then.
+/// A group member that uses the classic protocol: joins, receives its assignment, reads from the committed offsets, and
+/// commits. It occasionally leaves and rejoins.
 final class GroupMember {
     private static final String PROTOCOL = "range";
     private static final long REQUEST_TIMEOUT_MS = 6_000;
@@ -61,7 +61,7 @@ final class GroupMember {
         this.client = new Client(name, simulation);
     }
 
-    /// The coordinator wants something else first.
+    /// Thrown for a coordinator error that requires a rejoin or a retry.
     private static final class TurnedAwayException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -232,7 +232,7 @@ final class GroupMember {
         }
     }
 
-    /// Tells the coordinator of us however long a fetch takes; on a fiber of its own, with a connection of its own.
+    /// Sends heartbeats on a separate fiber and connection, so that a slow fetch cannot delay them.
     void beat() {
         var pulse = new Client(client.name(), simulation);
         while (true) {

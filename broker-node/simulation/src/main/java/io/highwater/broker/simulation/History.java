@@ -8,17 +8,16 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What clients were told, and whether all of it can be true of one log. Every value is written once in a simulation,
-/// so
-/// a value that is found twice is a duplicate.
+/// Records the responses that clients received, and checks that they are consistent with a single log. Every value is
+/// written once per run, so a value that is found twice is a duplicate.
 ///
-/// Checked as soon as it is known: what was acknowledged or read at an offset stays there. At the end, against the
-/// whole log: nothing acknowledged is missing, and the records of each producer are in order.
+/// Checked immediately: a record that was acknowledged or read at an offset stays there. Checked at the end, against
+/// the whole log: no acknowledged record is missing, and each producer's records are in order.
 final class History {
     private final Map<TopicPartition, OfPartition> partitions = new HashMap<>();
     private final Map<Committed, Long> committed = new HashMap<>();
 
-    /// What a group has read of a partition.
+    /// The key of a committed offset.
     private record Committed(String group, TopicPartition partition) {}
 
     private static final class OfPartition {
@@ -26,12 +25,12 @@ final class History {
         private final Map<Value, Long> offsets = new HashMap<>();
         /// Acknowledged without being told where.
         private final List<Value> somewhere = new ArrayList<>();
-        /// By the epoch of the leader.
+        /// The highest reported high watermark, by leader epoch.
         private final Map<Integer, Long> highWatermarks = new HashMap<>();
         private int epoch;
     }
 
-    /// The `number`th thing that a producer sent to a partition.
+    /// A record value: the `number`th that a producer sent to a partition.
     record Value(String producer, long number) {
         static Value parse(String text) {
             int at = text.lastIndexOf('#');
@@ -85,9 +84,9 @@ final class History {
         here.epoch = Math.max(here.epoch, epoch);
     }
 
-    /// What the leader of an epoch says of its high watermark.
+    /// Records the high watermark that an epoch's leader reported, and checks that it has not decreased.
     ///
-    /// @param known what was known when it was asked
+    /// @param known the high watermark that was known when the request was sent
     void highWatermark(TopicPartition partition, int epoch, long known, long highWatermark) {
         if (highWatermark < known) {
             throw new Violation("the high watermark of %s went back from %s to %s in epoch %s"
@@ -127,12 +126,12 @@ final class History {
         committed.merge(new Committed(group, partition), offset, Math::max);
     }
 
-    /// What a group must find when it asks now.
+    /// Returns the committed offset that the group must find if it fetches it now; -1 if there is none.
     long committed(String group, TopicPartition partition) {
         return committed.getOrDefault(new Committed(group, partition), -1L);
     }
 
-    /// One past the last record that is known to be in a partition.
+    /// Returns the offset after the last record that is known to be in the partition.
     long end(TopicPartition partition) {
         TreeMap<Long, Value> known = of(partition).byOffset;
         return known.isEmpty() ? 0 : known.lastKey() + 1;

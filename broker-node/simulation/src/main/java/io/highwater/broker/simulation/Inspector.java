@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// Looks into the nodes for what no client can see: a partition has one leader in an epoch, what a replica takes for
-/// committed is the same everywhere, and neither epochs nor high watermarks go back while a process lives.
+/// Inspects the nodes for invariants that clients cannot observe: one leader per partition and epoch, identical
+/// committed records on all replicas, and no decrease of epochs or high watermarks within a process.
 final class Inspector {
     private static final int CHUNK_BYTES = 100_000;
 
@@ -28,13 +28,13 @@ final class Inspector {
     private final String topic;
     private final RandomGenerator random;
     private final Map<Led, Integer> leaders = new HashMap<>();
-    /// By replica as it is in one process, from when it is opened to when it leaves.
+    /// The last observed state per [Partition] instance, which lasts from opening to closing in one process.
     private final IdentityHashMap<Partition, Seen> seen = new IdentityHashMap<>();
 
-    /// What only one node may lead.
+    /// A partition and epoch, which must have only one leader.
     private record Led(TopicPartition partition, int epoch) {}
 
-    /// What a replica has been found to be.
+    /// The observed state of a replica.
     private record Seen(int epoch, long highWatermark) {}
 
     Inspector(Simulation simulation, List<SimulatedNode> nodes, String topic, RandomGenerator random) {
@@ -92,7 +92,7 @@ final class Inspector {
         compare(node, partition, before == null ? 0 : before.highWatermark());
     }
 
-    /// What is new below the high watermark is committed, so no reader may ever find anything else there.
+    /// Checks the new records below the high watermark: they are committed, so all readers must find the same ones.
     private void compare(SimulatedNode node, Partition partition, long from) {
         long offset = Math.max(from, partition.log().localStartOffset());
         while (offset < partition.highWatermark()) {

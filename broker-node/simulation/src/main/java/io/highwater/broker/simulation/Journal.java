@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/// What happened, to explain a failure: the newest lines, and a fingerprint of all. Two runs of a
-/// seed have the same fingerprint, or the simulation is worth nothing.
+/// The event log of a run, for explaining a failure: the latest lines, and a fingerprint of all lines. Two runs of a
+/// seed must have the same fingerprint, or the simulation is not deterministic.
 final class Journal {
     private static final int LINES = 400;
     private static final long FACTOR = 1_000_003;
@@ -34,7 +34,7 @@ final class Journal {
         }
     }
 
-    /// What is worth a line only when a history is printed.
+    /// Prints a detail line if the run is being printed. The line is not stored.
     void detail(Supplier<String> what) {
         if (printed) {
             System.out.println(String.format(Locale.ROOT, "%10.3f ms  .       %s", time.nowNs() / 1e6, what.get()));

@@ -12,9 +12,9 @@ import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
-/// Brings what the brokers log into the journal of the simulation that runs.
+/// An SLF4J provider that writes the brokers' log output to the journal of the current run.
 public final class JournalLog implements SLF4JServiceProvider {
-    /// Of the simulation on this thread, and on the fibers that it starts.
+    /// The journal of the run on this thread, inherited by the fibers that it starts.
     private static final ThreadLocal<@Nullable Journal> JOURNAL = new InheritableThreadLocal<>();
 
     private final IMarkerFactory markers = new BasicMarkerFactory();

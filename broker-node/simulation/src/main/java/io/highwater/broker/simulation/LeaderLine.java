@@ -8,7 +8,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/// A client's way to the leader of a partition: finds the leader, asks it, and looks for another one when it was wrong.
+/// Sends a client's requests to a partition's leader, and looks the leader up again when it has changed.
 final class LeaderLine {
     private static final long REQUEST_TIMEOUT_MS = 3_000;
     private static final long BACKOFF_MS = 30;
@@ -48,7 +48,7 @@ final class LeaderLine {
         return PASSING.contains(error);
     }
 
-    /// It was the wrong one: looks for another.
+    /// Discards the cached leader, so that the next request looks it up again.
     void forget() {
         topology.forget(partition);
     }

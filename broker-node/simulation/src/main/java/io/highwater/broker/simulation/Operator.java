@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 
-/// Runs the cluster: moves partitions from node to node and lets nodes vote or not, whatever else is going on.
+/// A simulated operator, who reassigns partitions and adds or removes voters, regardless of faults.
 final class Operator {
     private static final String METADATA = "__cluster_metadata";
     private static final int TIMEOUT_MS = 3_000;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
-/// The values of records: a text by which the checkers know them, padded with spaces to the size of the record.
+/// Creates record values: a string that identifies the record to the checkers, padded with spaces to the record size.
 final class Payloads {
     private static final byte PADDING = ' ';
     private static final int KIB = 1024;

@@ -3,13 +3,13 @@ package io.highwater.broker.simulation;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One run of a process, from its start to its end. Whatever it still had in mind does not happen afterwards.
+/// One run of a simulated process, from start to exit. Its pending tasks are dropped when it ends.
 final class ProcessIncarnation {
     private final Consumer<Throwable> onFailure;
     private volatile boolean over;
     private @Nullable SimulatedShard current;
 
-    /// @param onFailure hears what the process failed to handle
+    /// @param onFailure receives the process's uncaught exceptions
     ProcessIncarnation(Consumer<Throwable> onFailure) {
         this.onFailure = onFailure;
     }
@@ -22,13 +22,13 @@ final class ProcessIncarnation {
         over = true;
     }
 
-    /// The shard whose task is running, null when it is no shard's.
+    /// Returns the shard whose task is running, or null outside a shard.
     @Nullable
     SimulatedShard current() {
         return current;
     }
 
-    /// Does something on a shard, or on no shard, unless the process is dead.
+    /// Runs a task on the given shard (null for none), unless the process has ended.
     void run(@Nullable SimulatedShard shard, Runnable what) {
         if (over) {
             return;
@@ -37,7 +37,7 @@ final class ProcessIncarnation {
         try {
             what.run();
         } catch (RuntimeException | Error e) {
-            // What a process does in the moment of its death does not matter.
+            // Ignore exceptions of a process that ended during the task.
             if (!over) {
                 onFailure.accept(e);
             }

@@ -21,15 +21,15 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 
-/// An idempotent producer of one partition, with the rules of Kafka's client: up to five batches in flight, sent again
-/// in order under the same sequence numbers until they are acknowledged, and a new epoch when it gave some up.
+/// An idempotent producer for one partition, with the rules of Kafka's client: up to five batches in flight, retried in
+/// order with the same sequence numbers until acknowledged, and a new epoch after abandoning batches.
 final class Producer {
     private static final short ALL = -1;
     private static final int IN_FLIGHT = 5;
     private static final int VERSION = 13;
     /// A `Linger` waits only after eight full trips in a row.
     private static final int BURST = 80;
-    /// With too few replicas in sync, or too slow ones, it may have been written or not.
+    /// Errors after which the batch may or may not have been written: too few in-sync replicas, or too slow ones.
     private static final Set<ErrorCode> UNSURE = EnumSet.of(
             ErrorCode.REQUEST_TIMED_OUT, ErrorCode.NOT_ENOUGH_REPLICAS, ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
 
@@ -43,8 +43,8 @@ final class Producer {
     private short epoch;
     private int nextSequence;
     private long nextNumber;
-    /// What is sent again is sent alone: the log remembers only the newest five batches. So is the first batch of all:
-    /// a log takes any sequence number from a producer that it does not know, as Apache Kafka's does.
+    /// Whether to send one batch at a time. Retries do, because the log tracks only the last five batches. So does
+    /// the first batch, because a log accepts any sequence number from an unknown producer, as in Apache Kafka.
     private boolean trying = true;
 
     /// Batches that are still to be sent at full speed, as by a producer that is held up by its requests in flight.
@@ -53,9 +53,9 @@ final class Producer {
     private boolean hasHadBurst;
     private boolean finished;
 
-    /// Records that travel together.
+    /// A batch of records.
     ///
-    /// @param bytes the size of the first; see [Payloads]
+    /// @param bytes the size of the first record; see [Payloads]
     private record Batch(int sequence, long bornMs, List<Value> values, int bytes) {}
 
     Producer(String name, TopicPartition partition, Simulation simulation, RandomGenerator random) {
@@ -218,7 +218,8 @@ final class Producer {
         }
     }
 
-    /// Their result is unknown: sequence numbers begin anew in the next epoch.
+    /// Abandons all batches after the delivery timeout. Their outcome is unknown, so a new epoch restarts the
+    /// sequence.
     private void giveUpOld() {
         Batch oldest = unacknowledged.peekFirst();
         if (oldest != null && simulation.time().nowMs() - oldest.bornMs() > simulation.deliveryTimeoutMs()) {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/// Asks the nodes for the leader of the quorum: in an epoch all that ever answer must name the same, and what was
-/// committed stays so.
+/// Polls the nodes for the quorum's state, and checks that all report the same leader per epoch, and that committed
+/// records stay committed.
 final class QuorumWatch {
     private static final String TOPIC = "__cluster_metadata";
     private static final long TIMEOUT_MS = 1_000;

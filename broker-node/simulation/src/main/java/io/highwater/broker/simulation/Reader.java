@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// A consumer without a group. It reads along, goes back now and then, and tells the history what it sees.
+/// A consumer without a group, which follows the log, occasionally seeks back, and reports what it reads to [History].
 final class Reader {
     private static final int VERSION = 17;
     /// The last version that names its topics. Their rights are looked up before they are.

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// A topic that is deleted and made anew again and again, and a group that commits in each of its lives. The group
-/// must never find the offset of an earlier life, and must find that of the last in the end.
+/// A topic that is repeatedly deleted and recreated, and a group that commits offsets for each incarnation. The group
+/// must never see the offset of an earlier incarnation, and must finally see that of the last.
 final class RemadeTopic {
     private static final String NAME = "remade";
     private static final int TIMEOUT_MS = 1_000;

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.HexFormat;
 
-/// What a person needs to know of a history.
+/// Formats the outcome of a run; for a violation, with the replay command and the latest events.
 final class Report {
     private Report() {}
 

@@ -13,8 +13,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// An idempotent producer that begins anew after a few records, and whenever the cluster has been down as a whole.
-/// After a restore it gets producer ids that were in use before, and sends sequence numbers that the store knows.
+/// An idempotent producer that restarts after a few records, and after every full cluster outage. After a restore, it
+/// gets previously used producer ids, and sends sequence numbers that are already in the object store.
 final class RestartedProducer {
     private static final int RECORDS_OF_AN_ID = 4;
 

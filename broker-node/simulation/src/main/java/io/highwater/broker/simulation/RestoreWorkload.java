@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// Producers write while one node or the whole cluster goes down again and again, amid the usual faults. It comes
-/// back from a backup, or with log directories that are empty or old copies. An acknowledged record that a disk or the
-/// store has kept through this must stay at its offset: served, or at least in the store.
+/// A workload in which producers write while one node or the whole cluster repeatedly goes down, amid the usual faults.
+/// It restarts from a backup, or with empty or outdated log directories. An acknowledged record that survived on a disk
+/// or in the object store must stay at its offset: served, or at least in the store.
 final class RestoreWorkload implements Workload {
     private static final TopicPartition TIERED = new TopicPartition("tiered", 0);
 
@@ -37,7 +37,7 @@ final class RestoreWorkload implements Workload {
     private final Set<Copy> served = new HashSet<>();
     private boolean isFinished;
 
-    /// @param acknowledged until it was made
+    /// @param acknowledged the records acknowledged before the backup
     private record Backup(List<SimulatedDisk> disks, Set<Copy> acknowledged) {}
 
     /// @param plain is not tiered
@@ -114,7 +114,8 @@ final class RestoreWorkload implements Workload {
         simulation.fibers().sleepMs(random.nextInt(300, 2_500));
     }
 
-    /// One after the other, so that some replicas are stale. Returns the last that led the plain partition.
+    /// Stops the nodes one by one, so that some replicas are stale. Returns the last leader of the non-tiered
+    /// partition.
     private Optional<SimulatedNode> stop(List<SimulatedNode> victims) {
         Optional<SimulatedNode> leader = Optional.empty();
         var order = new ArrayList<>(victims);
@@ -225,7 +226,7 @@ final class RestoreWorkload implements Workload {
         }
     }
 
-    /// What was acknowledged since the last restore must be served.
+    /// Checks that all records acknowledged since the last restore are served.
     private void audit(RestartedProducer producer) {
         TopicPartition partition = producer.partition();
         producer.acknowledged()
@@ -234,7 +235,7 @@ final class RestoreWorkload implements Workload {
         log.forEach((offset, value) -> served.add(new Copy(offset, value)));
     }
 
-    /// As health tells the operator to.
+    /// Deletes the `abandoned.txt` markers, as the health check instructs the operator to do.
     private void deleteNotes() {
         while (true) {
             if (store.objects().keySet().removeIf(key -> key.endsWith("abandoned.txt"))) {

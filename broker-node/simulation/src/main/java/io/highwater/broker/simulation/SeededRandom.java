@@ -3,7 +3,7 @@ package io.highwater.broker.simulation;
 import java.security.SecureRandom;
 import java.util.random.RandomGenerator;
 
-/// Looks like a secure random and is none: what it says depends on the seed only.
+/// A deterministic `SecureRandom`, whose output depends only on the seed. It is not secure.
 final class SeededRandom extends SecureRandom {
     private static final long serialVersionUID = 1;
 

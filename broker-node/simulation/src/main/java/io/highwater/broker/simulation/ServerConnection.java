@@ -11,8 +11,8 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/// The broker's end of a connection: hands in frames on the connection's shard and sends the replies in the order of
-/// the requests, as the one on sockets does.
+/// The broker's end of a simulated connection. Like the real one, it dispatches frames on the connection's shard, and
+/// sends the replies in request order.
 final class ServerConnection implements SimulatedNetwork.Listener {
     private static final int SIZE_BYTES = 4;
 
@@ -23,7 +23,7 @@ final class ServerConnection implements SimulatedNetwork.Listener {
     private final ArrayDeque<Exchange> inOrder = new ArrayDeque<>();
     private boolean closed;
 
-    /// A request and, as soon as it is there, its reply.
+    /// A request, and its reply once it is complete.
     private static final class Exchange {
         private byte @Nullable [] reply;
     }

@@ -7,13 +7,13 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// What differs between the histories, besides chance.
+/// The parameters of a run.
 ///
-/// @param directories        how many log directories each node has
-/// @param hasLargeRecords    whether there are bursts of full batches, and records of up to 300 KiB
-/// @param hasUnreliableReads whether reads fail now and then while coordinators load
-/// @param hasUpkeep          whether there is [Upkeep]
-/// @param hasRestores        whether the workload is the [RestoreWorkload]
+/// @param directories the number of log directories per node
+/// @param hasLargeRecords whether there are bursts of full batches, and records of up to 300 KiB
+/// @param hasUnreliableReads whether reads occasionally fail while coordinators load
+/// @param hasUpkeep whether the run includes [Upkeep]
+/// @param hasRestores whether the workload is the [RestoreWorkload]
 record Settings(
         int nodes,
         Danger danger,

@@ -5,13 +5,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// What the members of a share group were given and have said, by the values of the records.
+/// Tracks the deliveries and acknowledgements of a share group, by record value.
 final class ShareHistory {
     private final Set<String> delivered = new HashSet<>();
     private final Set<String> handled = new HashSet<>();
     private final Map<String, Moment> finished = new HashMap<>();
 
-    /// @param leaderEpoch of the record's partition
+    /// @param leaderEpoch the leader epoch of the record's partition
     record Moment(long atMs, int leaderEpoch) {}
 
     /// A leader that was replaced may deliver what its successor has finished. No other may.

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
-/// A share consumer. It accepts most records, releases, rejects or renews some, and now and then hangs, forgets its
+/// A share consumer. It accepts most records, and releases, rejects or renews some. Occasionally it hangs, abandons its
 /// records or leaves its group.
 final class ShareMember {
     private static final long TIMEOUT_MS = 1_500;
@@ -40,7 +40,7 @@ final class ShareMember {
     private final RandomGenerator random;
     private final Client client;
     private final Topology topology;
-    /// By node, the last epoch of the session there.
+    /// The last share session epoch, by node id.
     private final Map<Integer, Integer> sessions = new HashMap<>();
 
     private List<Integer> assigned = List.of();
@@ -222,7 +222,7 @@ final class ShareMember {
         return sessions.merge(leader.node(), 0, (last, _) -> last + 1);
     }
 
-    /// With the newest leader epoch that these nodes know. The answers of share groups do not name it.
+    /// Returns the time and the latest leader epoch known to these nodes; share group responses omit the epoch.
     private ShareHistory.Moment now(TopicPartition partition, List<SimulatedNode> witnesses) {
         int leaderEpoch = witnesses.stream()
                 .flatMap(node -> Optional.ofNullable(node.broker()).stream())

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/// A share group beside another workload. Every committed record must end accepted or as a dead letter.
+/// Adds a share group to another workload. Every committed record must finally be accepted or dead-lettered.
 final class ShareWorkload implements Workload {
     static final String GROUP = "queue";
 

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/// Background work on fibers. It begins after a while, takes a while, and its result arrives after a while; in between
-/// the shards go on.
+/// Runs background work on fibers, with simulated delays for its start, its duration and its result. The shards keep
+/// running meanwhile.
 final class SimulatedBackground implements Background {
     private static final String FLUSH = "flush";
     private static final long HANDOVER_NS = 30_000;

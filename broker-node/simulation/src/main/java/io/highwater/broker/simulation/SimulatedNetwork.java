@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Connections between hosts. Each delivers in order or breaks, as TCP does; different connections overtake each
-/// other. While the way between two hosts is cut, what is on it waits, in one direction or in both.
+/// Simulated TCP connections between hosts. Each delivers in order or breaks; there is no order across connections.
+/// During a network partition, in one or both directions, data in transit is held back.
 ///
 /// Thread-safety: none.
 final class SimulatedNetwork {
@@ -27,10 +27,10 @@ final class SimulatedNetwork {
         this.random = random;
     }
 
-    /// A direction between two hosts, by their names.
+    /// One direction between two hosts, identified by their names.
     private record Way(String from, String to) {}
 
-    /// What an end of a connection hears.
+    /// Receives the events at one end of a connection.
     interface Listener {
         void received(byte[] bytes);
 
@@ -89,7 +89,7 @@ final class SimulatedNetwork {
         return connection;
     }
 
-    /// Two ends and what is on its way between them.
+    /// A connection's two ends and the data in transit between them.
     final class Connection {
         final End client;
         final End server;
@@ -100,7 +100,7 @@ final class SimulatedNetwork {
             this.server = new End(server, client, this);
         }
 
-        /// Both ends hear of it, each in its time.
+        /// Breaks the connection. Each end is notified after its own delay.
         void reset() {
             if (!closed) {
                 closed = true;
@@ -111,7 +111,7 @@ final class SimulatedNetwork {
         }
     }
 
-    /// One end: sends, and hears what the other end sends.
+    /// One end of a connection, which sends and receives bytes.
     final class End {
         private final String host;
         private final String other;

@@ -22,7 +22,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A machine with a disk and a clock, and the broker that runs on it, stops, dies and comes back.
+/// A simulated machine with a disk and a clock, and the broker process that starts, stops and crashes on it.
 final class SimulatedNode {
     static final String LISTENER = "PLAINTEXT";
     static final int PORT = 9092;
@@ -42,14 +42,14 @@ final class SimulatedNode {
     private boolean getsNewDisk;
     /// While it is, a broker may refuse to start.
     private boolean isDiskTroubled;
-    /// What was not forced may be gone when the process ends.
+    /// Whether the disk has failed, so that unflushed data may be lost when the process ends.
     private boolean isDiskBroken;
 
     private long clockOffsetMs;
     private long diskNs = DISK_NS;
     private long connections;
 
-    /// How a process ends.
+    /// The way in which a process crashes.
     enum End {
         /// `kill -9`: the operating system still has what was written
         KILLED,
@@ -57,7 +57,7 @@ final class SimulatedNode {
         POWER_LOSS
     }
 
-    /// What exists as long as the process does.
+    /// The state that lasts for the lifetime of one process.
     private static final class Running {
         private final ProcessIncarnation incarnation;
         private final Shards shards;
@@ -83,13 +83,13 @@ final class SimulatedNode {
         this.properties.put("listeners", "%s://%s:%s".formatted(LISTENER, host(), PORT));
     }
 
-    /// Before its first start.
+    /// Sets the object store and its settings; must be called before the first start.
     void use(ObjectStore shared, Map<String, String> settings) {
         store = Optional.of(shared);
         properties.putAll(settings);
     }
 
-    /// Before its first start. The reserve lies within the room that a disk has left when it fills up.
+    /// Sets a disk reserve within the space that a disk-full fault leaves; must be called before the first start.
     void keepReserve() {
         properties.put(RESERVE, "3000");
         // A disk that is short of space applies retention at once, and the records' timestamps are decades old.
@@ -190,7 +190,7 @@ final class SimulatedNode {
         isDiskBroken = true;
     }
 
-    /// All operations in one of its log directories fail.
+    /// Makes all operations fail in one randomly chosen log directory.
     void breakDirectory() {
         Path directory = logDirectories().get(random.nextInt(logDirectories().size()));
         simulation.note("%s: %s fails", host(), directory);

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/// A node's way to the others: the simulated network, with connections of its own for each shard.
+/// Sends a node's requests to other nodes over the simulated network, with separate connections for each shard.
 final class SimulatedPeers implements Peers {
     private final SimulatedNode node;
     private final Simulation simulation;

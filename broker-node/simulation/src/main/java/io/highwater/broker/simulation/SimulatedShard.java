@@ -4,7 +4,7 @@ import io.highwater.broker.server.runtime.shard.Shard;
 import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 
-/// A shard in virtual time: its tasks run one after the other, with those of all other shards in between.
+/// A shard in virtual time. Its tasks run sequentially, interleaved with those of the other shards.
 final class SimulatedShard implements Shard {
     private static final long TASK_NS = 10_000;
 

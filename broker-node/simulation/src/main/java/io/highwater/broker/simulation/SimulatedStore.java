@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// An object store in memory that is slow, down or loses answers for a while. A call that has failed may still take
-/// effect seconds later. [StoreWatch] sees each change.
+/// An in-memory object store that is temporarily slow, down or losing responses. A failed call may still take effect
+/// seconds later. [StoreWatch] checks each change.
 final class SimulatedStore implements ObjectStore {
     private final Simulation simulation;
     private final RandomGenerator random;

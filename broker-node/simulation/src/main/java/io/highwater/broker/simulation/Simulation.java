@@ -18,13 +18,12 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// One history of a cluster: nodes, clients and faults, all drawn from a seed. First all clients work while things
-/// break; then everything is mended, what was begun is finished, and the logs are read from end to end.
-/// Clients use transactions in the histories with an odd seed, and the consumer protocol in every eighth.
-/// Every fifth has [Upkeep], every seventh a share group, and every ninth [Tiering]. Every thirteenth has the
-/// [RestoreWorkload] in place of all these.
+/// One run of a cluster, with nodes, clients and faults all derived from a seed. First the clients work while faults
+/// are injected; then all faults are repaired, pending work is finished, and the logs are read in full. Runs with an
+/// odd seed use transactions, and every eighth uses the consumer protocol. Every fifth has [Upkeep], every seventh a
+/// share group, and every ninth [Tiering]. Every thirteenth has the [RestoreWorkload] instead of all these.
 ///
-/// Thread-safety: none; a simulation is one thread.
+/// Thread-safety: none; a simulation runs on one thread.
 public final class Simulation {
     /// How long the cluster has to come to rest once everything is mended.
     private static final long TIMEOUT_MS = 30_000;
@@ -32,7 +31,7 @@ public final class Simulation {
     /// Ten times what the longest history needs: something goes round in circles.
     private static final long MOST_EVENTS = 400_000;
 
-    /// One seed of so many has restores.
+    /// One in this many seeds runs the restore workload.
     static final int RESTORES_EVERY = 13;
 
     private static final long EPOCH_MS = 1_700_000_000_000L;
@@ -69,23 +68,24 @@ public final class Simulation {
     private boolean ending;
     private boolean over;
 
-    /// What ends without being asked to.
+    /// The severity of the crashes in a run.
     enum Danger {
         /// Processes are killed; the operating system has what they wrote.
         PROCESSES,
         /// A machine loses power, which only forced records survive, but not before all others have everything: then
         /// what the others have in their page caches must do (KIP-966).
         ONE_MACHINE,
-        /// All machines lose power and all disks fail: records are forced before they are acknowledged.
+        /// All machines may lose power and all disks may fail, so records are flushed before they are
+        /// acknowledged.
         MACHINES
     }
 
-    /// How a history ended.
+    /// The result of a run.
     ///
-    /// @param fingerprint the same whenever the seed is run
-    /// @param violation   null when everything was as it must be
-    /// @param journal     the newest lines of what happened
-    /// @param reached     the rare situations in it
+    /// @param fingerprint identical for every run of the seed
+    /// @param violation null if all invariants held
+    /// @param journal the latest journal lines
+    /// @param reached the rare situations that occurred
     public record Outcome(
             long seed,
             long fingerprint,
@@ -94,7 +94,7 @@ public final class Simulation {
             @Nullable RuntimeException violation,
             List<String> journal,
             Set<Situation> reached) {
-        /// Of a history without rare situations.
+        /// Creates the outcome of a run that reached no rare situation.
         public Outcome(
                 long seed,
                 long fingerprint,
@@ -366,7 +366,7 @@ public final class Simulation {
         journal.detail(what);
     }
 
-    /// Something is wrong; the first such thing ends the simulation.
+    /// Records a violation. The first one ends the simulation.
     void fail(String what, @Nullable Throwable cause) {
         if (violation == null) {
             violation = cause instanceof Violation found ? found : new Violation(what, cause);

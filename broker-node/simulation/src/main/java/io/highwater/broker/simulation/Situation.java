@@ -1,6 +1,6 @@
 package io.highwater.broker.simulation;
 
-/// What only some histories reach. A checker proves nothing about a situation that never arises.
+/// Rare situations that only some runs reach. A checker proves nothing about a situation that never occurs.
 public enum Situation {
     /// A client has read a record of more than 256 KiB.
     LARGE_RECORD_READ,

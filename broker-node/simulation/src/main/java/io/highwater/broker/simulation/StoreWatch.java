@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// Checks the object store at each change: a deposed leader publishes nothing, what was published is not taken back,
-/// and all that a manifest names is there.
+/// Checks the object store on each change: a deposed leader publishes nothing, published data is never retracted, and
+/// every object that a manifest lists exists.
 final class StoreWatch {
     private static final String MANIFEST = "manifest";
     private static final int ENVELOPE_BYTES = 6;
@@ -20,10 +20,10 @@ final class StoreWatch {
     private final Simulation simulation;
     private final Set<String> keys;
 
-    /// By folder.
+    /// The latest manifest, by folder.
     private final Map<String, Manifest> manifests = new HashMap<>();
 
-    /// By folder, the highest end of any manifest.
+    /// The highest end offset of any manifest, by folder.
     private final Map<String, Long> ends = new HashMap<>();
 
     private boolean mayDiverge;

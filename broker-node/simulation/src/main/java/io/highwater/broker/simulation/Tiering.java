@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 
-/// Tiers the topic of a history, so that its readers and audits go through the object store. A second topic has a
-/// retention. In both, no replica may drop from its disk what the store does not have.
+/// Enables tiered storage for a run's topic, so that its readers and audits use the object store. A second topic has a
+/// retention limit. In both, no replica may delete local data that the store does not have.
 final class Tiering {
     static final String WRITER = "writer";
 

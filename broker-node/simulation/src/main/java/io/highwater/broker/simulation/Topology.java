@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The leaders as a client knows them, until it is told otherwise.
+/// A client's cache of partition leaders.
 final class Topology {
     private static final int VERSION = 12;
     private static final long TIMEOUT_MS = 2_000;
@@ -20,7 +20,7 @@ final class Topology {
     private final Simulation simulation;
     private final Map<TopicPartition, Leader> leaders = new HashMap<>();
 
-    /// The leader of a partition, and how its topic is called in requests.
+    /// A partition's leader and leader epoch, and the topic id for requests.
     record Leader(int node, int epoch, Uuid topicId) {}
 
     Topology(Client client, Simulation simulation) {
@@ -41,7 +41,7 @@ final class Topology {
         return known;
     }
 
-    /// It was not the leader, or is not any more.
+    /// Discards a cached leader that proved to be wrong or outdated.
     void forget(TopicPartition partition) {
         leaders.remove(partition);
     }

@@ -38,8 +38,8 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
-/// The requests of a transactional producer. Each finds its node, and is sent again as long as its error may pass. All
-/// run on a fiber.
+/// Sends the requests of a transactional producer. Each locates its node, and is retried while its error is retriable.
+/// All methods run on a fiber.
 final class TransactionClient {
     private static final int TRANSACTION_TIMEOUT_MS = 1_500;
     private static final int REQUEST_TIMEOUT_MS = 1_000;
@@ -47,7 +47,7 @@ final class TransactionClient {
     private static final byte GROUP = 0;
     private static final byte TRANSACTION = 1;
 
-    /// What a producer hears after a time-out, or when another one has taken its id.
+    /// The errors that a producer gets after a transaction timeout, or when another producer has fenced it.
     private static final Set<ErrorCode> REFUSALS = EnumSet.of(
             ErrorCode.PRODUCER_FENCED,
             ErrorCode.INVALID_PRODUCER_EPOCH,
@@ -64,7 +64,7 @@ final class TransactionClient {
     private Topology topology;
     private ProducerIdAndEpoch producer = ProducerIdAndEpoch.NONE;
 
-    /// The producer has to begin anew.
+    /// Thrown when the producer must reinitialize.
     static final class RefusedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -268,7 +268,8 @@ final class TransactionClient {
                 _ -> ErrorCode.NONE.code());
     }
 
-    /// As Kafka's clients do, it never goes back to an earlier leader. That one lacks what its successor acknowledged.
+    /// Supplies the leader, but like Kafka's clients never an earlier one, which lacks what its successor
+    /// acknowledged.
     private IntSupplier leader(TopicPartition partition) {
         return () -> leaders.merge(
                         partition,

@@ -7,17 +7,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/// What producers were told about their transactions, held against what readers of committed records see.
+/// Checks the transaction outcomes reported to producers against what `read_committed` consumers see.
 final class TransactionHistory {
     private final List<Transaction> transactions = new ArrayList<>();
     private final Map<String, Transaction> byValue = new HashMap<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();
 
-    /// How far the producer has come with committing.
+    /// The progress of a transaction's commit.
     enum Commit {
         NOT_ASKED,
         ASKED,
-        /// It was acknowledged, or a reader has seen a record.
+        /// The commit was acknowledged, or a reader has seen one of its records.
         CERTAIN
     }
 
@@ -58,7 +58,7 @@ final class TransactionHistory {
         ends.merge(partition, offset + 1, Math::max);
     }
 
-    /// One past the last record that was acknowledged.
+    /// Returns the offset after the last acknowledged record.
     long end(TopicPartition partition) {
         return ends.getOrDefault(partition, 0L);
     }

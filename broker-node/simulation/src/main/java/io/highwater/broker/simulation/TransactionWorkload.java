@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// Transactional producers of both protocols and readers of committed records, checked by [TransactionHistory].
+/// Transactional producers of both protocol versions and `read_committed` consumers, checked by [TransactionHistory].
 final class TransactionWorkload implements Workload {
     private static final int PRODUCERS = 4;
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/// Writes transactions of a few records, some with an offset. Most are committed; others are aborted, left open, or
-/// followed by requests that come late.
+/// Writes transactions of a few records, some with an offset commit. Most are committed; others are aborted, left open,
+/// or followed by delayed requests.
 final class TransactionalProducer {
     private final TransactionClient client;
     private final List<TopicPartition> partitions;

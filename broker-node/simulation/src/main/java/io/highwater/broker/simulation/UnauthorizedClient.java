@@ -14,12 +14,12 @@ import io.netty.buffer.ByteBufAllocator;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// A user without rights, who never reads or writes: not at a new leader, and not at a node that is just starting. A
-/// record that was refused and written all the same is found by the readers, who know no such value.
+/// A client without permissions, whose reads and writes must always fail, even on a new leader or a starting node. The
+/// readers detect a rejected record that was written anyway, because its value is unknown to them.
 final class UnauthorizedClient {
     static final String NAME = "stranger";
 
-    /// The last version that names a topic; the next one has its id.
+    /// The last Produce and Fetch version with topic names; the next one uses topic ids.
     private static final int BY_NAME = 12;
 
     private static final long TIMEOUT_MS = 500;
@@ -29,7 +29,7 @@ final class UnauthorizedClient {
     private final RandomGenerator random;
     private final Client client;
 
-    /// Asks as a user with rights: the stranger is not told where the leaders are.
+    /// Finds leaders as an authorized user, because this client is denied the metadata.
     private final Topology topology;
 
     UnauthorizedClient(List<TopicPartition> partitions, Simulation simulation, RandomGenerator random) {
@@ -40,7 +40,7 @@ final class UnauthorizedClient {
         this.topology = new Topology(new Client("informer", simulation), simulation);
     }
 
-    /// On a fiber, until the simulation ends.
+    /// Sends requests until the simulation ends; runs on a fiber.
     void run() {
         while (!simulation.isEnding()) {
             simulation.fibers().sleepMs(random.nextInt(10, 100));
@@ -56,7 +56,7 @@ final class UnauthorizedClient {
                     read(node, version, partition, leader);
                 }
             } catch (Client.NoAnswerException _) {
-                // That is a refusal as well.
+                // No response also counts as a rejection.
             }
         }
     }
@@ -84,7 +84,7 @@ final class UnauthorizedClient {
                 .partitionMaxBytes(1_000);
         var topic = new FetchRequest.FetchTopic().partitions(List.of(wanted));
         var request = new FetchRequest()
-                // Now and then it passes for a follower.
+                // Sometimes poses as a follower.
                 .replicaId(random.nextInt(4) == 0 ? simulation.anyNode() : -1)
                 .sessionEpoch(-1)
                 .topics(List.of(version == BY_NAME ? topic.topic(partition.topic()) : topic.topicId(leader.topicId())));

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// What people do to a cluster on purpose, amid the faults: they correct its clocks, replace its disks, and make
-/// a topic anew.
+/// Deliberate maintenance amid the faults: correcting clocks, replacing disks, and recreating a topic.
 final class Upkeep {
     /// More than the retention of offsets and transactional ids.
     private static final long CLOCK_ERROR_MS = Duration.ofDays(8).toMillis();
@@ -23,7 +22,7 @@ final class Upkeep {
         this.random = random;
     }
 
-    /// Before the nodes start.
+    /// Skews the nodes' clocks; must be called before they start.
     void setClocksWrong() {
         nodes.forEach(node -> node.jumpClock(random.nextInt(4) == 0 ? CLOCK_ERROR_MS : -CLOCK_ERROR_MS));
     }
@@ -46,7 +45,8 @@ final class Upkeep {
         topic.audit();
     }
 
-    /// Of the configured voters, one by one, with the waits that the manual asks for.
+    /// Replaces the configured voters' disks one by one, waiting in between for a healthy cluster, as the manual
+    /// says.
     private void replaceDisks() {
         awaitWhole();
         for (int turn = random.nextInt(Settings.VOTERS); !simulation.isEnding(); turn++) {

@@ -2,7 +2,7 @@ package io.highwater.broker.simulation;
 
 import org.jspecify.annotations.Nullable;
 
-/// Something happened that must never happen.
+/// Thrown when an invariant of the simulation is violated.
 final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1;
 

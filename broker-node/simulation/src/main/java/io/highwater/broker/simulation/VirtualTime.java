@@ -3,8 +3,8 @@ package io.highwater.broker.simulation;
 import java.util.PriorityQueue;
 import java.util.random.RandomGenerator;
 
-/// What will happen, in order. Everything in a simulation runs on the thread that lets time pass; between two
-/// events no time passes.
+/// The simulation's clock and event queue. Everything runs on the thread that advances the clock, and no time passes
+/// while an event runs.
 ///
 /// Thread-safety: none.
 final class VirtualTime {
@@ -19,7 +19,7 @@ final class VirtualTime {
         this.random = random;
     }
 
-    /// Something that will happen unless it is called off. Of two at the same moment the older one comes first.
+    /// A scheduled event that can be cancelled. Events at the same time run in the order of their scheduling.
     static final class Happening implements Comparable<Happening> {
         private final long atNs;
         private final long number;

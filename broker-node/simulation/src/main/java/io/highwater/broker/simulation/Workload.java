@@ -2,7 +2,7 @@ package io.highwater.broker.simulation;
 
 import java.util.List;
 
-/// What the clients of a history do and check.
+/// The client activity of a run, and its checks.
 interface Workload {
     /// Sets the cluster up, on a fiber, before anything breaks.
     default void prepare() {}

@@ -1,5 +1,5 @@
-/// Whole clusters on one thread, in virtual time, from one seed: the production code of `core`, `log` and
-/// `server.runtime` over a simulated network and simulated disks, with faults, a workload and a checker.
+/// Deterministic simulation of whole clusters, on one thread, in virtual time, from one seed: the production code of
+/// `core`, `log` and `server.runtime` on a simulated network and disks, with faults, a workload and checkers.
 @NullMarked
 package io.highwater.broker.simulation;
 
