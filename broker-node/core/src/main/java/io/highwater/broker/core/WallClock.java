@@ -1,10 +1,10 @@
 package io.highwater.broker.core;
 
-/// The time of day, for what is stored or compared with stored times. It may be set in either direction, so deadlines
-/// use the monotonic `nowMs` that comes with each input instead.
+/// Wall-clock time, for timestamps that are stored or compared with stored ones. The clock may jump in either
+/// direction, so deadlines use the monotonic `nowMs` that comes with each input instead.
 @FunctionalInterface
 public interface WallClock {
-    /// For a host whose `nowMs` is the time of day.
+    /// Returns `nowMs` unchanged, for a host that passes wall-clock time as `nowMs`.
     WallClock NEVER_SET = nowMs -> nowMs;
 
     /// The milliseconds since 1970 during the input that came with `nowMs`.

@@ -1,8 +1,8 @@
-/// Decisions of the broker: event in, effects out.
+/// The broker's logic, as state machines that take an event and return effects.
 ///
-/// Nothing here opens a file or a socket, starts a thread, reads a clock, draws a random number by itself or writes a
-/// log line; time is an argument and randomness a generator that the caller hands over. That makes every rule testable
-/// in microseconds and the whole broker reproducible from one seed.
+/// Nothing here opens a file or a socket, starts a thread, reads a clock, creates its own randomness or logs; the
+/// caller passes in the time and a random generator. Every rule can therefore be tested in microseconds, and a whole
+/// broker can be replayed from one seed.
 @NullMarked
 package io.highwater.broker.core;
 

@@ -65,13 +65,13 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Decides about the cluster: (image, request) → records and an answer. The image is the newest one, with every
-/// record of earlier decisions folded; the caller appends the records of one decision as one batch, folds them,
-/// and only then answers.
+/// The controller's state machine: turns a metadata image and a request into metadata records and a response. The image
+/// must include the records of all earlier decisions. The caller appends the records of one decision as one batch,
+/// applies them to the image, and only then responds.
 ///
-/// The cluster's state is in the image alone. Beside it, only deadlines and what the last heartbeats said are kept
-/// here: the active controller begins with [#activated], hands in heartbeats and broken connections, and calls
-/// [#onTime] at [#nextDeadlineMs]. Those times are milliseconds of any clock that only goes forward.
+/// All cluster state is in the image. This class keeps only deadlines and data from the latest heartbeats. The active
+/// controller calls [#activated] first, passes in heartbeats and disconnects, and calls [#onTime] at [#nextDeadlineMs].
+/// Times are milliseconds of any monotonic clock.
 ///
 /// Thread-safety: none; owned by the controller's shard.
 public final class Controller {
@@ -96,7 +96,7 @@ public final class Controller {
     private final List<MetadataRecord> firstUsers;
     private final LeaderRebalanceSchedule balance;
 
-    /// For a cluster that begins without users.
+    /// Creates a controller for a cluster without initial users.
     public Controller(ControllerSettings settings, RandomGenerator random) {
         this(settings, List.of(), random);
     }
@@ -133,7 +133,7 @@ public final class Controller {
         return topics.create(image, request, version, quota);
     }
 
-    /// As above without a quota.
+    /// Creates topics without a controller mutation quota.
     public ControllerResult<CreateTopicsResponse> createTopics(
             MetadataImage image, CreateTopicsRequest request, short version) {
         return createTopics(image, request, version, ControllerMutationQuota.UNLIMITED);
@@ -145,7 +145,7 @@ public final class Controller {
         return topics.delete(image, request, version, quota);
     }
 
-    /// As above without a quota.
+    /// Deletes topics without a controller mutation quota.
     public ControllerResult<DeleteTopicsResponse> deleteTopics(
             MetadataImage image, DeleteTopicsRequest request, short version) {
         return deleteTopics(image, request, version, ControllerMutationQuota.UNLIMITED);
@@ -157,7 +157,7 @@ public final class Controller {
         return topics.grow(image, request, quota);
     }
 
-    /// As above without a quota.
+    /// Adds partitions without a controller mutation quota.
     public ControllerResult<CreatePartitionsResponse> createPartitions(
             MetadataImage image, CreatePartitionsRequest request) {
         return createPartitions(image, request, ControllerMutationQuota.UNLIMITED);
@@ -208,9 +208,9 @@ public final class Controller {
         return incrementalAlterConfigs(image, Set.of(), request);
     }
 
-    /// As above; also for nodes that are only controllers.
+    /// Handles IncrementalAlterConfigs, also for controller-only nodes.
     ///
-    /// @param voters ids of the voters of the quorum
+    /// @param voters the node ids of the quorum's voters
     public ControllerResult<IncrementalAlterConfigsResponse> incrementalAlterConfigs(
             MetadataImage image, Set<Integer> voters, IncrementalAlterConfigsRequest request) {
         return withElections(image, new ConfigurationControlManager(voters, settings, random).alter(image, request));
@@ -221,14 +221,14 @@ public final class Controller {
         return alterConfigs(image, Set.of(), request);
     }
 
-    /// As above; also for nodes that are only controllers.
+    /// Handles AlterConfigs, also for controller-only nodes.
     public ControllerResult<AlterConfigsResponse> alterConfigs(
             MetadataImage image, Set<Integer> voters, AlterConfigsRequest request) {
         return withElections(image, new ConfigurationControlManager(voters, settings, random).replace(image, request));
     }
 
-    /// Which replicas are eligible to lead depends on `min.insync.replicas` and `unclean.leader.election.enable`: what
-    /// follows from other values takes effect together with them.
+    /// Adds the partition changes that follow from a new `min.insync.replicas` or `unclean.leader.election.enable`
+    /// to the same batch, because these configs determine which replicas are eligible to lead.
     private <R> ControllerResult<R> withElections(MetadataImage image, ControllerResult<R> changed) {
         var resources = changed.records().stream()
                 .map(MetadataRecord::message)

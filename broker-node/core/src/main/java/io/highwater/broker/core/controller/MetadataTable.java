@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/// The parts of the metadata that requests fill with names and values of their choice. Every node holds them in memory.
+/// The parts of the metadata that clients can fill with arbitrary names and values. Every node holds them in memory.
 public enum MetadataTable {
     USERS,
     TOKENS,
@@ -27,7 +27,7 @@ public enum MetadataTable {
     CONFIGS,
     BROKERS;
 
-    /// What an entry takes on the heap without its characters.
+    /// Heap overhead of an entry in bytes, excluding its characters.
     private static final int ENTRY_BYTES = 220;
 
     private static final int SETTING_BYTES = 120;

@@ -1,5 +1,5 @@
-/// The controller: decides about topics, configuration and brokers. A decision is a list of metadata records; the
-/// state is what the records fold into, the [io.highwater.broker.core.controller.image.MetadataImage].
+/// The controller, which manages topics, configs and brokers. Each decision is a list of metadata records, and applying
+/// them yields the cluster's state, the [io.highwater.broker.core.controller.image.MetadataImage].
 ///
 /// Start at [io.highwater.broker.core.controller.Controller].
 @NullMarked

@@ -1,6 +1,6 @@
 package io.highwater.broker.core.group;
 
-/// Which partition of `__consumer_offsets` a group lives in. Clients and tools rely on this choice being Kafka's.
+/// Maps a group id to its partition of `__consumer_offsets`. Clients and tools rely on the mapping being Kafka's.
 public final class CoordinatorPartition {
     private CoordinatorPartition() {}
 

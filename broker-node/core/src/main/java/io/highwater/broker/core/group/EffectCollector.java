@@ -14,8 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Collects the effects of one input, in order and in the host's terms, and remembers what to do when an append has
-/// completed.
+/// Collects the effects of one input in order, converts them for the host, and keeps the callbacks of pending appends.
 final class EffectCollector implements Effects {
     private final Map<Long, Completion> inFlight = new LinkedHashMap<>();
     private final Timers timers = new Timers(this::add);

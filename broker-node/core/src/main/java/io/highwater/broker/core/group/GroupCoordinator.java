@@ -50,11 +50,11 @@ import java.util.stream.Collectors;
 
 /// Coordinates the groups of one partition of `__consumer_offsets`.
 ///
-/// Every input returns what the host must do, in that order; the state has changed already when it returns. Requests
-/// are answered by a [GroupEffect.Reply] with their token, now or by a later input, and always exactly once. Whatever
-/// a member or a reader of offsets may rely on is answered only after its record has been appended.
+/// Every input updates the state and returns the effects that the host must execute, in order. Each request gets
+/// exactly one [GroupEffect.Reply] with its token, from the same input or a later one. A response that a member or a
+/// reader of offsets may rely on is sent only after its record has been appended.
 ///
-/// Life: [#replay] every record of the partition, [#onLoaded], any inputs, [#onResigned].
+/// Lifecycle: [#replay] every record of the partition, [#onLoaded], any inputs, [#onResigned].
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class GroupCoordinator {
@@ -71,7 +71,7 @@ public final class GroupCoordinator {
     private final OffsetCommits commits;
     private final OffsetRemovals removals;
 
-    /// With memory without a bound.
+    /// Creates a coordinator without a memory limit.
     public GroupCoordinator(GroupSettings settings, RandomGenerator random) {
         this(settings, Budget.unlimited(), random);
     }
@@ -81,7 +81,7 @@ public final class GroupCoordinator {
         this(settings, _ -> ConsumerSettings.DEFAULTS, Topics.NONE, memory, random);
     }
 
-    /// For a host whose `nowMs` is the time of day.
+    /// Creates a coordinator for a host that passes wall-clock time as `nowMs`.
     public GroupCoordinator(
             GroupSettings settings,
             Function<String, ConsumerSettings> consumerSettings,
@@ -91,7 +91,7 @@ public final class GroupCoordinator {
         this(settings, consumerSettings, topics, memory, random, WallClock.NEVER_SET);
     }
 
-    /// With the default settings for share groups.
+    /// Creates a coordinator with the default settings for share groups.
     public GroupCoordinator(
             GroupSettings settings,
             Function<String, ConsumerSettings> consumerSettings,
@@ -197,8 +197,8 @@ public final class GroupCoordinator {
         return onTxnOffsetCommit(request, ProducerIdAndEpoch.NONE, context, nowMs);
     }
 
-    /// As [#onOffsetCommit], but the offsets take effect with [#onTransactionEnded]. The host has checked that this
-    /// coordinator's partition is part of the producer's transaction.
+    /// Like [#onOffsetCommit], but the offsets take effect in [#onTransactionEnded]. The host must have verified
+    /// that this coordinator's partition is part of the producer's transaction.
     public List<GroupEffect> onTxnOffsetCommit(
             OffsetCommitRequest request, ProducerIdAndEpoch producer, RequestContext context, long nowMs) {
         commits.on(request, producer, context, nowMs);
@@ -243,17 +243,15 @@ public final class GroupCoordinator {
         return name -> wanted.isEmpty() || wanted.contains(name.toLowerCase(Locale.ROOT));
     }
 
-    /// One classic group with its members.
+    /// Describes a classic group and its members.
     public DescribedGroup describeGroup(String groupId, short version) {
         return classic.describe(groupId, version);
     }
 
-    /// One consumer group with its members.
     public ConsumerGroupDescribeResponse.DescribedGroup describeConsumerGroup(String groupId) {
         return consumer.describe(groupId);
     }
 
-    /// One share group with its members.
     public ShareGroupDescribeResponse.DescribedGroup describeShareGroup(String groupId) {
         return share.describe(groupId);
     }
@@ -289,7 +287,8 @@ public final class GroupCoordinator {
         return effects();
     }
 
-    /// What the host must ask of the share coordinators and report by [#onStateChanged]; to be taken after each input.
+    /// Drains the requests for the share coordinators. Call after each input, and report results to
+    /// [#onStateChanged].
     public List<StateChange> takeStateChanges() {
         return share.takeChanges();
     }
@@ -348,7 +347,7 @@ public final class GroupCoordinator {
         groups.settle();
     }
 
-    /// These topics were deleted; their offsets go too.
+    /// Deletes the committed offsets of topics that were deleted.
     public List<GroupEffect> onTopicsDeleted(List<String> topics, long nowMs) {
         removals.onTopicsDeleted(topics);
         return effects();

@@ -4,13 +4,13 @@ import io.highwater.broker.core.limit.Budget;
 import io.highwater.broker.protocol.wire.Message;
 import org.jspecify.annotations.Nullable;
 
-/// One record of `__consumer_offsets`, in Apache Kafka's format; [GroupRecordCodec] turns it into bytes.
+/// One record of `__consumer_offsets`, in Apache Kafka's format. [GroupRecordCodec] serializes it.
 ///
-/// @param key          a generated `…Key` message; keys are always written in version 0
-/// @param keyType      the number in front of the key that says which kind of record it is
-/// @param value        a generated `…Value` message, or null for a tombstone
-/// @param valueVersion version in which the value is written, in front of the value
-/// @param owner        the user that the group belongs to; it is no part of key and value
+/// @param key a generated `…Key` message; keys are always written in version 0
+/// @param keyType the record type, which is written before the key
+/// @param value a generated `…Value` message, or null for a tombstone
+/// @param valueVersion the schema version of the value, which is written before the value
+/// @param owner the user that owns the group; not part of the key or the value
 public record GroupRecord(
         Message key, short keyType, @Nullable Message value, short valueVersion, String owner) {
     /// Without a known owner.

@@ -27,11 +27,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Bytes of the coordinator's records, as Apache Kafka writes them and its tools read them:
+/// Encodes and decodes the coordinator's records, in the format that Apache Kafka writes and its tools read:
 ///
 /// ```
-/// key:   i16 kind of record │ key message, version 0
-/// value: i16 version        │ value message              (no value: tombstone)
+/// key:   i16 record type │ key message, version 0
+/// value: i16 version     │ value message              (no value: tombstone)
 /// ```
 public final class GroupRecordCodec {
     /// Offsets of very old brokers have kind 0 and the same key.

@@ -3,17 +3,17 @@ package io.highwater.broker.core.group;
 import io.highwater.broker.core.group.classic.ClassicSettings;
 import io.highwater.broker.core.group.offset.OffsetSettings;
 
-/// Limits and delays of one coordinator.
+/// The limits and timeouts of a group coordinator.
 ///
-/// @param minSessionTimeoutMs      shortest session a member may ask for; `group.min.session.timeout.ms`
-/// @param maxSessionTimeoutMs      longest session a member may ask for; `group.max.session.timeout.ms`
-/// @param initialRebalanceDelayMs  how long the first rebalance of an empty group waits for more members;
-///                                 `group.initial.rebalance.delay.ms`
-/// @param maxSize                  most members of a group; `group.max.size`
-/// @param newMemberJoinTimeoutMs   how long a new member may wait for its first join to complete without heartbeats
-/// @param offsetMetadataMaxSize    longest note beside a committed offset, in characters; `offset.metadata.max.bytes`
-/// @param offsetsRetentionMs       how long offsets outlive their last use; `offsets.retention.minutes`
-/// @param offsetsExpiryIntervalMs  how often expired offsets are looked for; `offsets.retention.check.interval.ms`
+/// @param minSessionTimeoutMs the shortest session timeout that a member may request; `group.min.session.timeout.ms`
+/// @param maxSessionTimeoutMs the longest session timeout that a member may request; `group.max.session.timeout.ms`
+/// @param initialRebalanceDelayMs how long the first rebalance of an empty group waits for more members;
+///     `group.initial.rebalance.delay.ms`
+/// @param maxSize the maximum number of members in a group; `group.max.size`
+/// @param newMemberJoinTimeoutMs how long a new member may wait for its first join to complete without heartbeats
+/// @param offsetMetadataMaxSize the maximum length of an offset's metadata, in characters; `offset.metadata.max.bytes`
+/// @param offsetsRetentionMs how long offsets are retained after their last use; `offsets.retention.minutes`
+/// @param offsetsExpiryIntervalMs the interval of checks for expired offsets; `offsets.retention.check.interval.ms`
 public record GroupSettings(
         int minSessionTimeoutMs,
         int maxSessionTimeoutMs,
@@ -44,7 +44,6 @@ public record GroupSettings(
         }
     }
 
-    /// The same settings with another delay of the first rebalance.
     public GroupSettings withInitialRebalanceDelayMs(int delayMs) {
         return new GroupSettings(
                 minSessionTimeoutMs,
@@ -57,7 +56,6 @@ public record GroupSettings(
                 offsetsExpiryIntervalMs);
     }
 
-    /// The same settings with another limit on the number of members.
     public GroupSettings withMaxSize(int size) {
         return new GroupSettings(
                 minSessionTimeoutMs,

@@ -1,17 +1,17 @@
 package io.highwater.broker.core.group;
 
-/// Names a timer of the coordinator; a value, so that hosts can use it as a map key.
+/// Identifies a timer of the group coordinator. Timers are compared by value, so hosts can use them as map keys.
 public sealed interface GroupTimer {
-    /// The member gave no sign of life for its session timeout. In a consumer group also: it did not give up partitions
-    /// within its rebalance timeout.
+    /// Fires when a member has sent no heartbeat for its session timeout. In a consumer group, it also fires when
+    /// the member has not revoked partitions within its rebalance timeout.
     record SessionTimeout(String groupId, String memberId) implements GroupTimer {}
 
-    /// The group has waited long enough for its members to join.
+    /// Ends the wait for the members' JoinGroup requests.
     record JoinDeadline(String groupId) implements GroupTimer {}
 
-    /// The group has waited long enough for its members to fetch their assignment.
+    /// Ends the wait for the members' SyncGroup requests.
     record SyncDeadline(String groupId) implements GroupTimer {}
 
-    /// Time to look for offsets that were not used for the retention time.
+    /// Triggers the check for offsets that have been unused for the retention time.
     record OffsetExpiry() implements GroupTimer {}
 }

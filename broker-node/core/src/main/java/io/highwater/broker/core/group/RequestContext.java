@@ -3,16 +3,16 @@ package io.highwater.broker.core.group;
 import io.highwater.broker.core.group.state.Caller;
 import io.highwater.broker.core.limit.Budget;
 
-/// What the coordinator must know about a request beside its fields.
+/// The context that the group coordinator needs in addition to a request's fields.
 ///
-/// @param token      the host's number for the waiting request; every token is answered exactly once
-/// @param version    version of the API in which the client speaks
-/// @param clientId   `client.id` of the client, part of generated member ids
-/// @param clientHost address of the client as tools show it, for example `/127.0.0.1`
-/// @param user       owns the group that the request makes
+/// @param token the host's id for the pending request; each token gets exactly one response
+/// @param version the API version of the request
+/// @param clientId the `client.id`, which becomes part of generated member ids
+/// @param clientHost the client's address as tools show it, for example `/127.0.0.1`
+/// @param user the user that owns the group if the request creates one
 public record RequestContext(long token, short version, String clientId, String clientHost, String user)
         implements Caller {
-    /// Of a client without a login.
+    /// Creates the context of an unauthenticated client.
     public RequestContext(long token, short version, String clientId, String clientHost) {
         this(token, version, clientId, clientHost, Budget.ANONYMOUS);
     }

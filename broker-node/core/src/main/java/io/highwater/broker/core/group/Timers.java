@@ -4,9 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Deadlines, and the wake-ups that the host has already scheduled. A heartbeat that only moves a deadline further away
-/// costs the host nothing: at the earlier wake-up the deadline is still in the future, and another wake-up is
-/// scheduled.
+/// Tracks deadlines and the wake-ups that the host has scheduled for them. A heartbeat that only extends a deadline
+/// produces no effect for the host: the earlier wake-up finds the deadline still in the future and schedules another.
 final class Timers {
     /// Wake-ups for moved deadlines come early, at a multiple of this, so that those of many members share one.
     private static final long GRID_MS = 4_000;

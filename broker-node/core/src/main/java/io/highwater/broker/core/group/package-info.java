@@ -1,8 +1,7 @@
-/// The group coordinator, and what its host sees of it. Start at [io.highwater.broker.core.group.GroupCoordinator].
+/// The group coordinator and its interface to the host. Start at [io.highwater.broker.core.group.GroupCoordinator].
 ///
-/// The packages below, from the ground up: `state` (what every group has), `offset` (commits, reads, expiry),
-/// `membership` and `assignor` (for groups in which the coordinator assigns), and one for each kind: `classic`,
-/// `consumer`.
+/// The subpackages, lowest layer first: `state` (common to all groups), `offset` (commits, fetches, expiry),
+/// `membership` and `assignor` (server-side assignment), and one for each group type: `classic`, `consumer`, `share`.
 @NullMarked
 package io.highwater.broker.core.group;
 

@@ -3,10 +3,10 @@ package io.highwater.broker.core.limit;
 import java.util.HashMap;
 import java.util.Map;
 
-/// A capacity that owners share. A full budget refuses the newcomer; it never takes anything away.
+/// A capacity that several owners share. A full budget rejects new allocations and never evicts existing ones.
 ///
-/// No owner gets all of it: each may hold four times as much as is still free. So one owner alone gets 80 %, and
-/// however many have taken what they could, something is left for the next. No list of owners is needed.
+/// Each owner may hold at most four times the capacity that is still free. A single owner therefore gets 80 %, and some
+/// capacity always remains for the next one. The owners need not be known in advance.
 ///
 /// Thread-safety: any thread. Source: Choudhury and Hahne, "Dynamic queue length thresholds for shared-memory packet
 /// switches", 1998.
@@ -47,7 +47,7 @@ public final class Budget {
         return wanted <= usage.shareOf(owner, capacity) && isFair(capacity, used + amount, wanted);
     }
 
-    /// As [#hasRoom], but a refusal is reported, and what needs no room is always admitted.
+    /// Like [#hasRoom], but reports a rejection, and always admits an amount of zero or less.
     public boolean admits(String owner, long amount) {
         boolean isAdmitted = amount <= 0 || hasRoom(owner, amount);
         if (!isAdmitted) {
@@ -83,7 +83,7 @@ public final class Budget {
         return held.getOrDefault(owner, 0L);
     }
 
-    /// Its table is gone: everything is given back, and nothing counts any more.
+    /// Releases all allocations and ignores later ones. Called when the budget's table is discarded.
     public synchronized void close() {
         isClosed = true;
         held.forEach((owner, amount) -> usage.changed(owner, -amount));

@@ -1,6 +1,6 @@
 package io.highwater.broker.core.limit;
 
-/// Hears how much of a limit is used, and whom it refuses. Any thread may call it, and it must not block.
+/// A listener for the usage of a limit and for rejected owners. Called from any thread, and must not block.
 public interface Usage {
     Usage UNWATCHED = new Usage() {
         @Override
@@ -13,7 +13,7 @@ public interface Usage {
     /// @param amount what was taken; negative for what was given back
     void changed(long amount);
 
-    /// As above, by a table that knows whose amount it is.
+    /// Reports a change in usage together with its owner, for tables that track owners.
     default void changed(String owner, long amount) {
         changed(amount);
     }

@@ -1,4 +1,4 @@
-/// How the memory of a table is shared among users. Every table that clients can fill has a [Budget].
+/// Shares the memory of a table fairly among users. Every table that clients can fill has a [Budget].
 @NullMarked
 package io.highwater.broker.core.limit;
 

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The meters of clients with a quota. Clients choose their names, so there could be any number: a client that has
-/// been quiet for long enough is forgotten when room is needed, and the others are bounded by a budget.
+/// The meters of clients that have a quota. Clients choose their own names, so their number is unbounded: meters that
+/// have been idle long enough are evicted when space is needed, and a memory budget limits the rest.
 ///
 /// Thread-safety: none; has one owner.
 ///
-/// @param <K> the client
-/// @param <M> what is measured
+/// @param <K> the key that identifies a client
+/// @param <M> the meter type
 public final class Meters<K, M extends Meter> {
     private static final int ROOM = 1_024;
 
-    /// What a meter takes on the heap without the characters of its key.
+    /// Heap overhead of a meter in bytes, excluding the characters of its key.
     private static final int METER_BYTES = 400;
 
     private static final long MIN_MS_BETWEEN_SEARCHES = 1_000;
@@ -45,9 +45,9 @@ public final class Meters<K, M extends Meter> {
         return known == null ? create(key, Budget.ANONYMOUS, 0, nowMs) : known.meter();
     }
 
-    /// As above, for a key that `owner` has chosen. Empty when that user has no room for another meter.
+    /// Returns or creates the meter for a key that `owner` has chosen, or empty if that user's budget is full.
     ///
-    /// @param keyLength in characters
+    /// @param keyLength the key's length in characters
     public Optional<M> of(K key, String owner, int keyLength, long nowMs) {
         var known = meters.get(key);
         if (known != null) {

@@ -1,12 +1,11 @@
 package io.highwater.broker.core.quota;
 
-/// How much per second was used over the last windows.
+/// Measures a rate per second over a sliding series of sample windows.
 ///
-/// The rate is averaged over the part of the windows that has passed, but at least over all windows except one. So a
-/// new client may use the amount of a whole span before it has to wait.
+/// The rate is averaged over the elapsed part of the windows, but at least over all windows except one. A new client
+/// may therefore use the quota of that whole span before it is throttled.
 ///
-/// Thread-safety: none.
-/// Source: KIP-13, KIP-124.
+/// Thread-safety: none. Source: KIP-13, KIP-124.
 public final class SlidingRate implements Meter {
     private static final double MS_PER_SECOND = 1_000;
 
@@ -33,7 +32,7 @@ public final class SlidingRate implements Meter {
         amounts[newest] += amount;
     }
 
-    /// What is used per second.
+    /// Returns the measured rate per second.
     public double perSecond(long nowMs) {
         return total(nowMs) * MS_PER_SECOND / spanMs(nowMs);
     }

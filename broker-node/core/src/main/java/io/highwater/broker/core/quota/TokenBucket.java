@@ -1,10 +1,9 @@
 package io.highwater.broker.core.quota;
 
-/// Tokens that come at a steady rate and are kept up to those of a whole span. A client that finds
-/// no debt may take as many as it wants and leave a debt. A client that finds a debt waits until it is paid.
+/// A token bucket whose burst is the rate times the total length of the quota windows. While the balance is not
+/// negative, a client may take any number of tokens. If it is negative, the client is throttled until it reaches 0.
 ///
-/// Thread-safety: none.
-/// Source: KIP-599.
+/// Thread-safety: none. Source: KIP-599.
 public final class TokenBucket implements Meter {
     private static final double MS_PER_SECOND = 1_000;
 

@@ -1,9 +1,9 @@
 package io.highwater.broker.core.quota;
 
-/// The time over which rates are averaged.
+/// The sample windows over which rates are averaged.
 ///
-/// @param count  how many windows count, with the one that is under way; `quota.window.num`
-/// @param sizeMs length of one, in milliseconds; `quota.window.size.seconds`
+/// @param count the number of windows, including the current one; `quota.window.num`
+/// @param sizeMs the length of one window, in milliseconds; `quota.window.size.seconds`
 public record Windows(int count, long sizeMs) {
     public Windows {
         if (count < 1 || sizeMs < 1) {
@@ -12,7 +12,7 @@ public record Windows(int count, long sizeMs) {
         }
     }
 
-    /// All windows together, in milliseconds.
+    /// Returns the total length of all windows, in milliseconds.
     long spanMs() {
         return count * sizeMs;
     }

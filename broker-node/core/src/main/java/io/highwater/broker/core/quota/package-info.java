@@ -1,5 +1,5 @@
-/// The rates that clients may use, and how long a client that was faster has to wait: rates over sliding windows and
-/// buckets of tokens. Knows neither clients nor requests; the time is an argument.
+/// Measures client rates and computes throttle times, with sliding windows and token buckets. This package is
+/// independent of clients and requests, and the caller passes in the time.
 @NullMarked
 package io.highwater.broker.core.quota;
 

@@ -3,11 +3,11 @@ package io.highwater.broker.core.raft;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// The durable state of a replica: the newest epoch it knows, its vote there, and the winner.
+/// The durable election state of a replica: its latest known epoch, its vote in that epoch, and the leader.
 ///
-/// @param epoch    from 0
-/// @param leaderId the leader, where known
-/// @param votedFor the node we voted for, where we did
+/// @param epoch the epoch, starting at 0
+/// @param leaderId the leader, if known
+/// @param votedFor the candidate that this replica voted for, if any
 public record ElectionState(int epoch, OptionalInt leaderId, Optional<ReplicaKey> votedFor) {
     /// No epoch is known.
     public static final ElectionState NONE = new ElectionState(0, OptionalInt.empty(), Optional.empty());

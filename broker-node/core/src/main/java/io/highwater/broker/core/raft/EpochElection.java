@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The votes in one election, among the voters at its beginning.
+/// Counts the votes of one election, among the replicas that were voters when it began.
 final class EpochElection {
     private final Set<Integer> voters;
     private final int majority;

@@ -1,29 +1,29 @@
 package io.highwater.broker.core.raft;
 
-/// The part a replica plays in the present epoch.
+/// A replica's Raft role in the current epoch.
 ///
 /// ```
 ///            no leader in time                majority would vote        majority votes
 /// Unattached ───────────────────▶ Prospective ───────────────────▶ Candidate ──────────▶ Leader
 ///     ▲  ▲                          ▲     │ minority                  │ lost                │
 ///     │  └──────────────────────────┼─────┘                           └▶ Prospective        │
-///     │ newer epoch (from anywhere) │ leader silent                                         │
+///     │ newer epoch (from anywhere) │ fetch timeout                                         │
 ///     │                             │                                                       │
-///     └───────── Follower ──────────┘        Resigned ◀─────── no majority fetches, or asked to
+///     └───────── Follower ──────────┘        Resigned ◀─────── no majority fetches, or on request
 /// ```
 ///
-/// Observers are never more than followers.
+/// Observers never advance beyond follower.
 sealed interface EpochState {
     /// When to act if no event comes before.
     long deadlineMs();
 
-    /// Knows no leader, and waits for one.
+    /// The replica has no known leader and waits for one.
     record Unattached(long deadlineMs) implements EpochState {}
 
-    /// Fetches from the leader.
+    /// The replica fetches from the leader.
     ///
-    /// @param silentAtMs when the leader counts as silent
-    /// @param hasHeard   whether the leader has answered a fetch in this epoch
+    /// @param silentAtMs when the fetch timeout expires
+    /// @param hasHeard whether the leader has responded to a fetch in this epoch
     record Follower(RaftFollower following, long silentAtMs, boolean hasHeard) implements EpochState {
         @Override
         public long deadlineMs() {
@@ -31,13 +31,13 @@ sealed interface EpochState {
         }
     }
 
-    /// Asks whether it would win, without disturbing other nodes (KIP-996).
+    /// The replica holds a pre-vote, to find out whether it would win without disrupting other nodes (KIP-996).
     record Prospective(EpochElection ballot, long deadlineMs) implements EpochState {}
 
-    /// Has voted for itself in a new epoch.
+    /// The replica has voted for itself in a new epoch.
     record Candidate(EpochElection ballot, long deadlineMs) implements EpochState {}
 
-    /// Leads the epoch.
+    /// The replica leads the epoch.
     record Leader(RaftLeader leading) implements EpochState {
         @Override
         public long deadlineMs() {
@@ -45,6 +45,6 @@ sealed interface EpochState {
         }
     }
 
-    /// Has led the epoch and takes no part in it any more.
+    /// The replica has resigned as leader and takes no further part in this epoch.
     record Resigned(long deadlineMs) implements EpochState {}
 }

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Fetches that the leader holds back until there are new records, or the wait is over. There is at most one for each
-/// replica: a new fetch replaces an earlier one.
+/// Fetch requests that the leader delays until new records arrive or the maximum wait expires. Each replica has at most
+/// one: a new fetch replaces an earlier one.
 final class FetchPurgatory {
     private final Map<Integer, Parked> byReplica = new LinkedHashMap<>();
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/// What the leader of an epoch knows of the other replicas: how far they have the log, and when they last fetched.
+/// The leader's view of the other replicas in one epoch: their log end offsets and last fetch times.
 public final class LeaderState {
     /// An observer that has not fetched for this time is forgotten.
     private static final long OBSERVER_MEMORY_MS = 300_000;
@@ -30,12 +30,12 @@ public final class LeaderState {
     /// The longest time between two fetches of a voter, lately.
     private long slowestMs;
 
-    /// How far one replica has the log.
+    /// The replication progress of one replica.
     ///
-    /// @param nextOffset     one past what it has on stable storage; -1 until its first fetch in this epoch
-    /// @param lastFetchMs    when it last fetched; -1 for never
-    /// @param lastCaughtUpMs when it last had the whole log of the leader; -1 for never
-    /// @param leaderEndThen  our end at its last fetch
+    /// @param nextOffset the end offset of the replica's durable log; -1 until its first fetch in this epoch
+    /// @param lastFetchMs when the replica last fetched; -1 for never
+    /// @param lastCaughtUpMs when the replica last had the leader's whole log; -1 for never
+    /// @param leaderEndThen the leader's log end offset at the replica's last fetch
     public record ReplicaProgress(
             ReplicaKey replica, long nextOffset, long lastFetchMs, long lastCaughtUpMs, long leaderEndThen) {
         static ReplicaProgress unknown(ReplicaKey replica) {
@@ -137,7 +137,7 @@ public final class LeaderState {
         return known != null && known.replica().matches(voter) ? known : ReplicaProgress.unknown(voter);
     }
 
-    /// With the directory that a voter has shown, if it was not known before.
+    /// Returns the voter's key, completed with the directory id from its fetches if that was unknown.
     ReplicaKey keyOf(ReplicaKey voter) {
         return find(voter).replica();
     }
@@ -154,7 +154,7 @@ public final class LeaderState {
                 && hasMajoritySince(voterHeardMs.getOrDefault(voter, startMs) + settings.adaptiveTimeoutMs(slowestMs));
     }
 
-    /// All replicas that fetch, except ourselves.
+    /// Returns the progress of all fetching replicas, excluding the leader.
     public Collection<ReplicaProgress> replicas() {
         return List.copyOf(progress.values());
     }
@@ -178,7 +178,7 @@ public final class LeaderState {
                 .toList();
     }
 
-    /// The other voters, the one with the longest log first.
+    /// Returns the ids of the other voters, the one with the longest log first.
     List<Integer> successors() {
         return voters.voters().stream()
                 .map(Voter::key)

@@ -3,8 +3,7 @@ package io.highwater.broker.core.raft;
 import io.highwater.broker.core.InvariantViolation;
 import io.highwater.broker.protocol.wire.Records;
 
-/// Our own copy of the log: how much of it is on stable storage, how much of it is committed, and the
-/// voters according to it.
+/// This node's replica of the metadata log: its flushed offset, its high watermark, and the voter set in it.
 final class LocalReplica {
     private final ReplicaKey key;
     private final RaftLog log;

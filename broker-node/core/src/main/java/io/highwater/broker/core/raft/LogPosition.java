@@ -1,9 +1,9 @@
 package io.highwater.broker.core.raft;
 
-/// A place in the log.
+/// A position in the metadata log, as an offset and an epoch.
 ///
-/// @param offset the next offset there
-/// @param epoch  the epoch of the record before it; 0 at the start of an empty log
+/// @param offset the offset of the next record
+/// @param epoch the epoch of the preceding record; 0 at the start of an empty log
 public record LogPosition(long offset, int epoch) implements Comparable<LogPosition> {
     /// The later epoch is further, whatever the offsets (Raft's election restriction).
     @Override

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 
-/// One replica of the metadata log: finds or becomes its leader, and from then on follows or leads.
+/// The Raft state machine of one metadata log replica: discovers or elects a leader, and then follows or leads.
 ///
-/// At most one replica leads an epoch, because each voter gives one vote in an epoch and has it on the disk
-/// before any other node hears of it. What is committed is in the log of every later leader, because a voter gives
-/// its vote only to a log that is at least as long as its own.
+/// An epoch has at most one leader, because each voter votes once per epoch and persists the vote before sending it.
+/// Every later leader has all committed records, because a voter grants its vote only to a candidate whose log is at
+/// least as up to date as its own.
 ///
 /// Thread-safety: none; owned by the shard of the metadata log. Source: see the package.
 public final class Raft {
@@ -532,7 +532,7 @@ public final class Raft {
         return role instanceof EpochState.Leader(RaftLeader leading) ? Optional.of(leading) : Optional.empty();
     }
 
-    /// What is known of the others, while we lead.
+    /// Returns the leader's view of the other replicas, or empty if this replica is not the leader.
     public Optional<LeaderState> leadership() {
         return leading().map(RaftLeader::leadership);
     }

@@ -3,37 +3,37 @@ package io.highwater.broker.core.raft;
 import io.highwater.broker.protocol.ErrorCode;
 import java.util.OptionalInt;
 
-/// What the host must do, in the given order: an effect is done before the next one begins, so that a vote
-/// is on the disk before any other node hears of it.
+/// An action that the Raft host must execute. Each effect must complete before the next one begins, so that a vote is
+/// on disk before it is sent to another node.
 public sealed interface RaftEffect {
-    /// Make this durable.
+    /// Write the election state durably.
     record Persist(ElectionState election) implements RaftEffect {}
 
-    /// Ask another replica.
+    /// Send a request to another replica.
     record Send(int node, RaftRequest request) implements RaftEffect {}
 
-    /// Answer the request that came with this token.
+    /// Send the response to the request with this token.
     record Reply(long token, RaftResponse response) implements RaftEffect {}
 
-    /// Answer the fetch that came with this token with the records from `offset` on, durable here or not, as
-    /// [RaftResponse.Fetched].
+    /// Respond to the fetch with this token: send a [RaftResponse.Fetched] with the records from `offset` on,
+    /// whether or not they are flushed locally.
     record ReplyRecords(long token, int epoch, long offset, long highWatermark) implements RaftEffect {}
 
-    /// Everything before `offset` is committed: it will never be taken back.
+    /// All records before `offset` are committed and will never be truncated.
     record Committed(long offset) implements RaftEffect {}
 
-    /// The leader has changed: another node, this node, or none.
+    /// The leader has changed to another node, to this node, or to none.
     record Leader(int epoch, OptionalInt leaderId) implements RaftEffect {}
 
-    /// Make what was appended durable and report it with [RaftEvent.Flushed].
+    /// Flush the appended records, and report completion with [RaftEvent.Flushed].
     record Flush() implements RaftEffect {}
 
-    /// Answer the request that came with this token with the bytes of the snapshot from `position` on, as
-    /// [RaftResponse.SnapshotPart].
+    /// Respond to the request with this token: send a [RaftResponse.SnapshotPart] with the snapshot's bytes from
+    /// `position` on.
     record ReplySnapshot(long token, int epoch, LogPosition snapshot, long position) implements RaftEffect {}
 
-    /// The change of voters that came with this token is committed, or refused.
+    /// The voter change with this token was committed or rejected.
     ///
-    /// @param message why it was refused, and what would help
+    /// @param message the reason for a rejection, and the remedy
     record VotersChanged(long token, ErrorCode error, String message) implements RaftEffect {}
 }

@@ -4,8 +4,8 @@ import io.highwater.broker.protocol.ErrorCode;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A follower's side of one epoch: fetches from the leader, one request at a time, and appends the answers. It asks for
-/// more only when the earlier records are on stable storage, because each fetch acknowledges them.
+/// The follower's logic for one epoch: fetches from the leader, one request at a time, and appends the records. It
+/// fetches again only after the earlier records are flushed, because each fetch acknowledges them.
 final class RaftFollower {
     private final LocalReplica replica;
     private final int epoch;

@@ -5,7 +5,7 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The leader's side of one epoch: serves fetches, moves the high watermark, and takes voters in and out.
+/// The leader's logic for one epoch: serves fetches, advances the high watermark, and adds and removes voters.
 final class RaftLeader {
     /// Instead of a token: no client has asked for the change.
     private static final long NO_CLIENT = -1;
@@ -20,9 +20,9 @@ final class RaftLeader {
     private final FetchPurgatory parked = new FetchPurgatory();
     private @Nullable PendingChange pending;
 
-    /// A change of voters that is in the log and not yet committed.
+    /// A voter change that is in the log but not yet committed.
     ///
-    /// @param nextOffset one past its record
+    /// @param nextOffset the offset after the change's record
     private record PendingChange(long token, long nextOffset) {}
 
     RaftLeader(LocalReplica replica, LeaderState leadership, RaftSettings settings, Consumer<RaftEffect> effects) {
@@ -196,8 +196,8 @@ final class RaftLeader {
         }
     }
 
-    /// One change after the other, and none before the epoch has committed something: an older change could still come
-    /// back (Ongaro 2015).
+    /// Returns whether a voter change may start: only one at a time, and none before this epoch has committed a
+    /// record, because an older uncommitted change could still reappear (Ongaro 2015).
     private boolean maySettle() {
         return replica.highWatermark() > leadership.startOffset() && replica.areVotersSettled();
     }

@@ -3,17 +3,17 @@ package io.highwater.broker.core.raft;
 import io.highwater.broker.protocol.wire.Records;
 import java.util.List;
 
-/// The metadata log as the quorum sees it. None of the methods waits for the disk: how far the log is
-/// durable comes as [RaftEvent.Flushed].
+/// The quorum's view of the metadata log. No method waits for the disk; the flushed offset is reported with
+/// [RaftEvent.Flushed].
 public interface RaftLog {
-    /// Where it starts; what lies before is in a snapshot.
+    /// Returns the log start offset. Earlier records are in a snapshot.
     long startOffset();
 
-    /// Where it ends, and the epoch of its last record.
+    /// Returns the log end offset, and the epoch of the last record.
     LogPosition end();
 
-    /// Where the newest epoch ends that is not later than `epoch`; the snapshot's position when the log has none;
-    /// offset 0 and epoch 0 when there is no epoch that old.
+    /// Returns the end of the latest epoch that is not later than `epoch`. If the log has none, returns the
+    /// snapshot's position, or offset 0 and epoch 0 if no epoch is that old.
     LogPosition endOf(int epoch);
 
     /// The newest snapshot; position 0 of epoch 0 when there is none.
@@ -44,8 +44,8 @@ public interface RaftLog {
     /// @return the voters according to it
     VoterSet installSnapshot(LogPosition snapshot);
 
-    /// A set of voters that is in force from its record on, committed or not.
+    /// A voter set, which takes effect from its record on, whether or not that is committed.
     ///
-    /// @param offset of its record
+    /// @param offset the offset of the voters record
     record VotersAt(long offset, VoterSet voters) {}
 }

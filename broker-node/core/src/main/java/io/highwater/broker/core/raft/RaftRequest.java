@@ -2,39 +2,39 @@ package io.highwater.broker.core.raft;
 
 import java.util.List;
 
-/// What replicas of the quorum ask each other.
+/// A request between replicas of the quorum.
 public sealed interface RaftRequest {
     /// The newest epoch that the sender knows.
     int epoch();
 
-    /// Asks for a vote for `candidate`.
+    /// Requests a vote for `candidate`.
     ///
-    /// @param epoch     the epoch it would lead in; its present one in a pre-vote
-    /// @param voter     the node it asks, as the candidate knows it
-    /// @param end       how far the candidate has the log
-    /// @param isPreVote only whether it would win: no epoch changes (KIP-996)
+    /// @param epoch the epoch that the candidate would lead; its current epoch in a pre-vote
+    /// @param voter the recipient's key, as known to the candidate
+    /// @param end the end of the candidate's log
+    /// @param isPreVote whether this only tests if the candidate would win, without changing any epoch (KIP-996)
     record Vote(int epoch, ReplicaKey candidate, ReplicaKey voter, LogPosition end, boolean isPreVote)
             implements RaftRequest {}
 
-    /// The sender leads this epoch: the receiver must fetch from it.
+    /// Announces the sender as the leader of this epoch. The recipient must fetch from it.
     record BeginEpoch(int epoch, int leaderId) implements RaftRequest {}
 
-    /// The sender leads this epoch no longer.
+    /// Announces that the sender has resigned as the leader of this epoch.
     ///
-    /// @param successors the voters, the one with the longest log first
+    /// @param successors the preferred successors among the voters, the one with the longest log first
     record EndEpoch(int epoch, int leaderId, List<Integer> successors) implements RaftRequest {
         public EndEpoch {
             successors = List.copyOf(successors);
         }
     }
 
-    /// Asks for the records from `offset` on. The sender has everything before it on stable storage.
+    /// Requests the records from `offset` on, and acknowledges that the sender has flushed all earlier ones.
     ///
-    /// @param lastEpoch     the epoch of the last record before `offset`
-    /// @param highWatermark as far as the sender knows it
+    /// @param lastEpoch the epoch of the last record before `offset`
+    /// @param highWatermark the latest high watermark known to the sender
     record Fetch(int epoch, ReplicaKey replica, long offset, int lastEpoch, long highWatermark)
             implements RaftRequest {}
 
-    /// Asks for the snapshot's bytes from `position` on.
+    /// Requests the snapshot's bytes from `position` on.
     record FetchSnapshot(int epoch, ReplicaKey replica, LogPosition snapshot, long position) implements RaftRequest {}
 }

@@ -4,8 +4,8 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.wire.Records;
 import java.util.OptionalInt;
 
-/// What replicas of the quorum answer each other. Each tells the newest epoch that the answering replica
-/// knows, so that a sender with an older epoch learns it.
+/// A response between replicas of the quorum. Each carries the responder's latest epoch, so that a requester with an
+/// older epoch can catch up.
 public sealed interface RaftResponse {
     /// The newest epoch known there.
     int epoch();
@@ -13,27 +13,27 @@ public sealed interface RaftResponse {
     /// The leader, where known.
     OptionalInt leaderId();
 
-    /// Refused.
+    /// The request was rejected with an error.
     record Failed(ErrorCode error, int epoch, OptionalInt leaderId) implements RaftResponse {}
 
-    /// The answer to a [RaftRequest.Vote].
+    /// The response to a [RaftRequest.Vote].
     record Voted(int epoch, OptionalInt leaderId, boolean granted) implements RaftResponse {}
 
-    /// The answer to [RaftRequest.BeginEpoch] and [RaftRequest.EndEpoch].
+    /// The response to [RaftRequest.BeginEpoch] and [RaftRequest.EndEpoch].
     record Noted(int epoch, OptionalInt leaderId) implements RaftResponse {}
 
-    /// Records from the leader; none when nothing was new.
+    /// The leader's records for a fetch; empty if there were no new ones.
     record Fetched(int epoch, OptionalInt leaderId, long highWatermark, Records records) implements RaftResponse {}
 
-    /// The follower's log has another history: the leader's ends its epoch here, at the latest.
+    /// The follower's log has diverged: in the leader's log, the follower's last epoch ends at or before `end`.
     record Diverged(int epoch, OptionalInt leaderId, LogPosition end) implements RaftResponse {}
 
-    /// The leader no longer has these records: begin with this snapshot.
+    /// The leader has deleted the requested records, so the follower must fetch this snapshot first.
     record SnapshotFirst(int epoch, OptionalInt leaderId, LogPosition snapshot) implements RaftResponse {}
 
-    /// A part of a snapshot.
+    /// A chunk of a snapshot.
     ///
-    /// @param size of the whole snapshot, in bytes
+    /// @param size the size of the whole snapshot, in bytes
     record SnapshotPart(int epoch, OptionalInt leaderId, LogPosition snapshot, long size, long position, Records bytes)
             implements RaftResponse {}
 }

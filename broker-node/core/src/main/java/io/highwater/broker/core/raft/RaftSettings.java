@@ -2,19 +2,16 @@ package io.highwater.broker.core.raft;
 
 /// The timeouts of the quorum, in milliseconds.
 ///
-/// @param electionTimeoutMs    how long to wait for the outcome of an election, or for a leader to appear;
-///                             each wait is drawn between this and its double, and grows with each epoch
-///                             that finds no leader (`controller.quorum.election.timeout.ms`)
-/// @param electionBackoffMaxMs the longest wait after a lost election; grows as well
-///                             (`controller.quorum.election.backoff.max.ms`)
-/// @param fetchTimeoutMs       how long a follower does without its leader, and a leader without its
-///                             majority (`controller.quorum.fetch.timeout.ms`)
-/// @param fetchMaxWaitMs       how long the leader holds a fetch back while there is nothing new
-/// @param retryBackoffMs       the wait before a failed request is sent again
-///                             (`controller.quorum.retry.backoff.ms`)
-/// @param disconnectGraceMs    the longest wait between a broken connection to the leader and an election: a
-///                             process that was killed closes its connections, so there is no need to wait
-///                             for silence
+/// @param electionTimeoutMs how long to wait for an election's outcome or for a leader; each wait is random between
+///     this value and twice it, and grows with each leaderless epoch (`controller.quorum.election.timeout.ms`)
+/// @param electionBackoffMaxMs the maximum back-off after a lost election, which also grows
+///     (`controller.quorum.election.backoff.max.ms`)
+/// @param fetchTimeoutMs how long a follower tolerates no contact with its leader, and a leader with its majority
+///     (`controller.quorum.fetch.timeout.ms`)
+/// @param fetchMaxWaitMs how long the leader delays a fetch while there are no new records
+/// @param retryBackoffMs the back-off before a failed request is retried (`controller.quorum.retry.backoff.ms`)
+/// @param disconnectGraceMs the maximum delay between a broken connection to the leader and an election; a killed
+///     process closes its connections, so there is no need to wait for the fetch timeout
 public record RaftSettings(
         int electionTimeoutMs,
         int electionBackoffMaxMs,
@@ -27,7 +24,7 @@ public record RaftSettings(
     /// A node may take this many times as long as it did lately. A fetch without new records takes a third of the
     /// default timeout, so this matters only where answers are late.
     private static final int TIMES_SLOWER = 3;
-    /// In fetch timeouts.
+    /// The upper bound of the adaptive timeout, as a multiple of the fetch timeout.
     private static final int MAX_TIMEOUT_FACTOR = 8;
 
     public RaftSettings {

@@ -2,16 +2,17 @@ package io.highwater.broker.core.raft;
 
 import io.highwater.broker.protocol.Uuid;
 
-/// A voter: a node together with its disk, so that a node that lost its disk is not taken for the one that
-/// voted.
+/// Identifies a replica by node id and directory id, so that a node that has lost its disk is not mistaken for the
+/// replica that voted.
 ///
-/// @param id          the node's id
-/// @param directoryId the id of its metadata directory; [Uuid#ZERO] where it is not known (yet)
+/// @param id the node id
+/// @param directoryId the id of the node's metadata directory; [Uuid#ZERO] while it is unknown
 public record ReplicaKey(int id, Uuid directoryId) {
     /// Apache Kafka's reserved id of a lost directory. No disk has it.
     private static final Uuid LOST = new Uuid(0, 1);
 
-    /// The same node without a disk: it counts in the size of the quorum, but never votes or acknowledges.
+    /// Returns this node's key with a lost directory: it counts toward the quorum size, but never votes or
+    /// acknowledges.
     ReplicaKey vacated() {
         return new ReplicaKey(id, LOST);
     }

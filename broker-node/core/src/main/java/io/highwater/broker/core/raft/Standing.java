@@ -1,13 +1,13 @@
 package io.highwater.broker.core.raft;
 
-/// Whether a replica does its part in the quorum.
+/// The health of a replica as a member of the quorum.
 public enum Standing {
-    /// It neither leads a majority nor hears a leader.
+    /// The replica neither leads a majority nor has contact with a leader.
     NO_QUORUM,
-    /// It has not had all committed records since its start.
+    /// The replica has not yet caught up with the committed records since it started.
     CATCHING_UP,
-    /// Its node is a voter, but the committed voters do not name its disk yet.
+    /// The node is a voter, but the committed voter set does not yet contain its directory id.
     AWAITING_VOTE,
-    /// It votes, or follows as an observer.
+    /// The replica votes, or follows as an observer.
     SOUND
 }

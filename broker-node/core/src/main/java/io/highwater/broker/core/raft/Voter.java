@@ -2,12 +2,12 @@ package io.highwater.broker.core.raft;
 
 import java.util.List;
 
-/// A node that votes, and its address.
+/// A voting replica and its endpoints.
 public record Voter(ReplicaKey key, List<Endpoint> endpoints) {
     public Voter {
         endpoints = List.copyOf(endpoints);
     }
 
-    /// An address by the name of the listener that it belongs to.
+    /// The address of one listener.
     public record Endpoint(String listener, String host, int port) {}
 }

@@ -1,13 +1,13 @@
 package io.highwater.broker.core.raft;
 
-/// One step from a set of voters to another.
+/// A change to the voter set that affects a single voter.
 public sealed interface VoterChange {
-    /// A replica that has been fetching and has caught up becomes a voter.
+    /// Makes an observer that has caught up a voter.
     record Add(Voter voter) implements VoterChange {}
 
-    /// A voter leaves; the leader itself may.
+    /// Removes a voter, which may be the leader itself.
     record Remove(ReplicaKey voter) implements VoterChange {}
 
-    /// A voter tells where it can be reached now, and which directory it has.
+    /// Updates a voter's endpoints and directory id.
     record Update(Voter voter) implements VoterChange {}
 }

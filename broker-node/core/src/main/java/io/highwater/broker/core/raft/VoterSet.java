@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The voters. Two sets that differ in one voter only always have a voter in common in any two
-/// majorities, which is why voters come and go one at a time (KIP-853; Ongaro 2014, §4.1).
+/// The voters of the quorum. If two sets differ in only one voter, any majorities of the two overlap, which is why
+/// voters are added and removed one at a time (KIP-853; Ongaro 2014, §4.1).
 public final class VoterSet {
     /// Empty: a node that does not know the voters yet.
     public static final VoterSet EMPTY = new VoterSet(new TreeMap<>());

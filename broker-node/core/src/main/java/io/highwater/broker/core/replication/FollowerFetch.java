@@ -2,14 +2,14 @@ package io.highwater.broker.core.replication;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a follower asks its leader for.
+/// A follower's fetch position for one partition.
 ///
-/// @param leaderEpoch the epoch in which the follower believes to be
-/// @param offset      of the first record it wants, which is the end of its log
-/// @param lastEpoch   the epoch of the record before it, -1 when it has none: from it the leader sees whether the two
-///                    logs are the same that far
+/// @param leaderEpoch the current leader epoch, as known to the follower
+/// @param offset the fetch offset, which is the follower's log end offset
+/// @param lastEpoch the epoch of the record before `offset`, or -1 if there is none; the leader uses it to detect
+///     diverging logs
 public record FollowerFetch(int leaderEpoch, long offset, int lastEpoch) {
-    /// By hand, because the generated methods are slow until C2 has seen them.
+    /// Implemented by hand, because a record's generated methods are slow until the C2 compiler has optimized them.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof FollowerFetch that

@@ -1,6 +1,6 @@
 package io.highwater.broker.core.replication;
 
-/// How far one follower has the log, as its fetches tell.
+/// The replication progress of one follower, derived from its fetches.
 ///
 /// Thread-safety: none; owned by its leader.
 final class FollowerProgress {
@@ -41,7 +41,7 @@ final class FollowerProgress {
         }
     }
 
-    /// One past the last record that it has; -1 before its first fetch.
+    /// Returns the follower's log end offset, or -1 before its first fetch.
     long nextOffset() {
         return nextOffset;
     }

@@ -2,25 +2,24 @@ package io.highwater.broker.core.replication;
 
 import io.highwater.broker.protocol.ErrorCode;
 
-/// What a follower does with an answer of its leader. Afterwards it asks again.
+/// The action that a follower takes on a fetch response, before it fetches again.
 public sealed interface FollowerStep {
-    /// Append the records as they are, then call [PartitionFollower#appended].
+    /// Append the records unchanged, then call [PartitionFollower#appended].
     record Append() implements FollowerStep {}
 
-    /// Drop everything from `offset` on. These records were never acknowledged, except after an unclean election:
-    /// then `lostFrom` is smaller than `lostTo`.
+    /// Truncate the log to `offset`. The removed records were never acknowledged, except after an unclean election,
+    /// in which case `lostFrom` is less than `lostTo`.
     ///
-    /// @param lostFrom first acknowledged record that goes
-    /// @param lostTo   one past the last acknowledged record that is lost
+    /// @param lostFrom the offset of the first acknowledged record that is lost
+    /// @param lostTo the offset after the last acknowledged record that is lost
     record Truncate(long offset, long lostFrom, long lostTo) implements FollowerStep {}
 
-    /// Drop everything and begin at `offset`: the leader no longer has the records before it.
+    /// Truncate the whole log and restart it at `offset`, because the leader has deleted the earlier records.
     record StartOver(long offset) implements FollowerStep {}
 
-    /// The answer is outdated: nothing to do.
+    /// Ignore the response, because it is stale.
     record Ignore() implements FollowerStep {}
 
-    /// Ask again after a while. The error is temporary: the leader or the follower does not know the newest state
-    /// yet.
+    /// Back off and fetch again. The error is temporary: the leader or the follower has stale metadata.
     record Wait(ErrorCode error) implements FollowerStep {}
 }

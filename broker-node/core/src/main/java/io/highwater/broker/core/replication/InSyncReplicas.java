@@ -3,7 +3,7 @@ package io.highwater.broker.core.replication;
 import java.util.HashSet;
 import java.util.Set;
 
-/// The in-sync replicas, and the change of them that the leader has asked the controller for. One change at a time.
+/// The ISR, and the change to it that the leader has proposed to the controller. One change is pending at a time.
 ///
 /// ```
 /// Settled ── propose ──▶ Proposed ── refused ──▶ Withdrawn
@@ -11,14 +11,14 @@ import java.util.Set;
 ///    └────── decided ───────┴─────── decided ────────┘
 /// ```
 ///
-/// Until a change is decided the leader must be right in both cases, so it waits for every replica that is in sync now
-/// or may be in a moment ([#counted]). After a refusal, an older, delayed request for the same change may still reach
-/// the controller. So the leader withdraws the change: it asks for a decision that repeats the present state. That
-/// begins a new partition epoch, and the delayed request has no effect.
+/// Until a change is decided, the leader must be correct for both outcomes, so it waits for every replica in the
+/// current or the proposed ISR ([#counted]). After a rejection, an older, delayed request for the same change may still
+/// reach the controller. The leader therefore withdraws the change by proposing the current ISR again. That bumps the
+/// partition epoch, so the delayed request has no effect.
 ///
 /// Source: KIP-497, KAFKA-13091, KAFKA-14144.
 sealed interface InSyncReplicas {
-    /// What the controller decided last.
+    /// Returns the latest partition state from the controller.
     PartitionState decided();
 
     /// The replicas that must have a record before it is acknowledged: the maximal in-sync set.
@@ -26,10 +26,10 @@ sealed interface InSyncReplicas {
         return decided().inSync();
     }
 
-    /// Nothing is under way.
+    /// No ISR change is pending.
     record Settled(PartitionState decided) implements InSyncReplicas {}
 
-    /// The controller was asked for `proposed`.
+    /// The leader has sent `proposed` to the controller.
     record Proposed(PartitionState decided, Set<Integer> proposed) implements InSyncReplicas {
         @Override
         public Set<Integer> counted() {
@@ -37,7 +37,7 @@ sealed interface InSyncReplicas {
         }
     }
 
-    /// The controller has refused `proposed`, but might still read an older request for it.
+    /// The controller has rejected `proposed`, but might still receive an older request for it.
     record Withdrawn(PartitionState decided, Set<Integer> proposed) implements InSyncReplicas {
         @Override
         public Set<Integer> counted() {

@@ -2,22 +2,22 @@ package io.highwater.broker.core.replication;
 
 import io.highwater.broker.protocol.ErrorCode;
 
-/// The leader's answer to a follower's fetch.
+/// The leader's response to a follower's fetch.
 public sealed interface LeaderAnswer {
-    /// The next records, or none yet.
+    /// A successful fetch, with or without records.
     ///
-    /// @param highWatermark  the leader's
-    /// @param logStartOffset start of the leader's log: the follower may drop what lies before
+    /// @param highWatermark the leader's high watermark
+    /// @param logStartOffset the leader's log start offset; the follower may delete earlier records
     record Records(long highWatermark, long logStartOffset) implements LeaderAnswer {}
 
-    /// The follower's log differs from the leader's.
+    /// The follower's log has diverged from the leader's.
     ///
-    /// @param epoch     the newest epoch of the leader that is not later than the follower's last one
-    /// @param endOffset where it ends in the leader's log
+    /// @param epoch the leader's latest epoch that is not later than the follower's last epoch
+    /// @param endOffset the end offset of that epoch in the leader's log
     record Diverging(int epoch, long endOffset) implements LeaderAnswer {}
 
-    /// No records.
+    /// The fetch has failed.
     ///
-    /// @param logStartOffset the leader's, when `error` says that the offset lies outside its log
+    /// @param logStartOffset the leader's log start offset, if `error` reports that the offset is out of range
     record Refused(ErrorCode error, long logStartOffset) implements LeaderAnswer {}
 }

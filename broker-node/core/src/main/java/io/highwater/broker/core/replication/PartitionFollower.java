@@ -2,17 +2,17 @@ package io.highwater.broker.core.replication;
 
 import io.highwater.broker.protocol.ErrorCode;
 
-/// Follower side of one partition: what to ask the leader, and what to do with its answer.
+/// The follower's logic for one partition: decides what to fetch and how to handle the response.
 ///
-/// The follower's log may hold records that the leader does not have: an older leader appended them, and they were
-/// never acknowledged. Each fetch names the epoch of the follower's last record, and the leader answers where that
-/// epoch ends in its own log. The follower truncates to the last point that both may share, and asks again until the
-/// logs agree. The high watermark plays no part in this, because it reaches the follower late.
+/// The follower's log may hold unacknowledged records from an older leader that the current leader lacks. Each fetch
+/// carries the epoch of the follower's last record, and the leader responds with that epoch's end offset in its own
+/// log. The follower truncates to the last offset that both may share, and fetches again until the logs agree. The high
+/// watermark is not used for truncation, because it reaches the follower late.
 ///
-/// An answer counts only if it was asked for in this epoch and from where the log still ends.
+/// A response is accepted only if its fetch was sent in the current leader epoch and from the current log end offset.
 ///
-/// Thread-safety: none; owned by the partition's shard.
-/// Source: KIP-101, KIP-279, KIP-320, KIP-595 (diverging epoch in the answer), KAFKA-14704, KAFKA-18991.
+/// Thread-safety: none; owned by the partition's shard. Source: KIP-101, KIP-279, KIP-320, KIP-595 (diverging epoch in
+/// the response), KAFKA-14704, KAFKA-18991.
 public final class PartitionFollower {
     private final int leaderEpoch;
     private long highWatermark;
@@ -24,7 +24,7 @@ public final class PartitionFollower {
         this.highWatermark = highWatermark;
     }
 
-    /// What to ask for next.
+    /// Returns the position of the next fetch.
     public FollowerFetch next(ReplicaLog log) {
         return new FollowerFetch(leaderEpoch, log.nextOffset(), log.lastEpoch());
     }

@@ -12,18 +12,17 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Leader side of one partition: remembers how far every replica has the log, moves the high watermark, and proposes
-/// the in-sync replicas.
+/// The leader's logic for one partition: tracks each replica's log end offset, advances the high watermark, and
+/// proposes ISR changes.
 ///
-/// A producer that asks for acks=all waits until the high watermark has passed the end of its batch, with acks=1
-/// until our own log is durable that far, with acks=0 for nothing. While fewer replicas are in sync than
-/// `min.insync.replicas` demands, writes with acks=all are refused and the high watermark stands still.
+/// A producer with acks=all waits until the high watermark has passed the end of its batch, and with acks=1 until the
+/// leader's log is durable that far; with acks=0 it does not wait. While the ISR is smaller than `min.insync.replicas`,
+/// writes with acks=all are rejected and the high watermark does not advance.
 ///
-/// A map of this file: events, in-sync replicas, high watermark, what producers are told, plain facts.
+/// Sections: events, ISR, high watermark, produce responses, accessors.
 ///
-/// Thread-safety: none; owned by the partition's shard.
-/// Source: KIP-101 (leader epoch), KIP-320 (fencing), KIP-497 (proposals), KIP-903 (broker epochs), KIP-966 (strict
-/// minimum of in-sync replicas).
+/// Thread-safety: none; owned by the partition's shard. Source: KIP-101 (leader epoch), KIP-320 (fencing), KIP-497
+/// (proposals), KIP-903 (broker epochs), KIP-966 (strict minimum of in-sync replicas).
 public final class PartitionLeader {
     private static final short ALL_REPLICAS = -1;
     private static final short NO_REPLICA = 0;
@@ -45,16 +44,16 @@ public final class PartitionLeader {
     private long logEnd;
     private long highWatermark;
 
-    /// What a leader starts with.
+    /// The initial state of a leader.
     ///
-    /// @param self          our own node id
-    /// @param state         what the controller decided, with ourselves in sync
-    /// @param brokers       epochs of the brokers that may be in sync, by id; see [ReplicationEvent.Brokers]
-    /// @param minInSync     `min.insync.replicas` of the topic
-    /// @param maxLagMs      `replica.lag.time.max.ms`: a replica that lacked records for longer is not in sync
-    /// @param highWatermark where it stood as far as we know
-    /// @param durable       how far our own log is as safe as its flush mode demands
-    /// @param logEnd        end of our own log
+    /// @param self the leader's node id
+    /// @param state the partition state from the controller, with the leader in the ISR
+    /// @param brokers the epochs of the brokers that may be in the ISR, by id; see [ReplicationEvent.Brokers]
+    /// @param minInSync the topic's `min.insync.replicas`
+    /// @param maxLagMs `replica.lag.time.max.ms`: a replica that lags for longer is out of sync
+    /// @param highWatermark the last known high watermark
+    /// @param durable the offset up to which the leader's log is as durable as its flush mode requires
+    /// @param logEnd the leader's log end offset
     public record Start(
             int self,
             PartitionState state,
@@ -404,7 +403,7 @@ public final class PartitionLeader {
         return inSync.decided().leaderEpoch();
     }
 
-    /// What the controller decided last.
+    /// Returns the latest partition state from the controller.
     public PartitionState state() {
         return inSync.decided();
     }

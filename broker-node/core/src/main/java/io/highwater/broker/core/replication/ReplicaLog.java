@@ -2,7 +2,7 @@ package io.highwater.broker.core.replication;
 
 import java.util.Optional;
 
-/// The log of a replica as far as decisions about it need to know it.
+/// The view of a replica's log that the replication logic needs.
 public interface ReplicaLog {
     /// First offset that readers may ask for.
     long logStartOffset();
@@ -13,13 +13,13 @@ public interface ReplicaLog {
     /// The epoch of the last record; -1 when there is none.
     int lastEpoch();
 
-    /// Where the newest epoch ends that is not later than `epoch`.
+    /// Returns the end of the latest epoch that is not later than `epoch`.
     EpochEnd endOf(int epoch);
 
-    /// Where another log leaves this one; empty when the two are the same up to `offset`.
+    /// Returns where another log diverges from this one, or empty if the two are the same up to `offset`.
     ///
-    /// @param offset    the end of the other log
-    /// @param lastEpoch the epoch of the record before it, -1 when it is unknown
+    /// @param offset the other log's end offset
+    /// @param lastEpoch the epoch of the other log's last record, -1 if unknown
     default Optional<EpochEnd> divergence(long offset, int lastEpoch) {
         if (lastEpoch < 0) {
             return Optional.empty();
@@ -28,9 +28,9 @@ public interface ReplicaLog {
         return end.epoch() < lastEpoch || end.endOffset() < offset ? Optional.of(end) : Optional.empty();
     }
 
-    /// Where an epoch ends.
+    /// A leader epoch and its end offset.
     ///
-    /// @param epoch     -1 when none is known that is so old
-    /// @param endOffset one past its last record; of no meaning without an epoch
+    /// @param epoch -1 if the log has no epoch that old
+    /// @param endOffset the offset after the epoch's last record; undefined if `epoch` is -1
     record EpochEnd(int epoch, long endOffset) {}
 }

@@ -3,19 +3,20 @@ package io.highwater.broker.core.replication;
 import io.highwater.broker.protocol.ErrorCode;
 import java.util.Map;
 
-/// What the partition's shard must do, in the given order.
+/// An action that the partition's shard must execute, in the order returned.
 public sealed interface ReplicationEffect {
-    /// Everything before `offset` is now visible to consumers, and producers that waited for it are answered.
+    /// Advance the high watermark: expose the records before `offset` to consumers, and respond to waiting
+    /// producers.
     record HighWatermark(long offset) implements ReplicationEffect {}
 
-    /// The follower is told that it, or the leader, has an outdated epoch.
+    /// Reject the follower's fetch, because the follower or the leader has a stale epoch.
     record Reject(int replica, ErrorCode error) implements ReplicationEffect {}
 
-    /// Ask the controller for other in-sync replicas; the answer comes back as [ReplicationEvent.Decided] or
-    /// [ReplicationEvent.Refused]. Without an answer the same proposal is sent again.
+    /// Propose a new ISR to the controller. The result arrives as [ReplicationEvent.Decided] or
+    /// [ReplicationEvent.Refused]. Without a response, the same proposal is sent again.
     ///
-    /// @param partitionEpoch of the state that is to be changed; the controller refuses when there is a newer one
-    /// @param inSync         the broker epoch of each proposed replica by its id, -1 when it is not known
+    /// @param partitionEpoch the epoch of the state to change; the controller rejects the proposal if it is stale
+    /// @param inSync the broker epoch of each proposed replica by node id, -1 if unknown
     record Propose(int leaderEpoch, int partitionEpoch, Map<Integer, Long> inSync) implements ReplicationEffect {
         public Propose {
             inSync = Map.copyOf(inSync);

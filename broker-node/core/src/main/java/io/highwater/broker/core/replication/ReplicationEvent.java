@@ -2,46 +2,46 @@ package io.highwater.broker.core.replication;
 
 import java.util.Map;
 
-/// What can happen to a partition from the point of view of its leader.
+/// An input to the state machine of a partition's leader.
 public sealed interface ReplicationEvent {
-    /// Our own log has grown.
+    /// Records were appended to the leader's log.
     ///
-    /// @param nextOffset one past its last record
+    /// @param nextOffset the new log end offset
     record Appended(long nextOffset, long nowMs) implements ReplicationEvent {}
 
-    /// Our own records are as safe as the partition's flush mode demands: on stable storage, or with the operating
-    /// system.
+    /// The leader's records are as durable as the partition's flush mode requires: on disk, or in the page cache.
     ///
-    /// @param nextOffset one past the last of them
+    /// @param nextOffset the offset after the last durable record
     record Durable(long nextOffset) implements ReplicationEvent {}
 
-    /// A follower asks for records from `offset`, which acknowledges everything before it. Only for a follower
-    /// whose log agrees with the leader's: any other has acknowledged other records.
+    /// A follower has fetched from `offset`, which acknowledges all earlier records. Must not be reported for a
+    /// follower whose log has diverged, because it would acknowledge different records.
     ///
-    /// @param brokerEpoch the follower's registration, -1 when it does not say
-    /// @param leaderEpoch the epoch in which the follower believes to be
+    /// @param brokerEpoch the follower's broker epoch, -1 if the request has none
+    /// @param leaderEpoch the current leader epoch, as known to the follower
     record Fetched(int replica, long brokerEpoch, int leaderEpoch, long offset, long nowMs)
             implements ReplicationEvent {}
 
-    /// The controller has decided about the partition, on our proposal or by itself. Only the image says so: the
-    /// in-sync replicas go together with the settings of the topic, above all `min.insync.replicas`.
+    /// The controller has changed the partition state, on the leader's proposal or on its own. This must come from
+    /// the metadata image, so that the ISR changes together with the topic's configs, above all
+    /// `min.insync.replicas`.
     record Decided(PartitionState state, long nowMs) implements ReplicationEvent {}
 
-    /// The controller refused the proposal. An earlier request with the same proposal may be delayed and still
-    /// arrive.
+    /// The controller has rejected the proposal. A delayed earlier request with the same proposal may still reach
+    /// it.
     ///
-    /// @param partitionEpoch of the state that was to be changed
+    /// @param partitionEpoch the epoch of the state that was to be changed
     record Refused(int partitionEpoch, long nowMs) implements ReplicationEvent {}
 
-    /// The brokers that may be in sync: registered, not fenced, not about to leave.
+    /// The brokers that may be in the ISR: registered, not fenced, and not shutting down.
     ///
-    /// @param epochs the epoch of each one's registration, by its id
+    /// @param epochs the broker epochs by node id
     record Brokers(Map<Integer, Long> epochs, long nowMs) implements ReplicationEvent {
         public Brokers {
             epochs = Map.copyOf(epochs);
         }
     }
 
-    /// Some time has passed, so replicas may have fallen behind. Needed a few times within the allowed lag.
+    /// Time has passed, so replicas may have fallen behind. Must be sent several times within the maximum lag.
     record Tick(long nowMs) implements ReplicationEvent {}
 }

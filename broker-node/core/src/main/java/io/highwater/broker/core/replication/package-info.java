@@ -1,6 +1,6 @@
-/// Replication of one partition. [io.highwater.broker.core.replication.PartitionLeader] knows how far every replica has
-/// the log, and what follows for readers, waiting producers and the set of in-sync replicas;
-/// [io.highwater.broker.core.replication.PartitionFollower] decides what to fetch, to append and to truncate.
+/// Replication of one partition. [io.highwater.broker.core.replication.PartitionLeader] tracks the replicas' progress,
+/// and derives the high watermark, the responses to waiting producers and the ISR from it.
+/// [io.highwater.broker.core.replication.PartitionFollower] decides what to fetch, append and truncate.
 @NullMarked
 package io.highwater.broker.core.replication;
 

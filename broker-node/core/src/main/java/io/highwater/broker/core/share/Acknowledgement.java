@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// What a member says about consecutive offsets.
+/// A share group member's acknowledgement of a range of offsets.
 ///
-/// @param lastOffset inclusive
-/// @param types      one of the constants here for all offsets, or one for each
+/// @param lastOffset the last offset, inclusive
+/// @param types the acknowledgement types (the constants of this class): one for all offsets, or one per offset
 public record Acknowledgement(long firstOffset, long lastOffset, List<Byte> types) {
     /// There is no record at the offset.
     public static final byte GAP = 0;
@@ -32,7 +32,7 @@ public record Acknowledgement(long firstOffset, long lastOffset, List<Byte> type
         return true;
     }
 
-    /// The same with one type each.
+    /// Splits this acknowledgement into acknowledgements with a single type each.
     Stream<Acknowledgement> split() {
         return types.size() == 1
                 ? Stream.of(this)

@@ -1,6 +1,6 @@
 package io.highwater.broker.core.share;
 
-/// A record that a group has given up.
+/// A record that a share group has stopped delivering.
 ///
-/// @param isRejected whether a member has said so; else it has reached the delivery limit
+/// @param isRejected true if a member rejected the record, false if it reached the delivery limit
 public record DeadLetter(long offset, short deliveryCount, boolean isRejected) {}

@@ -1,8 +1,8 @@
 package io.highwater.broker.core.share;
 
-/// How many records one fetch still takes, from all its partitions together.
+/// The number of records that one share fetch may still acquire, across all its partitions.
 ///
-/// Thread-safety: none; it travels from one partition's shard to the next.
+/// Thread-safety: none; handed from one partition's shard to the next.
 public final class FetchBudget {
     private final long session;
     private final int maxRecords;

@@ -8,14 +8,14 @@ import io.highwater.broker.core.share.state.StateBatch;
 /// ```
 ///              acquire           accept
 ///   AVAILABLE ─────────▶ ACQUIRED ───────────────────────────────────▶ ACCEPTED
-///     ▲    ▲  lock ends   │  │  │ reject; no delivery left    dead letter
+///     ▲    ▲ lock expires │  │  │ reject; no delivery left    dead letter
 ///     │    └──────────────┘  │  └────────▶ REJECTED, EXHAUSTED ──────▶ ARCHIVED
 ///   PAUSED ◀─────────────────┘ release
 /// ```
 ///
-/// @param count   how often it has been acquired
-/// @param session that holds it, while it is acquired
-/// @param dueMs   when its lock or its pause ends
+/// @param count the delivery count
+/// @param session the share session that holds the lock, while the record is acquired
+/// @param dueMs when the lock or the back-off expires
 record InFlightState(Status status, short count, long session, long dueMs) {
     static final long NEVER = Long.MAX_VALUE;
     static final InFlightState NEW = new InFlightState(Status.AVAILABLE, (short) 0, 0, NEVER);
@@ -88,7 +88,7 @@ record InFlightState(Status status, short count, long session, long dueMs) {
         };
     }
 
-    /// After its lock or its pause.
+    /// Returns the state after the lock or the back-off has expired.
     InFlightState unlocked(DeliverySettings settings) {
         return count < settings.deliveryLimit() ? in(Status.AVAILABLE) : givenUp(Status.EXHAUSTED, settings);
     }

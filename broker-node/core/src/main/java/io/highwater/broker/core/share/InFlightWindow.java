@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// The records from the oldest unfinished one up to the newest that was delivered, as runs of offsets with the same
-/// [InFlightState]. It remembers what has changed since it was last stored. Ranges exclude their end.
+/// The records from the oldest unfinished one up to the newest delivered one, as runs of offsets with the same
+/// [InFlightState]. Tracks the changes since the state was last stored. Ranges exclude their end.
 final class InFlightWindow {
     private final NavigableMap<Long, Run> runs = new TreeMap<>();
     private long start;
@@ -38,7 +38,7 @@ final class InFlightWindow {
         return end;
     }
 
-    /// How many of its offsets are finished.
+    /// Returns the number of finished offsets in the window.
     long finished() {
         return finished;
     }

@@ -9,17 +9,17 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Hands the records of one partition to the members of one share group, each to one member at a time.
+/// Delivers the records of one partition to the members of one share group, each record to one member at a time.
 ///
-/// Every change takes effect at once and is never undone. The host stores it ([#takeChange]) before it confirms an
-/// acknowledgement. Locks and pauses are not stored: under another leader those records are available.
+/// Every change takes effect immediately and is never undone. The host stores it ([#takeChange]) before it confirms an
+/// acknowledgement. Locks and back-offs are not stored, so those records are available after a leader change.
 ///
-/// Ranges of offsets exclude their end. Thread-safety: none; owned by the partition's shard.
+/// Offset ranges exclude their end. Thread-safety: none; owned by the partition's shard.
 public final class SharePartition {
-    /// In place of an offset or a time: there is none.
+    /// The sentinel for an absent offset or time.
     public static final long NONE = InFlightState.NEVER;
 
-    /// What an unfinished record takes on the heap when it has a run of its own.
+    /// Heap size in bytes of an unfinished record that has a run of its own.
     public static final int RECORD_BYTES = 130;
 
     private final int stateEpoch;
@@ -40,7 +40,7 @@ public final class SharePartition {
         window.takeChanges();
     }
 
-    /// All records before it are finished.
+    /// Returns the share-partition start offset, before which all records are finished.
     public long startOffset() {
         return window.start();
     }
@@ -55,9 +55,10 @@ public final class SharePartition {
 
     // ---- acquiring
 
-    /// Where the host reads the log for the next fetch; [#NONE] while nothing can be acquired.
+    /// Returns the offset at which the host reads the log for the next fetch, or [#NONE] if nothing can be
+    /// acquired.
     ///
-    /// @param room for how many records that were never delivered the host has memory
+    /// @param room the number of not yet delivered records that the host has memory to track
     public long nextOffset(int room) {
         return window.runs()
                 .filter(run -> run.delivery().isAvailable())
@@ -180,7 +181,7 @@ public final class SharePartition {
                                 run.delivery().status() == InFlightState.Status.REJECTED)));
     }
 
-    /// One of [#deadLetters] is safely in its topic.
+    /// Archives one of the [#deadLetters] after it has been written to the dead letter topic.
     public void archive(DeadLetter written) {
         window.update(written.offset(), written.offset() + 1, InFlightState::archived);
     }
@@ -192,7 +193,7 @@ public final class SharePartition {
         return window.hasChanged();
     }
 
-    /// What has changed since the last call.
+    /// Returns the state changes since the last call.
     public ShareState takeChange() {
         return new ShareState(
                 stateEpoch,

@@ -1,5 +1,5 @@
-/// Which record of a partition a share group has finished, and which member holds which (KIP-932). It runs at the
-/// partition's leader.
+/// Tracks which records of a partition a share group has finished, and which member has locked which (KIP-932). Runs on
+/// the partition's leader.
 @NullMarked
 package io.highwater.broker.core.share;
 

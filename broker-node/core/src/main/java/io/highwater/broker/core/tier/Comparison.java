@@ -3,8 +3,8 @@ package io.highwater.broker.core.tier;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds out how far the segments of a manifest have the records of a log. Two logs with the same batch at an offset
-/// are taken to be the same up to there. So the search begins at the end, and as a rule compares one batch.
+/// Finds the offset up to which a manifest's segments match the local log. Two logs with the same batch at an offset
+/// are assumed to be equal up to there, so the search starts at the end and usually compares only one batch.
 final class Comparison {
     private long sameUpTo;
     private long differentFrom = Long.MAX_VALUE;

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// The catalogue of one partition in the object store. It is replaced as a whole, and only if it is still the revision
-/// that the writer knows.
+/// The list of one partition's segments in the object store. It is replaced as a whole, by a write that is conditional
+/// on the revision that the writer last saw.
 ///
-/// @param revision     rises with each write; 0 while there is none
-/// @param leaderEpoch  of its writer
-/// @param startOffset  of the log
-/// @param discardedEnd records before it were deleted from the store because tiering was switched off
-/// @param segments     without gaps or overlaps, from the one that holds the start
-/// @param abandoned    what is not part of the log since a restore or an unclean election. It is not served, but may
-///     be the only copy, and so stays until it is too old.
+/// @param revision increases with each write; 0 while no manifest exists
+/// @param leaderEpoch the leader epoch of the writer
+/// @param startOffset the log start offset
+/// @param discardedEnd the offset before which records were deleted from the store because tiering was disabled
+/// @param segments the segments without gaps or overlaps, from the one that contains the start offset
+/// @param abandoned segments that a restore or an unclean election has removed from the log. They are not served, but
+///     may be the only copy, and so are kept until they expire.
 public record Manifest(
         long revision,
         int leaderEpoch,

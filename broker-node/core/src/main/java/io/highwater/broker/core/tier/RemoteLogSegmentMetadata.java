@@ -2,13 +2,13 @@ package io.highwater.broker.core.tier;
 
 import io.netty.buffer.ByteBuf;
 
-/// A range of a log in the object store.
+/// The metadata of one log segment in the object store.
 ///
-/// @param endOffset    where the next one begins
-/// @param revision     of the manifest when it was uploaded. Only the next revision can publish it.
-/// @param lastEpoch    the leader epoch of its last record
-/// @param maxTimestamp -1 when no record has one
-/// @param newestMs     from when retention counts its age
+/// @param endOffset the base offset of the next segment
+/// @param revision the manifest's revision at the time of the upload; only the next revision can publish the segment
+/// @param lastEpoch the leader epoch of the last record
+/// @param maxTimestamp the largest record timestamp, -1 if no record has one
+/// @param newestMs the time from which retention measures the segment's age
 public record RemoteLogSegmentMetadata(
         long baseOffset,
         long endOffset,

@@ -2,9 +2,9 @@ package io.highwater.broker.core.tier;
 
 import java.util.List;
 
-/// What a [TierStep.Sweep] has found.
+/// The result of a [TierStep.Sweep].
 ///
-/// @param strays       segments with records that the log does not have
-/// @param isComplete   false when it has only gone through a portion
-/// @param awaitsUpload whether some objects stay until their offsets are published, and can be compared
+/// @param strays segments with records that are not in the log
+/// @param isComplete false if the sweep has processed only some of the objects
+/// @param awaitsUpload whether some objects are kept until their offsets are published and can be compared
 public record SweepResult(List<RemoteLogSegmentMetadata> strays, boolean isComplete, boolean awaitsUpload) {}

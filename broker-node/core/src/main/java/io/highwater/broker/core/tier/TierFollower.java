@@ -2,8 +2,9 @@ package io.highwater.broker.core.tier;
 
 import org.jspecify.annotations.Nullable;
 
-/// A follower only reads the store. It trusts a manifest that its own leader has written, and reads it anew before
-/// each thing that it does. Before it drops records it compares them, because a restore lets leader epochs repeat.
+/// A follower's tiering logic, which only reads the store. It trusts a manifest from its own leader, and reloads it
+/// before each action. It compares records before deleting them locally, because leader epochs can repeat after a
+/// restore.
 public final class TierFollower implements TierRole {
     private static final TierStep WITHOUT_MANIFEST = new TierStep.Blocked(
             "this replica waits for its leader's manifest; check the leader's health, and that all nodes"

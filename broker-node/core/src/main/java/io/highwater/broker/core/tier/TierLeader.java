@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The leader's part in tiering. It first claims the manifest by writing its epoch there; after that no write of an
-/// earlier leader succeeds. Then it keeps two orders:
+/// The leader's tiering logic. It first claims the manifest by writing its leader epoch there, which fences the writes
+/// of earlier leaders. It then always works in these two orders:
 ///
 /// ```
-/// upload ──▶ publish ──▶ drop from the disk
-/// move the start ──▶ publish ──▶ delete from the store
+/// upload ──▶ publish ──▶ delete from the disk
+/// advance the log start offset ──▶ publish ──▶ delete from the store
 /// ```
 ///
-/// A log can go back in time, by a restore or an unclean election. If the store has all its records and more, the log
-/// goes on behind those. If the two have diverged, the log counts, and the store's other segments are abandoned.
+/// A restore or an unclean election can roll the log back. If the store has all the log's records and more, the log
+/// continues after them. If the two have diverged, the log wins, and the store's other segments are abandoned.
 public final class TierLeader implements TierRole {
     /// A backlog is published in portions, because each write repeats the whole manifest.
     private static final long PORTION_BYTES = 64L * 1024 * 1024;
@@ -41,8 +41,8 @@ public final class TierLeader implements TierRole {
     private boolean sweepAwaitsUpload;
     private boolean awaitsUpload;
 
-    /// Only the successor of `replaced` can publish the uploads. So a failed write is repeated as long as the store has
-    /// that manifest: claiming it anew would cost them all.
+    /// A pending manifest write. Only the successor of `replaced` can publish the uploads, so a failed write is
+    /// retried while the store still has that manifest: claiming the manifest again would discard all the uploads.
     private record Attempt(Manifest replaced, TierStep.Republish repetition) {}
 
     public TierLeader(int leaderEpoch) {

@@ -1,7 +1,7 @@
 package io.highwater.broker.core.tier;
 
-/// A replica's part in tiering, for one leader epoch. A step that fails is not reported: the next one follows from
-/// the report being absent.
+/// A replica's tiering logic for one leader epoch. The host does not report failed steps: the missing result determines
+/// the next step.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public sealed interface TierRole permits TierLeader, TierFollower {

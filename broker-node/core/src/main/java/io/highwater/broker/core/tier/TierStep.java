@@ -2,43 +2,44 @@ package io.highwater.broker.core.tier;
 
 import java.util.List;
 
-/// What a replica does next for its remote tier. It takes one step at a time.
+/// The next tiering action of a replica. The host executes one step at a time.
 public sealed interface TierStep {
-    /// Read the manifest, and tell [TierRole#loaded].
+    /// Read the manifest, then call [TierRole#loaded].
     record Load() implements TierStep {}
 
-    /// Compare the batch at `offset` on the disk with that in the segment, and tell [TierRole#compared].
+    /// Compare the local batch at `offset` with the one in the remote segment, then call [TierRole#compared].
     record Compare(RemoteLogSegmentMetadata segment, long offset) implements TierStep {}
 
-    /// Ask the controller for a leader epoch above this one. It ignores a leader that has been deposed.
+    /// Request a leader epoch above `usedEpoch` from the controller, which ignores a deposed leader.
     record RaiseEpoch(int usedEpoch) implements TierStep {}
 
-    /// Replace the manifest that was last loaded or published, and tell [TierLeader#published].
+    /// Replace the manifest that was last loaded or published, then call [TierLeader#published].
     record Publish(Manifest manifest) implements TierStep {}
 
-    /// As [Publish], after that has failed. If an upload has left the store meanwhile, tell [TierLeader#uploadsLost]
-    /// instead: the store may have come back from a backup.
+    /// Retry a failed [Publish]. If an upload is missing from the store by now, call [TierLeader#uploadsLost]
+    /// instead: the store may have been restored from a backup.
     record Republish(Manifest manifest, List<RemoteLogSegmentMetadata> uploads) implements TierStep {}
 
-    /// Upload from `offset` to the end of its segment, and tell [TierLeader#uploaded].
+    /// Upload the records from `offset` to the end of their segment, then call [TierLeader#uploaded].
     record Upload(long offset, long revision) implements TierStep {}
 
-    /// Go through the objects of earlier revisions that this manifest does not name, and tell [TierLeader#swept]. They
-    /// can never be published, so this is safe even for a leader that has been deposed.
+    /// Process the objects of earlier revisions that this manifest does not list, then call [TierLeader#swept].
+    /// They can never be published, so this is safe even for a deposed leader.
     record Sweep(Manifest manifest) implements TierStep {}
 
-    /// Take the records before `offset` from readers. They are committed, even if the high watermark has forgotten it.
+    /// Advance the log start offset to `offset`. Earlier records are committed, even if the high watermark is
+    /// lower.
     record MoveStart(long offset) implements TierStep {}
 
-    /// Drop the local segments before `offset`.
+    /// Delete the local segments before `offset`.
     record DropLocal(long offset) implements TierStep {}
 
-    /// Empty the log, and go on behind the last segment of the manifest.
+    /// Empty the local log, and continue after the manifest's last segment.
     record Skip(Manifest manifest) implements TierStep {}
 
-    /// Tell the operator, and try again later.
+    /// Report the reason to the operator, and retry later.
     record Blocked(String reason) implements TierStep {}
 
-    /// Nothing, until the log changes or some time has passed.
+    /// Do nothing until the log changes or some time has passed.
     record Rest() implements TierStep {}
 }

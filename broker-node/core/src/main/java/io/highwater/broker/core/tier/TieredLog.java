@@ -1,10 +1,10 @@
 package io.highwater.broker.core.tier;
 
-/// A replica's log as far as tiering needs to know it.
+/// The view of a replica's log that tiering needs.
 public interface TieredLog {
-    /// @param copies         false while uploads are paused; local retention is then the whole retention
-    /// @param retentionMs    over both tiers; negative for no limit
-    /// @param retentionBytes likewise
+    /// @param copies false while uploads are paused; local retention then equals total retention
+    /// @param retentionMs the retention time across both tiers; negative for no limit
+    /// @param retentionBytes the retention size across both tiers; negative for no limit
     record Policy(boolean enabled, boolean copies, long retentionMs, long retentionBytes) {
         boolean isTooOld(RemoteLogSegmentMetadata segment, long nowMs) {
             return retentionMs >= 0 && nowMs - segment.newestMs() > retentionMs;

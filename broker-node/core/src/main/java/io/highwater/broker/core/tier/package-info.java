@@ -1,4 +1,4 @@
-/// Tiered storage of one partition as pure machines: what to upload, publish, expire and drop from the disk.
+/// Pure state machines for a partition's tiered storage, which decide what to upload, publish, expire and delete.
 @NullMarked
 package io.highwater.broker.core.tier;
 

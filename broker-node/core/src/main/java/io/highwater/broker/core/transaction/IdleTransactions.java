@@ -16,14 +16,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The transactional ids that have no open transaction and were not used lately, packed.
+/// Compact storage for transactional ids that have no open transaction and were not used recently.
 ///
-/// A Flink job takes a new id for each checkpoint, and each must be remembered until it expires: a forgotten id cannot
-/// fence its old producer. The ids are sorted into blocks, and each is stored as its difference from the one before.
-/// That is about 25 bytes for such an id, where an object takes 250.
+/// A Flink job uses a new id for each checkpoint, and each must be kept until it expires, because an evicted id cannot
+/// fence its old producer. The ids are sorted into blocks and delta-encoded against the preceding id. Such an id needs
+/// about 25 bytes, compared with 250 as an object.
 ///
 /// ```
-/// entry: characters shared with the id before │ the rest of the id │ which numbers differ │ their differences
+/// entry: prefix shared with the preceding id │ the rest of the id │ which numbers differ │ their deltas
 /// ```
 final class IdleTransactions {
     /// A block is unpacked for each look-up, and packed again for each change.
@@ -31,10 +31,10 @@ final class IdleTransactions {
 
     private static final int MAX_BYTES = 8 * 1024;
 
-    /// What a block takes on the heap without its entries and the characters of its key.
+    /// Heap overhead of a block in bytes, excluding its entries and the characters of its key.
     private static final int BLOCK_BYTES = 240;
 
-    /// By their first id.
+    /// The blocks, by their first transactional id.
     private final TreeMap<String, Block> blocks = new TreeMap<>();
 
     private final Budget budget;

@@ -3,9 +3,9 @@ package io.highwater.broker.core.transaction;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 
-/// The answer to InitProducerId and EndTxn.
+/// The result of InitProducerId or EndTxn.
 ///
-/// @param producer what the client goes on with; [ProducerIdAndEpoch#NONE] after an error
+/// @param producer the producer id and epoch that the client uses next; [ProducerIdAndEpoch#NONE] on error
 public record ProducerIdResult(ErrorCode error, ProducerIdAndEpoch producer) {
     public static ProducerIdResult of(ProducerIdAndEpoch producer) {
         return new ProducerIdResult(ErrorCode.NONE, producer);

@@ -17,31 +17,31 @@ import java.util.stream.Stream;
 
 /// Coordinates the transactional ids of one partition of `__transaction_state`.
 ///
-/// Every input changes the state at once and returns its answer. The host then calls [#takeEffects], and holds the
-/// answer back until all records so far are committed. If an append fails, the host drops the coordinator and loads a
-/// new one from the log. So no transition is ever pending, and a decision need not wait for the record before it.
+/// Every input updates the state immediately and returns its response. The host then calls [#takeEffects], and delays
+/// the response until all records so far are committed. If an append fails, the host discards the coordinator and loads
+/// a new one from the log. No transition is therefore ever pending, and no decision waits for an earlier record.
 ///
-/// Life: [#replay] every committed record of the partition, [#onLoaded], any inputs, [#close].
+/// Lifecycle: [#replay] every committed record of the partition, [#onLoaded], any inputs, [#close].
 ///
-/// Thread-safety: none; owned by the partition's shard.
-/// Source: KIP-98, KIP-360 (a producer bumps its own epoch), KIP-588 (fenced or timed out), KIP-890.
+/// Thread-safety: none; owned by the partition's shard. Source: KIP-98, KIP-360 (a producer bumps its own epoch),
+/// KIP-588 (fenced or timed out), KIP-890.
 public final class TransactionCoordinator {
     private final TransactionSettings settings;
     private final WallClock clock;
     private final TransactionTable table;
     private final List<TransactionEffects.Ending> endings = new ArrayList<>();
 
-    /// What an input that may bump an epoch needs from the world.
+    /// The values that the host supplies to an input that may bump a producer epoch.
     ///
-    /// @param version         the protocol that the cluster has agreed on
-    /// @param freshProducerId an id that was never used, where [#needsProducerId] asks for one
+    /// @param version the cluster's finalized transaction protocol
+    /// @param freshProducerId an unused producer id, if [#needsProducerId] returned true
     public record Context(long nowMs, TransactionVersion version, long freshProducerId) {}
 
     public TransactionCoordinator(TransactionSettings settings) {
         this(settings, Usage.UNWATCHED, Usage.UNWATCHED);
     }
 
-    /// For a host whose `nowMs` is the time of day.
+    /// Creates a coordinator for a host that passes wall-clock time as `nowMs`.
     public TransactionCoordinator(TransactionSettings settings, Usage ids, Usage partitions) {
         this(settings, ids, partitions, WallClock.NEVER_SET);
     }
@@ -61,7 +61,7 @@ public final class TransactionCoordinator {
         return transaction == null || transaction.isExhausted();
     }
 
-    /// What the inputs since the last call have asked for.
+    /// Returns and clears the effects of all inputs since the last call.
     public TransactionEffects takeEffects() {
         var effects = new TransactionEffects(table.takeRecords(), List.copyOf(endings));
         endings.clear();
@@ -70,7 +70,7 @@ public final class TransactionCoordinator {
 
     // ---- InitProducerId
 
-    /// As below, for a client without a login.
+    /// Handles InitProducerId for an unauthenticated client.
     public ProducerIdResult initProducerId(String id, ProducerIdAndEpoch current, int timeoutMs, Context context) {
         return initProducerId(id, Budget.ANONYMOUS, current, timeoutMs, context);
     }
@@ -271,7 +271,7 @@ public final class TransactionCoordinator {
         return Optional.ofNullable(table.find(id)).map(TransactionMetadata::describe);
     }
 
-    /// All of [#stream].
+    /// Collects [#stream] into a list.
     public List<ListTransactionsResponse.TransactionState> list(long runningForMs, long nowMs) {
         return stream(runningForMs, nowMs).toList();
     }

@@ -13,8 +13,8 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/// One transactional id: the producer that holds it, and its current or last transaction. It carries out transitions;
-/// [TransactionCoordinator] decides which are allowed.
+/// The state of one transactional id: its producer, and its current or last transaction. This class applies
+/// transitions; [TransactionCoordinator] decides which are allowed.
 final class TransactionMetadata {
     /// How many [#numbers] there are.
     static final int NUMBERS = 9;
@@ -56,7 +56,7 @@ final class TransactionMetadata {
         this.producer = new ProducerIdAndEpoch(producerId, NONE);
     }
 
-    /// As the log has it. Times from a clock that was ahead count from now, or they would delay the time-outs.
+    /// Restores the state from a log record. Future timestamps are capped at now, or they would delay the timeouts.
     TransactionMetadata(String id, String owner, TransactionLogValue value, long nowMs, long timestampMs) {
         this.id = id;
         this.owner = owner;
@@ -77,7 +77,7 @@ final class TransactionMetadata {
         }
     }
 
-    /// From its [#numbers].
+    /// Restores the state from the result of [#numbers].
     TransactionMetadata(String id, String owner, long[] numbers) {
         this.id = id;
         this.owner = owner;
@@ -91,7 +91,7 @@ final class TransactionMetadata {
         previousProducerId = numbers[8];
     }
 
-    /// All that there is to know while no transaction is open, in a form that differs little from id to id.
+    /// Returns the complete state of an id without an open transaction, as numbers that vary little between ids.
     long[] numbers() {
         return new long[] {
             producer.id(),
@@ -234,7 +234,7 @@ final class TransactionMetadata {
         return producer;
     }
 
-    /// What the holder uses for its next transaction.
+    /// Returns the producer id and epoch for the next transaction.
     ProducerIdAndEpoch nextProducer() {
         return nextProducerId == NONE ? producer : new ProducerIdAndEpoch(nextProducerId, (short) 0);
     }

@@ -9,15 +9,15 @@ import io.netty.buffer.ByteBuf;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// One record of `__transaction_state`, in Apache Kafka's format: the whole state of one transactional id.
+/// One record of `__transaction_state`, in Apache Kafka's format: the complete state of one transactional id.
 ///
 /// ```
-/// key:   i16 kind of record │ key message
-/// value: i16 version        │ value message
+/// key:   i16 record type │ key message
+/// value: i16 version     │ value message
 /// ```
 ///
-/// @param value null when the id is forgotten
-/// @param owner the user that the id belongs to; it is no part of key and value
+/// @param value null for a tombstone
+/// @param owner the user that owns the id; not part of the key or the value
 public record TransactionRecord(
         String transactionalId, @Nullable TransactionLogValue value, String owner) {
     private static final short KIND = 0;

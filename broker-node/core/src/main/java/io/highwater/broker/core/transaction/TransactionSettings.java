@@ -1,7 +1,7 @@
 package io.highwater.broker.core.transaction;
 
-/// The limits of one coordinator.
+/// The limits of a transaction coordinator.
 ///
-/// @param idExpirationMs how long a transactional id without an open transaction is remembered
-/// @param maxBytes       memory for its transactional ids; the partitions of open transactions get as much again
+/// @param idExpirationMs how long a transactional id without an open transaction is retained
+/// @param maxBytes the memory limit for transactional ids, and separately for the partitions of open transactions
 public record TransactionSettings(long idExpirationMs, long maxBytes) {}

@@ -4,7 +4,7 @@ import io.highwater.broker.protocol.wire.MalformedMessageException;
 import java.util.Arrays;
 import java.util.Set;
 
-/// Where the transaction of a transactional id stands.
+/// The state of a transactional id's transaction.
 ///
 /// ```
 /// EMPTY ──► ONGOING ──► PREPARE_COMMIT ──markers──► COMPLETE_COMMIT ──► ONGOING …
@@ -43,12 +43,12 @@ public enum TransactionState {
         return TRANSIENT.contains(name) || Arrays.stream(values()).anyMatch(state -> state.label.equals(name));
     }
 
-    /// Its number in the log.
+    /// Returns the state's code in the transaction log.
     byte id() {
         return id;
     }
 
-    /// Its name in the protocol.
+    /// Returns the state's name in the protocol.
     String label() {
         return label;
     }

@@ -12,16 +12,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The transactional ids of one coordinator, in bounded memory. Every change leaves a record for the log. An id goes
-/// only when it expires; a full table refuses new ones.
+/// The transactional ids of one coordinator, in bounded memory. Every change produces a record for the log. An id is
+/// removed only when it expires; a full table rejects new ids.
 final class TransactionTable {
-    /// What an id that is not packed takes on the heap without its characters.
+    /// Heap overhead of an unpacked transactional id in bytes, excluding its characters.
     private static final int BYTES_PER_ID = 200;
 
-    /// What a partition of an open transaction takes.
+    /// Heap size of one partition of an open transaction, in bytes.
     private static final int BYTES_PER_PARTITION = 128;
 
-    /// So many ids stay unpacked between their transactions.
+    /// The number of recently used ids that stay unpacked between their transactions.
     private static final int RECENT_IDS = 16;
 
     private final Budget ids;
@@ -29,7 +29,7 @@ final class TransactionTable {
     private final WallClock clock;
     private final Map<String, TransactionMetadata> open = new LinkedHashMap<>();
 
-    /// In the order of their last change.
+    /// The recently used ids without an open transaction, in the order of their last change.
     private final SequencedMap<String, TransactionMetadata> recent = new LinkedHashMap<>();
 
     private final IdleTransactions idle;
@@ -50,12 +50,12 @@ final class TransactionTable {
         return unpacked == null ? idle.find(id) : unpacked;
     }
 
-    /// Those with a transaction that still waits for markers.
+    /// Returns the ids with an open transaction, whose markers are still to be written.
     Stream<TransactionMetadata> open() {
         return open.values().stream();
     }
 
-    /// What `view` makes of each id of this moment. Any thread may read the stream, which takes memory only as it goes.
+    /// Maps a snapshot of all ids with `view`. Any thread may consume the stream, which allocates memory lazily.
     <T> Stream<T> all(Function<TransactionMetadata, T> view) {
         var unpacked = Stream.concat(open(), recent.values().stream()).map(view).toList();
         return Stream.concat(unpacked.stream(), idle.all().map(view));

@@ -1,6 +1,6 @@
 package io.highwater.broker.core.transaction;
 
-/// The two protocols of transactions (KIP-890). The version of a request tells which one its client speaks.
+/// The two transaction protocols (KIP-890). A request's version indicates which one the client uses.
 public enum TransactionVersion {
     /// The client adds partitions before it writes to them, and keeps its epoch.
     V1(0),
@@ -14,7 +14,7 @@ public enum TransactionVersion {
         this.level = (byte) level;
     }
 
-    /// By the level of the feature `transaction.version`. Levels 0 and 1 are the same protocol.
+    /// Returns the protocol for a level of the feature `transaction.version`. Levels 0 and 1 are the same protocol.
     public static TransactionVersion of(int level) {
         return level >= V2.level ? V2 : V1;
     }

@@ -2,7 +2,7 @@ package io.highwater.broker.core.transaction;
 
 import io.highwater.broker.protocol.ProducerIdAndEpoch;
 
-/// The end of a transaction, as each of its partitions has to record it.
+/// The commit or abort marker to write to each partition of a transaction.
 ///
-/// @param producer in [TransactionVersion#V2] with the epoch after that of the transaction's records
+/// @param producer the producer id and epoch; in [TransactionVersion#V2], the epoch after that of the records
 public record TxnMarker(ProducerIdAndEpoch producer, boolean commits, TransactionVersion version) {}

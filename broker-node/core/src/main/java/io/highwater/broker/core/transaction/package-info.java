@@ -1,5 +1,5 @@
-/// The transaction coordinator: which producer holds a transactional id, which partitions its transaction has touched,
-/// and how the transaction ends. Start with [io.highwater.broker.core.transaction.TransactionCoordinator].
+/// The transaction coordinator, which tracks each transactional id's producer, the partitions in its transaction, and
+/// the transaction's outcome. Start at [io.highwater.broker.core.transaction.TransactionCoordinator].
 @NullMarked
 package io.highwater.broker.core.transaction;
 

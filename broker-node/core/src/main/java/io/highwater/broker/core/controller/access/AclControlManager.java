@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates, deletes and lists ACLs.
 ///
-/// @param isRange whether a text is a valid CIDR range
-/// @param random  source of ids
+/// @param isRange tests whether a string is a valid CIDR range
+/// @param random the source of ACL ids
 public record AclControlManager(Predicate<String> isRange, RandomGenerator random) {
     private static final int MAX_ACLS = 100_000;
     private static final int MAX_CHARACTERS = 2_000;

@@ -14,23 +14,23 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Issues, renews and ends delegation tokens. Times are milliseconds since 1970. Source: KIP-48, KIP-373.
+/// Issues, renews and expires delegation tokens. Times are epoch milliseconds. Source: KIP-48, KIP-373.
 ///
 /// @param maxLifetimeMs how long a token can be renewed
-/// @param expiryMs      how long it is valid without a renewal
-/// @param random        source of ids
+/// @param expiryMs how long a token is valid without a renewal
+/// @param random the source of token ids
 public record DelegationTokenControlManager(long maxLifetimeMs, long expiryMs, RandomGenerator random) {
     /// Room for 10,000 ordinary tokens of one user. The same on every node, because each holds all tokens.
     public static final long MAX_BYTES = 8 * 1024 * 1024;
 
-    /// What a token takes on the heap without the names of its parties.
+    /// Heap overhead of a token in bytes, excluding the names of its principals.
     private static final int TOKEN_BYTES = 400;
 
     private static final int PARTY_BYTES = 50;
     private static final int MAX_RENEWERS = 20;
     private static final int MAX_CHARACTERS = 1_000;
 
-    /// @param expiresAtMs -1 with an error
+    /// @param expiresAtMs the token's expiry timestamp; -1 on error
     public record Expiry(ErrorCode error, long expiresAtMs) {
         public static Expiry refused(ErrorCode error) {
             return new Expiry(error, -1);

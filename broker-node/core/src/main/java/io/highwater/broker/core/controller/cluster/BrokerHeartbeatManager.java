@@ -6,28 +6,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// Tracks the sessions of the brokers that the active controller takes for alive. Time is an argument, in milliseconds
-/// of a clock that only goes forward.
+/// Tracks the sessions of the brokers that the active controller considers alive. The caller passes in the time, in
+/// milliseconds of a monotonic clock.
 ///
 /// ```
-/// begin ──▶ expected ─────────────silent for the session time-out──┐
-///              │ heard                                             ▼
-///              ▼  ┌────────────────silent for the session time-out─▶ expired
+/// begin ──▶ expected ─────────────silent for the session timeout───┐
+///              │ heartbeat                                         ▼
+///              ▼  ┌────────────────silent for the session timeout──▶ expired
 ///            alive                                                 ▲
-///              │ ▲ heard                                           │
-///   connection ▼ │                                                 │
-///        disconnected ─────────────silent for the grace────────────┘
+///              │ ▲ heartbeat                                       │
+///   disconnect ▼ │                                                 │
+///        disconnected ─────────────silent for the grace period─────┘
 /// ```
 ///
-/// A broker whose heartbeats were punctual lately is fenced after half the session time-out. A broker on an overloaded
-/// machine is fenced only after the whole time-out.
+/// A broker whose recent heartbeats were punctual is fenced after half the session timeout. A broker on an overloaded
+/// machine is fenced only after the full timeout.
 ///
-/// A controller that was suspended, or hardly gets processor time, must not end sessions whose heartbeats it could not
-/// receive: when [#expired] is asked late, every broker that is due gets about as much time again, once.
+/// A controller that was suspended or starved of CPU must not expire sessions whose heartbeats it could not receive. If
+/// [#expired] is called late, each due session is therefore extended once, by about that delay.
 public final class BrokerHeartbeatManager {
     /// A broker counts as dead, not as slow, when its silence is this many times its longest pause.
     private static final int TIMES_SLOWER = 3;
-    /// With each sign of life this part of the longest pause is forgotten.
+    /// Decay divisor: each heartbeat reduces the remembered longest gap by `1 / FORGOTTEN`.
     private static final int FORGOTTEN = 32;
 
     /// Long, because each renewal of a kept session wakes an idle node.
@@ -37,9 +37,9 @@ public final class BrokerHeartbeatManager {
     private final long graceMs;
     private final Map<Integer, Session> sessions = new HashMap<>();
 
-    /// @param isExcusable whether it gets more time if we were late
-    /// @param heardMs     its last sign of life, or when we began to expect one
-    /// @param pauseMs     the longest time between two signs of life, lately
+    /// @param isExcusable whether the session is extended if the controller checks it late
+    /// @param heardMs the time of the last heartbeat, or when the controller began to expect one
+    /// @param pauseMs the longest recent gap between two heartbeats
     private record Session(long deadlineMs, State state, boolean isExcusable, long heardMs, long pauseMs) {
         Session until(long deadlineMs, State state, boolean isExcusable) {
             return new Session(deadlineMs, state, isExcusable, heardMs, pauseMs);

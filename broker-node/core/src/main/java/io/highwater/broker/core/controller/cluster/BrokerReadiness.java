@@ -4,14 +4,14 @@ import io.highwater.broker.core.controller.image.MetadataImage;
 import io.highwater.broker.core.controller.image.PartitionImage;
 import java.util.Optional;
 
-/// Whether the cluster can count on a broker, so that another one may stop.
+/// Checks whether a broker is active and in sync, so that another broker can safely be stopped.
 public final class BrokerReadiness {
     private static final int NAMED = 10;
 
     private BrokerReadiness() {}
 
-    /// What the broker lacks, in words for an operator; empty when it is in service and in sync. Replicas that a
-    /// reassignment is still adding do not count, because nothing relies on them yet.
+    /// Returns a message for the operator on why the broker is not ready, or empty if it is active and in sync.
+    /// Replicas that a reassignment is still adding are ignored, because nothing relies on them yet.
     public static Optional<String> problem(MetadataImage image, int brokerId) {
         var broker = image.brokers().get(brokerId);
         if (broker == null || !broker.isActive()) {

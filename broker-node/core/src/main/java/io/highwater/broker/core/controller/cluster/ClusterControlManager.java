@@ -23,16 +23,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Registers, fences and removes brokers, and answers their heartbeats.
+/// Registers, fences and unregisters brokers, and handles their heartbeats.
 ///
 /// ```
 ///              register            caught up
 /// (unknown) ──────────▶ fenced ──────────▶ active ──wants to stop──▶ shutting down
 ///     ▲                  ▲  ▲                │                            │
-///     └───unregister─────┘  └─silent or asks─┴───leads nothing any more───┘
+///     └───unregister─────┘  └timeout, request┴───leads no partition───────┘
 /// ```
 ///
-/// Source: KIP-631, KIP-841 (a fenced or stopping broker is never in sync), KIP-966 (unclean stops).
+/// Source: KIP-631, KIP-841 (a fenced or stopping broker is never in sync), KIP-966 (unclean shutdown).
 public final class ClusterControlManager {
     private static final short REGISTRATION_VERSION = 4;
     private static final short CHANGE_VERSION = 3;
@@ -217,7 +217,7 @@ public final class ClusterControlManager {
         return new ControllerResult<>(records, response.isFenced(staysFenced));
     }
 
-    /// Which of its log directories take no new replicas, if the broker says that this has changed.
+    /// Returns the record that updates the broker's cordoned log directories, if the heartbeat changes them.
     private static List<MetadataRecord> cordon(BrokerImage broker, BrokerHeartbeatRequest request) {
         var cordoned = request.cordonedLogDirs();
         return cordoned == null || Set.copyOf(cordoned).equals(Set.copyOf(broker.cordoned()))
@@ -255,7 +255,7 @@ public final class ClusterControlManager {
         return records;
     }
 
-    /// These brokers are not used any more, and others lead their partitions.
+    /// Returns the records that fence these brokers and move their leaderships to other replicas.
     public List<MetadataRecord> fence(MetadataImage image, Collection<Integer> brokers) {
         var records = new ArrayList<MetadataRecord>();
         for (var id : brokers) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Changes the feature levels that the cluster agrees on. A request is carried out as a whole or not at all.
+/// Updates the cluster's finalized feature levels. A request is applied atomically.
 ///
 /// Source: KIP-584, KIP-778.
 public final class FeatureControlManager {
@@ -73,7 +73,7 @@ public final class FeatureControlManager {
                 .orElseGet(() -> refuseDirection(image, update, version));
     }
 
-    /// Which node cannot run this level, as a sentence.
+    /// Returns an error message that names a node that does not support the level, or empty if all do.
     private static Optional<String> unsupported(MetadataImage image, String feature, short level) {
         var all = new LinkedHashMap<String, Map<String, SupportedLevels>>();
         all.put("The controller", Features.supported());

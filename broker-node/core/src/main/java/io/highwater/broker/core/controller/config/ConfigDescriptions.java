@@ -28,8 +28,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Answers DescribeConfigs as one node: every key of a resource with its value, where the value comes from, and which
-/// other settings it hides. Whether a client may see a resource is decided before.
+/// Handles DescribeConfigs on one node: returns each config of a resource with its value, its source and the synonyms
+/// that it overrides. The caller authorizes the request first.
 public final class ConfigDescriptions {
     private final int nodeId;
     private final ConfigResource self;
@@ -42,7 +42,7 @@ public final class ConfigDescriptions {
         this.staticConfig = Map.copyOf(staticConfig);
     }
 
-    /// What counts for a topic on this node, by key.
+    /// Returns the effective config of a topic on this node, by key.
     public Map<String, String> topicConfig(MetadataImage image, String topic) {
         return effective(image, ConfigResource.topic(topic)).topic();
     }
@@ -60,7 +60,7 @@ public final class ConfigDescriptions {
         return response;
     }
 
-    /// One resource of a request.
+    /// Describes one resource of the request.
     public DescribeConfigsResult describe(
             MetadataImage image, DescribeConfigsResource wanted, DescribeConfigsRequest request) {
         var resource = new ConfigResource(ConfigResource.Type.of(wanted.resourceType()), wanted.resourceName());
@@ -99,7 +99,7 @@ public final class ConfigDescriptions {
         return ConfigurationValidator.checkResource(image, Set.of(nodeId), resource);
     }
 
-    /// What counts for this node: what was set while it ran, else what its configuration says, else the default.
+    /// Returns this node's effective value: the dynamic config, else the static config, else the default.
     public <T> T brokerValue(MetadataImage image, Setting<T> setting) {
         var own = image.config(self);
         if (own.containsKey(setting.name())) {
@@ -161,7 +161,7 @@ public final class ConfigDescriptions {
         DescribeConfigsResourceResult describe(DescribeConfigsRequest request);
     }
 
-    /// A setting of a broker that this program does not know: it could be a secret of a plugin.
+    /// An unknown broker config, which could hold a plugin's secret.
     private record Foreign(String name, List<Value> history) implements Entry {
         @Override
         public DescribeConfigsResourceResult describe(DescribeConfigsRequest request) {
@@ -183,7 +183,7 @@ public final class ConfigDescriptions {
         }
     }
 
-    /// One of the [TenantKeys].
+    /// A config entry for one of the [TenantKeys].
     private record OfTenants(String name, String value) implements Entry {
         @Override
         public DescribeConfigsResourceResult describe(DescribeConfigsRequest request) {
@@ -195,7 +195,7 @@ public final class ConfigDescriptions {
         }
     }
 
-    /// A setting with its value and everything that was set for it.
+    /// A known config with its effective value and the values from all config sources.
     private record Known(Setting<?> setting, @Nullable String value, ConfigSource source, List<Value> history)
             implements Entry {
         @Override
@@ -281,8 +281,8 @@ public final class ConfigDescriptions {
         return new Known(setting, history.getFirst().value(), source(history), history);
     }
 
-    /// What is set under a broker's key and those that say the same in other units, beginning with the key itself: what
-    /// is set under the others alone does not count as a history of this one.
+    /// Returns the values of a broker config and of its synonyms in other units, starting at the first value of
+    /// `name` itself. Values that are set only under the synonyms are not reported for this config.
     private static List<Value> history(EffectiveConfig effective, List<Synonym> synonyms, String name) {
         var names = synonyms.isEmpty()
                 ? List.of(name)
@@ -332,7 +332,7 @@ public final class ConfigDescriptions {
                 .orElseGet(() -> new Foreign(name, history));
     }
 
-    /// For all brokers there is no whole configuration, only what was set while they ran.
+    /// Returns the cluster-wide broker defaults, which consist of dynamic configs only.
     private static List<Entry> allBrokers(MetadataImage image) {
         var entries = new ArrayList<Entry>();
         image.config(ConfigResource.allBrokers()).forEach((name, text) -> {
@@ -347,7 +347,7 @@ public final class ConfigDescriptions {
         return entries;
     }
 
-    /// What can only be set while the broker runs has no history before that.
+    /// Returns the default values of these broker configs. Dynamic-only configs are left out.
     private static List<Value> defaults(List<String> names) {
         var defaults = new ArrayList<Value>();
         for (var name : names) {

@@ -1,6 +1,6 @@
 package io.highwater.broker.core.controller.config;
 
-/// Where a configuration value comes from, with the numbers that the protocol gives the sources.
+/// The source of a config value, with its code in the Kafka protocol.
 public enum ConfigSource {
     DYNAMIC_TOPIC_CONFIG(1),
     DYNAMIC_BROKER_CONFIG(2),

@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Changes configurations: key by key, or all at once.
+/// Alters configs, either key by key (IncrementalAlterConfigs) or by replacing all (AlterConfigs).
 public final class ConfigurationControlManager {
     private static final byte SET = 0;
     private static final byte DELETE = 1;
@@ -44,7 +44,7 @@ public final class ConfigurationControlManager {
         this.controllers = controllers;
     }
 
-    /// The new configuration of a resource, or the reason for a refusal.
+    /// The new config values of a resource, or the error that rejects them.
     private record Change(Map<String, @Nullable String> values, Optional<ApiError> refusal) {
         static Change refused(ErrorCode error, String message) {
             return new Change(Map.of(), Optional.of(new ApiError(error, message)));
@@ -186,8 +186,7 @@ public final class ConfigurationControlManager {
         return new ConfigResource(ConfigResource.Type.of(type), name);
     }
 
-    /// What is wrong with the request as a whole. A resource that is named twice is refused twice: it is unclear which
-    /// one was meant.
+    /// Validates the request as a whole. If a resource is listed twice, both entries are rejected as ambiguous.
     private static Optional<Change> refuse(Map<ConfigResource, Long> mentions, ConfigResource resource, int entries) {
         if (entries > MetadataRecord.MAX_PER_BATCH) {
             return Optional.of(Change.refused(

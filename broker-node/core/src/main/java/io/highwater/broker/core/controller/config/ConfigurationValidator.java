@@ -26,8 +26,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Rules for changing the configuration of topics, brokers, groups and subscriptions to client metrics. The error codes
-/// are Apache Kafka's: a bad value of a topic or group is an invalid configuration, one of a broker an invalid request.
+/// Validates config changes of topics, brokers, groups and client metrics subscriptions. As in Apache Kafka, a bad
+/// value gives `INVALID_CONFIG` for a topic or group, and `INVALID_REQUEST` for a broker.
 public final class ConfigurationValidator {
     private static final int MAX_VALUE_LENGTH = Short.MAX_VALUE;
     private static final String MIN_IN_SYNC = "min.insync.replicas";
@@ -141,8 +141,8 @@ public final class ConfigurationValidator {
                         Setting::name, setting -> setting.ofBroker().in(node).toString()));
     }
 
-    /// Some settings belong to one broker, and some must be the same for all: the controller and every leader count
-    /// replicas in sync with the same number, or records get lost.
+    /// Checks the scope of broker configs: some are per-broker only, and some cluster-wide only. The controller and
+    /// every leader must use the same `min.insync.replicas`, or records can be lost.
     static Optional<ApiError> checkAgreed(ConfigResource resource, Map<String, @Nullable String> values) {
         if (resource.equals(ConfigResource.allBrokers())) {
             var ofOne = values.entrySet().stream()
@@ -238,8 +238,8 @@ public final class ConfigurationValidator {
                                 .formatted(name, value.length(), MAX_VALUE_LENGTH));
     }
 
-    /// For a subscription to client metrics, a number out of range is an invalid request too, but a value that is
-    /// no number is an invalid configuration.
+    /// Returns the error code for a bad value. For a client metrics subscription, a number out of range gives
+    /// `INVALID_REQUEST`, but a non-numeric value gives `INVALID_CONFIG`.
     private static ErrorCode badValue(ConfigResource.Type type, Setting<?> setting, String value) {
         var isOutOfRange =
                 type == ConfigResource.Type.CLIENT_METRICS && setting.type() == Type.INT && setting.isOfType(value);

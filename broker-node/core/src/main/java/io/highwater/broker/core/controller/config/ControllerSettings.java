@@ -2,18 +2,17 @@ package io.highwater.broker.core.controller.config;
 
 import java.util.Map;
 
-/// What the controller uses when a request does not say it.
+/// The controller's defaults, timeouts and limits.
 ///
-/// @param defaultPartitions        partitions of a topic; `num.partitions`
-/// @param defaultReplicationFactor replicas of a partition; `default.replication.factor`
-/// @param deleteTopicsEnabled      whether topics may be deleted; `delete.topic.enable`
-/// @param staticBrokerConfig       what the node's own configuration sets, by Kafka's key; only what is really set
-/// @param sessionTimeoutMs         silence after which a broker is fenced; `broker.session.timeout.ms`
-/// @param disconnectGraceMs        the same after a broken connection: time to reconnect after a short fault of the
-///                                 network
-/// @param balanceIntervalMs        how often leaderships go back to preferred replicas, 0 for never;
-///                                 `leader.imbalance.check.interval.seconds` and `auto.leader.rebalance.enable`
-/// @param maxReplicasPerBroker     `highwater.max.replicas.per.broker`
+/// @param defaultPartitions the partition count of a new topic; `num.partitions`
+/// @param defaultReplicationFactor the replica count of a new partition; `default.replication.factor`
+/// @param deleteTopicsEnabled whether topics may be deleted; `delete.topic.enable`
+/// @param staticBrokerConfig the node's static config by Kafka key, with explicitly set keys only
+/// @param sessionTimeoutMs how long a broker may miss heartbeats before it is fenced; `broker.session.timeout.ms`
+/// @param disconnectGraceMs the timeout after a disconnect, which lets a broker reconnect after a short network fault
+/// @param balanceIntervalMs the interval of preferred leader elections, 0 for never;
+///     `leader.imbalance.check.interval.seconds` and `auto.leader.rebalance.enable`
+/// @param maxReplicasPerBroker `highwater.max.replicas.per.broker`
 public record ControllerSettings(
         int defaultPartitions,
         short defaultReplicationFactor,
@@ -29,7 +28,7 @@ public record ControllerSettings(
 
     public static final ControllerSettings DEFAULTS = new ControllerSettings(1, (short) 1, true, Map.of());
 
-    /// With the usual times, and brokers of any size.
+    /// Creates settings with the default timeouts and no limit on replicas per broker.
     public ControllerSettings(
             int defaultPartitions,
             short defaultReplicationFactor,

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the value that counts: what the resource itself sets, else what the broker sets under one of the synonyms,
-/// else the default.
+/// Resolves the effective value of a config: the resource's own value, else the broker's value of a synonym, else the
+/// default.
 ///
-/// @param own            values set for the resource
-/// @param broker         values set for the one broker while it ran
-/// @param allBrokers     values set for all brokers while they ran
-/// @param staticBroker   values from the broker's own configuration
+/// @param own the configs set on the resource
+/// @param broker the dynamic configs of this broker
+/// @param allBrokers the dynamic cluster-wide broker defaults
+/// @param staticBroker the static configs of this broker
 public record EffectiveConfig(
         Map<String, String> own,
         Map<String, String> broker,
@@ -28,12 +28,12 @@ public record EffectiveConfig(
         staticBroker = Map.copyOf(staticBroker);
     }
 
-    /// A value and where it comes from.
+    /// A config value and its source.
     ///
-    /// @param name the key under which it was set: the key itself or a synonym
+    /// @param name the key under which the value was set: the config's own key or a synonym
     public record Value(String name, @Nullable String value, ConfigSource source) {}
 
-    /// What counts for a topic.
+    /// Returns the effective value of a topic config.
     public Value ofTopic(Setting<?> setting) {
         var set = own.get(setting.name());
         if (set != null) {
@@ -52,7 +52,7 @@ public record EffectiveConfig(
         return new Value(setting.name(), setting.defaultText(), ConfigSource.DEFAULT_CONFIG);
     }
 
-    /// What is set for the broker under this name.
+    /// Returns the broker's dynamic or static value of this config, or empty if it is not set.
     public Optional<Value> ofBroker(String name) {
         return settings(List.of(name)).stream().findFirst();
     }
@@ -77,7 +77,7 @@ public record EffectiveConfig(
         }
     }
 
-    /// All values that count for a topic, by key.
+    /// Returns all effective topic configs, by key.
     public Map<String, String> topic() {
         var values = new HashMap<String, String>();
         for (var setting : Settings.ofTopics().all()) {

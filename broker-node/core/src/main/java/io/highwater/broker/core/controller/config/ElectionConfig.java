@@ -8,12 +8,12 @@ import io.highwater.broker.settings.Settings;
 import java.util.Map;
 import java.util.Set;
 
-/// The settings of a topic that concern its leaders. A single broker cannot override them, because leader and
-/// controller must count with the same numbers.
+/// The topic configs that affect leader election. A single broker cannot override them, because the leader and the
+/// controller must use the same values.
 ///
-/// @param minInSync       `min.insync.replicas`
+/// @param minInSync `min.insync.replicas`
 /// @param uncleanElection `unclean.leader.election.enable`
-/// @param keepsEligible   whether replicas that are not in sync stay eligible to lead; a feature of the whole cluster
+/// @param keepsEligible whether the cluster-wide feature for eligible leader replicas (ELR) is enabled
 public record ElectionConfig(int minInSync, boolean uncleanElection, boolean keepsEligible) {
     /// The names of the settings.
     public static final Set<String> KEYS =

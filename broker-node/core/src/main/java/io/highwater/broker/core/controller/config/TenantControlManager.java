@@ -118,7 +118,8 @@ record TenantControlManager(ControllerSettings settings, RandomGenerator random)
         return records;
     }
 
-    /// Its users are locked. As users of the whole cluster, they would write to other topics of the same names.
+    /// Returns the records that delete a tenant and lock its users. Unlocked, they would become cluster-wide users
+    /// and write to other topics of the same names.
     private static List<MetadataRecord> removals(MetadataImage image, Tenant tenant) {
         var records = new ArrayList<MetadataRecord>();
         image.tenants()

@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Rules for changing the [TenantKeys].
+/// Validates changes to the [TenantKeys].
 ///
-/// @param changes new values by key; null removes a key
+/// @param changes the new values by key; null removes a key
 record TenantValidator(ControllerSettings settings, MetadataImage image, Map<String, @Nullable String> changes) {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
     private static final int MAX_USER_LENGTH = 512;
 
-    /// What is wrong with the first invalid change.
+    /// Returns the error message for the first invalid change, or empty if all are valid.
     Optional<String> problem() {
         return changes.keySet().stream()
                 .flatMap(key -> TenantKeys.property(key)

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Checks that the settings of a tiered topic fit together. Source: KIP-405, KIP-950.
+/// Checks that the configs of a tiered topic are consistent. Source: KIP-405, KIP-950.
 public final class TieringValidator {
     private static final long AS_TOTAL = -2;
 

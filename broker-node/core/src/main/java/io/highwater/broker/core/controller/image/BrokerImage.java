@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// One registered broker.
+/// The registration of a broker.
 ///
-/// @param epoch                counts its registrations: the offset of the registration's record
-/// @param incarnationId        differs for every process
-/// @param fenced               registered, but not to be used
-/// @param inControlledShutdown about to leave
-/// @param features             levels it supports
-/// @param logDirs              ids of its log directories
-/// @param cordoned             those of them that take no new replicas
+/// @param epoch the broker epoch, which is the offset of the registration record
+/// @param incarnationId an id that is unique to each run of the broker process
+/// @param fenced whether the broker is registered but must not be used
+/// @param inControlledShutdown whether the broker is shutting down
+/// @param features the feature levels that the broker supports
+/// @param logDirs the ids of the broker's log directories
+/// @param cordoned the log directories that accept no new replicas
 public record BrokerImage(
         int id,
         long epoch,
@@ -38,7 +38,7 @@ public record BrokerImage(
     /// @param securityProtocol 0 plaintext, 1 TLS, 2 SASL plaintext, 3 SASL over TLS
     public record Endpoint(String listener, String host, int port, short securityProtocol) {}
 
-    /// Levels of a feature that a broker can run.
+    /// The range of a feature's levels that a broker supports.
     public record SupportedLevels(short min, short max) {}
 
     /// True when it may hold new replicas and lead.
@@ -51,7 +51,6 @@ public record BrokerImage(
         return logDirs.isEmpty() || !cordoned.containsAll(logDirs);
     }
 
-    /// Its address on a listener.
     public Optional<Endpoint> endpoint(String listener) {
         return endpoints.stream().filter(e -> e.listener().equals(listener)).findFirst();
     }

@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// All quotas that were set. Immutable.
+/// All configured client quotas. Immutable.
 ///
-/// The quota of a client is looked up for each key separately, the most specific first:
+/// A client's quota is looked up for each key separately, the most specific entity first:
 ///
 /// ```
 /// 1 user + client id          not shared
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// 4 any user + client id      not shared
 /// 5 any user + any client id  not shared
 /// 6 any user                  shared by all clients of the user
-/// 7 client id                 shared by all users with it
-/// 8 any client id             by all users with the same one
+/// 7 client id                 shared by all users with that client id
+/// 8 any client id             shared by all users with the same client id
 /// ```
 ///
 /// Source: KIP-55, KIP-546.
@@ -83,7 +83,7 @@ public final class ClientQuotasImage {
         return names;
     }
 
-    /// What is set for an entity, by key.
+    /// Returns the quotas that are set for an entity, by key.
     public NavigableMap<String, Double> of(QuotaEntity entity) {
         return quotas.getOrDefault(entity, Collections.emptyNavigableMap());
     }

@@ -1,11 +1,10 @@
 package io.highwater.broker.core.controller.image;
 
-/// Something that has a configuration.
+/// A resource that has configs, such as a topic or a broker.
 ///
-/// @param type what it is
-/// @param name its name; for brokers the node id, or empty for the default of all brokers
+/// @param name the resource name; for a broker the node id, or empty for the cluster-wide default
 public record ConfigResource(Type type, String name) {
-    /// Kinds of resources, with the numbers that the protocol gives them.
+    /// The resource types, with their codes in the Kafka protocol.
     public enum Type {
         TOPIC(2),
         BROKER(4),

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Records of Apache Kafka that nothing here acts on: registrations of controllers. They are kept, so that Apache Kafka
-/// finds them when it goes on with the data.
+/// The controller registration records that Apache Kafka has written. Highwater does not use them, but preserves them
+/// so that Apache Kafka can run on the same data again.
 final class ControllerRegistrations {
     private final Map<Integer, ApiMessage> byKey;
 

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The features that this program has, with the levels that it can run. Apache Kafka has more; what a cluster has
-/// agreed on about those is kept, and nothing acts on it.
+/// The features and feature levels that Highwater supports. The finalized levels of Apache Kafka's other features are
+/// preserved but ignored.
 public final class Features {
-    /// What the records of the metadata log look like.
+    /// The feature that determines the record format of the metadata log.
     public static final String METADATA = "metadata.version";
 
     /// Level of `metadata.version` that a new cluster begins with: Apache Kafka 4.4-IV2.
@@ -33,22 +33,22 @@ public final class Features {
     /// Whether there are share groups (1, KIP-932), and dead letters for them (2, KIP-1191).
     public static final String SHARES = "share.version";
 
-    /// Only in registrations, never agreed on: the broker reports its logs of partitions without a leader.
+    /// A registration-only feature, never finalized: the broker reports its logs of leaderless partitions.
     public static final String LOG_REPORTS = "highwater.log.reports";
 
-    /// Only in registrations, too: the broker keeps tenants apart.
+    /// A registration-only feature, never finalized: the broker isolates tenants.
     public static final String TENANTS = "highwater.tenants";
 
-    /// From this level on, the metadata has eligible replicas: Apache Kafka 4.0-IV1.
+    /// The first `metadata.version` with eligible leader replicas: Apache Kafka 4.0-IV1.
     public static final short WITH_ELIGIBLE_REPLICAS = 23;
 
-    /// From this level on, the metadata has cordoned log directories: Apache Kafka 4.3-IV0.
+    /// The first `metadata.version` with cordoned log directories: Apache Kafka 4.3-IV0.
     public static final short WITH_CORDONED_DIRECTORIES = 30;
 
-    /// From this level on, ACLs may name CIDR ranges: Apache Kafka 4.4-IV1.
+    /// The first `metadata.version` that allows CIDR ranges in ACLs: Apache Kafka 4.4-IV1.
     public static final short WITH_ADDRESS_RANGES = 32;
 
-    /// From this level on, the metadata has log directories: Apache Kafka 3.7-IV2.
+    /// The first `metadata.version` with log directories: Apache Kafka 3.7-IV2.
     private static final short LOWEST = 17;
 
     private static final NavigableMap<String, SupportedLevels> SUPPORTED = new TreeMap<>(Map.of(
@@ -63,17 +63,17 @@ public final class Features {
             TRANSACTIONS,
             new SupportedLevels((short) 0, (short) 2)));
 
-    /// All that clusters of version 0.1 have agreed on. Their replicas stay eligible although no level says so.
+    /// The only level that clusters of version 0.1 have finalized. They use eligible leader replicas regardless.
     private static final Map<String, Short> OF_VERSION_0_1 = Map.of(METADATA, (short) 30);
 
     private Features() {}
 
-    /// By name the levels that this program can run.
+    /// Returns the supported levels by feature name.
     public static Map<String, SupportedLevels> supported() {
         return Map.copyOf(SUPPORTED);
     }
 
-    /// What a broker of this program registers with.
+    /// Returns the features that a broker lists in its registration.
     public static List<BrokerRegistrationRequest.Feature> ofRegistration() {
         var features = new TreeMap<>(SUPPORTED);
         features.put(LOG_REPORTS, new SupportedLevels((short) 0, (short) 1));
@@ -116,7 +116,7 @@ public final class Features {
         return supportedByAll(image).containsKey(feature);
     }
 
-    /// What a new cluster agrees on.
+    /// Returns the records that finalize the feature levels of a new cluster.
     public static List<MetadataRecord> ofNewCluster() {
         return SUPPORTED.entrySet().stream()
                 .map(feature -> record(feature.getKey(), feature.getValue().max()))
@@ -133,11 +133,12 @@ public final class Features {
                 || image.features().equals(OF_VERSION_0_1);
     }
 
-    /// What a registration switches on, because it has replaced the last broker of an older version.
+    /// Returns the records that enable features once a registration has replaced the last broker of an older
+    /// version.
     ///
-    /// A cluster of version 0.1 says that its replicas stay eligible: Apache Kafka would otherwise not elect them
-    /// when it goes on with the data. Consumer groups and share groups are switched on only once, so an
-    /// administrator can switch them off.
+    /// A cluster of version 0.1 finalizes the feature for eligible leader replicas, because Apache Kafka would
+    /// otherwise not elect them when it runs on the same data. Consumer groups and share groups are enabled only
+    /// once, so that an administrator can disable them.
     public static List<MetadataRecord> missing(MetadataImage before, MetadataImage after) {
         var records = new ArrayList<MetadataRecord>();
         if (hasTransactions(after) && after.features().equals(OF_VERSION_0_1)) {
@@ -155,9 +156,9 @@ public final class Features {
         return records;
     }
 
-    /// What stands in the way of going on with a cluster, as a sentence that says what to do.
+    /// Returns why this version cannot run the cluster and how to fix that, or empty if it can.
     ///
-    /// @param agreed the levels that the cluster has agreed on
+    /// @param agreed the cluster's finalized feature levels
     public static Optional<String> obstacle(Map<String, Short> agreed) {
         short level = agreed.getOrDefault(METADATA, LOWEST);
         if (level > METADATA_VERSION) {
@@ -172,7 +173,7 @@ public final class Features {
                 : Optional.empty();
     }
 
-    /// What all brokers can run. A feature that one of them does not know cannot be used.
+    /// Returns the levels that all brokers support. A feature that any broker lacks cannot be used.
     static NavigableMap<String, SupportedLevels> supportedByAll(MetadataImage image) {
         var common = new TreeMap<String, SupportedLevels>();
         var first = true;

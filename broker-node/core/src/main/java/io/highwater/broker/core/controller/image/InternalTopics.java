@@ -4,7 +4,7 @@ import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import java.util.List;
 
-/// Topics that the broker keeps for itself.
+/// The names of the broker's internal topics.
 public final class InternalTopics {
     /// Committed offsets and members of groups.
     public static final String CONSUMER_OFFSETS = "__consumer_offsets";
@@ -12,7 +12,7 @@ public final class InternalTopics {
     /// The state of each transactional id.
     public static final String TRANSACTION_STATE = "__transaction_state";
 
-    /// Which records each share group has finished.
+    /// The topic that stores the delivery state of each share group's records.
     public static final String SHARE_GROUP_STATE = "__share_group_state";
 
     /// The log of the cluster's metadata; not a topic that clients can create or delete.

@@ -39,9 +39,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Replays metadata records into the next image: a mutable copy that lives for one batch.
+/// A mutable copy of the metadata image, into which one batch of records is replayed to build the next image.
 ///
-/// Copying is shallow: maps are copied per batch, topics only when a record touches them.
+/// The copy is shallow: maps are copied for each batch, and topics only when a record changes them.
 final class MetadataDelta {
     final TreeMap<Integer, BrokerImage> brokers;
     final Map<Uuid, String> topicNames;

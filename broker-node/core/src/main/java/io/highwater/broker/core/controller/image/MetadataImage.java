@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What the whole cluster agrees on: brokers, topics, configuration, features, quotas. Immutable; a new one is
-/// folded from the old one and records. Every node holds one and answers from it.
+/// An immutable snapshot of the cluster metadata: brokers, topics, configs, features and quotas. Applying records to an
+/// image returns a new one. Every node holds an image and serves requests from it.
 public final class MetadataImage {
     public static final MetadataImage EMPTY = new MetadataImage(new MetadataDelta());
 
@@ -93,12 +93,12 @@ public final class MetadataImage {
         return brokers.values().stream().filter(BrokerImage::isActive).toList();
     }
 
-    /// All topics, sorted by name.
+    /// Returns all topics, sorted by name.
     public Collection<TopicImage> topics() {
         return topics.values();
     }
 
-    /// Of all topics together.
+    /// Returns the total number of partitions of all topics.
     public long partitionCount() {
         return topics().stream().mapToLong(topic -> topic.partitions().size()).sum();
     }
@@ -162,7 +162,7 @@ public final class MetadataImage {
         return registered == null || registered.fenced();
     }
 
-    /// What was set for this resource, by key; empty when nothing was.
+    /// Returns the dynamic configs of the resource by key, or an empty map if it has none.
     public NavigableMap<String, String> config(ConfigResource resource) {
         return configs.getOrDefault(resource, Collections.emptyNavigableMap());
     }
@@ -201,7 +201,7 @@ public final class MetadataImage {
         return nextProducerId;
     }
 
-    /// What Apache Kafka has written and nothing here acts on.
+    /// Returns the controller registrations that Apache Kafka has written and Highwater only preserves.
     ControllerRegistrations kept() {
         return kept;
     }

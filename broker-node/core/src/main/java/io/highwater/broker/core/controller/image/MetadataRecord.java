@@ -8,8 +8,7 @@ import io.highwater.broker.protocol.wire.ApiMessage;
 
 /// One record of the metadata log.
 ///
-/// @param message what was decided
-/// @param version version in which it is written
+/// @param version the schema version in which the message is written
 public record MetadataRecord(ApiMessage message, short version) {
     /// Most partitions that one request may create, and most settings that it may change: one decision is one batch in
     /// the metadata log. Apache Kafka has the same limit.
@@ -20,7 +19,7 @@ public record MetadataRecord(ApiMessage message, short version) {
         return new MetadataRecord(message, (short) 0);
     }
 
-    /// The same record as every program reads it that can run this level of `metadata.version`.
+    /// Returns this record in a version that every node can read that supports the given `metadata.version`.
     public MetadataRecord at(short metadataVersion) {
         var hasEligible = metadataVersion >= Features.WITH_ELIGIBLE_REPLICAS;
         var hasCordoned = metadataVersion >= Features.WITH_CORDONED_DIRECTORIES;

@@ -7,10 +7,10 @@ import io.highwater.broker.protocol.wire.MessageWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
-/// Bytes of a metadata record, the value of a record in `__cluster_metadata`, as Apache Kafka writes them:
+/// Encodes and decodes the record values of `__cluster_metadata`, in Apache Kafka's format:
 ///
 /// ```
-/// varint frame version (1) │ varint kind of record │ varint version │ message
+/// varint frame version (1) │ varint record type │ varint version │ message
 /// ```
 public final class MetadataRecordCodec {
     private static final int FRAME_VERSION = 1;

@@ -6,20 +6,20 @@ import io.highwater.broker.protocol.metadata.PartitionRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Where one partition is and which broker leads it.
+/// The replica assignment, leader and ISR of one partition.
 ///
-/// @param partition      number within the topic
-/// @param replicas       brokers that hold it, the preferred leader first; while it moves, the old and the new ones
-/// @param isr            replicas that are in sync; never a fenced broker, and empty while no replica can lead
-/// @param elr            eligible leader replicas: not in sync, but they hold all that is committed (KIP-966)
-/// @param lastKnownElr   the last leader, while no in-sync and no eligible replica is left
-/// @param adding         replicas that a reassignment brings
-/// @param removing       replicas that go when the new ones are in sync
-/// @param directories    log directory of each replica, in the order of `replicas`; may be empty
-/// @param leader         broker that leads it, -1 for none
-/// @param leaderEpoch    counts the leaders
-/// @param partitionEpoch counts every change
-/// @param isRecovering   the leader comes from an unclean election: it may lack committed records
+/// @param partition the partition index within the topic
+/// @param replicas the assigned brokers, preferred leader first; during a reassignment, both old and new ones
+/// @param isr the in-sync replicas; never a fenced broker, and empty while no replica can lead
+/// @param elr the eligible leader replicas, which are out of sync but have all committed records (KIP-966)
+/// @param lastKnownElr the last leader, while the ISR and the ELR are both empty
+/// @param adding the replicas that a reassignment is adding
+/// @param removing the replicas that a reassignment removes once the new ones are in sync
+/// @param directories the log directory of each replica, in the order of `replicas`; may be empty
+/// @param leader the leader's broker id, -1 for none
+/// @param leaderEpoch increases with each leader change
+/// @param partitionEpoch increases with every change to the partition
+/// @param isRecovering whether the leader was elected uncleanly and may lack committed records
 public record PartitionImage(
         int partition,
         List<Integer> replicas,
@@ -35,16 +35,16 @@ public record PartitionImage(
         boolean isRecovering) {
     public static final int NO_LEADER = -1;
 
-    /// In the directories: the disk under this replica failed.
+    /// The directory id of a replica whose disk has failed.
     public static final Uuid LOST_DIRECTORY = new Uuid(0, 1);
 
-    /// In a record: the leader was elected uncleanly.
+    /// The leader recovery state in a record after an unclean election.
     public static final byte RECOVERING = 1;
 
-    /// In a record: the leader has everything that was committed.
+    /// The leader recovery state in a record when the leader has all committed records.
     public static final byte RECOVERED = 0;
 
-    /// In a change record: the leader stays.
+    /// The leader id in a change record that leaves the leader unchanged.
     public static final int SAME_LEADER = -2;
 
     public PartitionImage {

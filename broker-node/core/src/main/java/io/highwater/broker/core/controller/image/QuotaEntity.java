@@ -4,30 +4,30 @@ import io.highwater.broker.protocol.metadata.ClientQuotaRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The clients that a quota concerns: a user, a client id, both together, or an address; each by name, or
-/// all without a quota of their own.
+/// The entity that a quota applies to: a user, a client id, both together, or an IP address. Each part is either a name
+/// or the default for all that have no quota of their own.
 public record QuotaEntity(Name user, Name clientId, Name ip) {
     static final String USER = "user";
     static final String CLIENT_ID = "client-id";
     public static final String IP = "ip";
 
-    /// One part of an entity.
+    /// The name in one part of an entity: absent, default or exact.
     public sealed interface Name {
-        /// The part does not belong to the entity.
+        /// The entity does not have this part.
         enum Absent implements Name {
             ABSENT
         }
 
-        /// All clients without a quota of their own.
+        /// The default, which matches all clients without a quota of their own.
         enum Default implements Name {
             DEFAULT
         }
 
-        /// This one.
+        /// One specific user, client id or IP address.
         record Exact(String name) implements Name {}
     }
 
-    /// A part of the entity under the name of its type.
+    /// One part of the entity: an entity type and a name.
     public record Part(String type, Name name) {
         public ClientQuotaRecord.EntityData toRecordData() {
             return new ClientQuotaRecord.EntityData()
@@ -45,7 +45,7 @@ public record QuotaEntity(Name user, Name clientId, Name ip) {
         return new QuotaEntity(Name.Absent.ABSENT, Name.Absent.ABSENT, ip);
     }
 
-    /// The same with one more part; a type that does not exist changes nothing.
+    /// Returns a copy with the given part set, or this entity if the type is unknown.
     public QuotaEntity with(String type, Name name) {
         return switch (type) {
             case USER -> new QuotaEntity(name, clientId, ip);
@@ -80,7 +80,7 @@ public record QuotaEntity(Name user, Name clientId, Name ip) {
         return parts;
     }
 
-    /// For messages: the entity in a client's words.
+    /// Formats the entity for error messages, with the entity types that clients use.
     @Override
     public String toString() {
         var text = new StringBuilder();

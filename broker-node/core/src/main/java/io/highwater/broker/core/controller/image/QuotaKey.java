@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What a quota limits.
+/// The client quota types, with their config keys.
 public enum QuotaKey {
     /// Bytes per second that a client sends to be appended.
     PRODUCER_BYTE_RATE("producer_byte_rate", Long.MAX_VALUE, true),

@@ -1,10 +1,10 @@
 package io.highwater.broker.core.controller.image;
 
-/// The limit of a client, and the clients that share it.
+/// A client's quota, and the clients that share it.
 ///
-/// @param who       equal for all that use up the same quota: a client of its own, or all clients of a user
-/// @param perSecond how much they may use
+/// @param who a key that is equal for all clients that share the quota, such as all clients of a user
+/// @param perSecond the allowed rate
 public record QuotaLimit(Sharers who, double perSecond) {
-    /// The clients that share one quota. Names are empty where the quota does not look at them.
+    /// Identifies the clients that share one quota. A name is empty if the quota does not distinguish by it.
     public record Sharers(QuotaKey key, String user, String clientId) {}
 }

@@ -8,9 +8,9 @@ import java.util.Optional;
 
 /// A group of users with their own topics, groups, transactional ids and ACLs.
 ///
-/// @param isActive false once it is deleted: it then has no rights, and no room
-/// @param limits   those that are set
-/// @param acls     under the names that its clients use
+/// @param isActive false once the tenant is deleted; it then has no permissions and no memory share
+/// @param limits the limits that are configured
+/// @param acls the tenant's ACLs, with the resource names that its clients use
 public record Tenant(String name, Namespace namespace, boolean isActive, Map<TenantLimit, Long> limits, Acls acls) {
     /// The tenant of users whose own was deleted, or has removed them. No topic can have its prefix. They connect
     /// only to hear that they have no rights.
@@ -19,9 +19,9 @@ public record Tenant(String name, Namespace namespace, boolean isActive, Map<Ten
 
     private static final long WHOLE_PERCENT = 100;
 
-    /// One of its users.
+    /// A user of the tenant.
     ///
-    /// @param isAdmin whether it may do everything within the tenant, whatever the ACLs say
+    /// @param isAdmin whether the user may do everything within the tenant, regardless of ACLs
     public record Member(Tenant tenant, boolean isAdmin) {}
 
     public Tenant {
@@ -37,8 +37,8 @@ public record Tenant(String name, Namespace namespace, boolean isActive, Map<Ten
         return Optional.ofNullable(limits.get(limit));
     }
 
-    /// What all of its clients together may use on one node. Each value has a meter of its own: otherwise a lower
-    /// rate would stop the clients for hours, for what the former one has allowed.
+    /// Returns the quota that all of the tenant's clients share on one node. Each quota value gets its own meter;
+    /// otherwise lowering the rate would throttle the clients for hours, for traffic that the old rate allowed.
     public Optional<QuotaLimit> rate(QuotaKey key) {
         Optional<Long> perSecond = switch (key) {
             case PRODUCER_BYTE_RATE -> limit(TenantLimit.PRODUCER_BYTE_RATE);

@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The settings that define tenants. They are defaults of all brokers, where Apache Kafka keeps keys that it does not
-/// know.
+/// The config keys that define tenants. They are stored as cluster-wide broker defaults, where Apache Kafka preserves
+/// unknown keys.
 ///
 /// ```
 /// highwater.tenant.NAME.state    active, deleting or deleted
 /// highwater.tenant.NAME.prefix   NAME.1a2b3c4d.
-/// highwater.tenant.NAME.former   the prefixes of deleted tenants of this name, between commas
+/// highwater.tenant.NAME.former   the comma-separated prefixes of deleted tenants of this name
 /// highwater.tenant.NAME.LIMIT    see TenantLimit
 /// highwater.tenant-user.USER     member:NAME, admin:NAME or locked
 /// ```
@@ -28,10 +28,10 @@ public final class TenantKeys {
     private static final String USER = "highwater.tenant-user.";
     private static final Pattern ASSIGNMENT = Pattern.compile("(member|admin):(.+)");
 
-    /// The key of one property of a tenant.
+    /// A parsed `highwater.tenant.NAME.PROPERTY` key.
     public record Property(String tenant, String name) {}
 
-    /// The value of a user's key.
+    /// The parsed value of a `highwater.tenant-user.USER` key.
     public record Assignment(String tenant, boolean isAdmin) {}
 
     private TenantKeys() {}

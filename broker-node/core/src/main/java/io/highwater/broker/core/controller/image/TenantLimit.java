@@ -3,7 +3,7 @@ package io.highwater.broker.core.controller.image;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// What the operator can limit for a tenant. All but [#PARTITIONS] count on each node.
+/// The limits that an operator can set for a tenant. All except [#PARTITIONS] apply per node.
 public enum TenantLimit {
     PARTITIONS("max.partitions", 0, Integer.MAX_VALUE),
     CONNECTIONS("max.connections", 0, Integer.MAX_VALUE),

@@ -78,7 +78,7 @@ public final class TenantsImage {
         return byName.values().stream().filter(Tenant::isActive).toList();
     }
 
-    /// Also finds a deleted tenant.
+    /// Returns the tenant with this name, even if it is deleted.
     public Optional<Tenant> named(String name) {
         return Optional.ofNullable(byName.get(name));
     }
@@ -88,7 +88,7 @@ public final class TenantsImage {
         return byPrefix.isEmpty() ? Optional.empty() : withOwner(TenantKeys.prefixIn(stored));
     }
 
-    /// As [#containing]; the root for a name outside the tenants.
+    /// Returns the namespace of the tenant that [#containing] finds, or the root namespace if there is none.
     public Namespace namespaceOf(String stored) {
         return containing(stored).map(Tenant::namespace).orElse(Namespace.ROOT);
     }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// One topic.
+/// The metadata of one topic.
 ///
-/// @param partitions in order; a partition's number is its index
+/// @param partitions the partitions, ordered by partition index
 public record TopicImage(String name, Uuid id, List<PartitionImage> partitions) {
     public TopicImage {
         partitions = List.copyOf(partitions);

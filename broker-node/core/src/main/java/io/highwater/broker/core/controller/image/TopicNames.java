@@ -3,7 +3,7 @@ package io.highwater.broker.core.controller.image;
 import io.highwater.broker.protocol.wire.Namespace;
 import java.util.Optional;
 
-/// Which names a topic may have.
+/// Validates topic names.
 public final class TopicNames {
     /// A folder is named after topic and partition; 255 bytes are what file systems allow.
     public static final int MAX_LENGTH = 249;
@@ -17,7 +17,7 @@ public final class TopicNames {
         return problem(name, Namespace.ROOT);
     }
 
-    /// As above, in the lengths that the clients of the name's namespace see.
+    /// Returns why the name is invalid, or empty. Lengths in the message exclude the namespace's prefix.
     public static Optional<String> problem(String name, Namespace namespace) {
         if (name.isEmpty()) {
             return Optional.of("Topic name is invalid: it must not be empty.");

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/// Answers AlterPartition, with which a leader changes the in-sync replicas. All epochs in its request must be the
-/// newest: its own, the partition's, and that of every broker it adds.
+/// Handles AlterPartition, with which a leader changes the ISR. The request must have the current leader epoch, the
+/// current partition epoch, and the current epoch of every broker that it adds.
 ///
 /// Source: KIP-497, KIP-704, KIP-841 (no broker that is fenced or shutting down), KIP-903 (broker epochs).
 public final class IsrControlManager {

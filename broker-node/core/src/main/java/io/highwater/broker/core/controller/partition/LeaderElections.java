@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Elections that an administrator asks for: back to the preferred replica, or, for a partition without a leader, to a
-/// replica that may lack records.
+/// Handles ElectLeaders: a preferred election, or an unclean election for a leaderless partition, whose new leader may
+/// lack records.
 ///
 /// Source: KIP-183 (preferred), KIP-460 (unclean).
 public final class LeaderElections {
@@ -32,7 +32,7 @@ public final class LeaderElections {
         this.replicationControl = replicationControl;
     }
 
-    /// The result for one partition.
+    /// The election result for one partition.
     private record Outcome(ErrorCode error, String message, Optional<MetadataRecord> record) {
         static Outcome refused(ErrorCode error, String message) {
             return new Outcome(error, message, Optional.empty());

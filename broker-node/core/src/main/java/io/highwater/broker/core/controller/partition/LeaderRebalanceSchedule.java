@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
-/// When leaderships go back to preferred replicas: in a round after each interval and, if the schedule is *prompt*,
-/// soon after a broker is in sync again. Time is an argument, in milliseconds of a clock that only goes forward.
+/// Schedules preferred leader elections: a full round after each interval and, if the schedule is *prompt*, soon after
+/// a broker is back in sync. The caller passes in the time, in milliseconds of a monotonic clock.
 ///
-/// Each change of a leader holds up clients. So a broker that fails again within an interval of getting its
-/// leaderships back waits twice as long as the last time, up to the next round.
+/// Each leader change delays clients. If a broker fails again within one interval of regaining its leaderships, its
+/// delay is therefore doubled, at most until the next round.
 public final class LeaderRebalanceSchedule {
     /// Long enough for the replicas of one broker to come back together.
     public static final long FIRST_WAIT_MS = 2_000;
@@ -19,17 +19,17 @@ public final class LeaderRebalanceSchedule {
     private final long intervalMs;
     private final boolean isPrompt;
 
-    /// By broker that is in sync where it should lead.
+    /// The election deadline of each broker that is in sync for partitions that it should lead but does not.
     private final Map<Integer, Long> dueMs = new HashMap<>();
 
     private final Map<Integer, Return> lastReturns = new HashMap<>();
     private MetadataImage seen = MetadataImage.EMPTY;
     private long nextRoundMs = Long.MAX_VALUE;
 
-    /// A broker got leaderships back.
+    /// The last time that a broker regained its leaderships.
     ///
-    /// @param waitMs         how long it had to wait for them
-    /// @param hasFailedSince whether it was out of service afterwards
+    /// @param waitMs the delay before that election
+    /// @param hasFailedSince whether the broker has been inactive since
     private record Return(long atMs, long waitMs, boolean hasFailedSince) {}
 
     /// @param intervalMs between two rounds, 0 for never

@@ -16,18 +16,18 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// Changes one partition, and puts everything that follows into one record: a reassignment that is complete, the
-/// replicas that stay eligible to lead, the leader. Set what changes, then [#decide].
+/// Builds one change record for a partition, including all consequences: the completion of a reassignment, the eligible
+/// leader replicas (ELR) and the leader. Set the changes, then call [#decide].
 ///
 /// ```
-/// ISR ≥ min.insync.replicas          no other replica may lead
-/// ISR < min.insync.replicas          a replica that leaves stays eligible (ELR): nothing more is committed meanwhile
-/// ISR empty, ELR not                 the first eligible replica that runs leads, alone in sync
-/// both empty                         the best log leads when all are known, and may lack records: "recovering"
+/// ISR ≥ min.insync.replicas   no replica outside the ISR may lead
+/// ISR < min.insync.replicas   a replica that leaves the ISR joins the ELR, because nothing more is committed
+/// ISR empty, ELR not          the first online replica of the ELR leads, as the only one in the ISR
+/// both empty                  once all logs are reported, the best one leads, and may lack records ("recovering")
 /// ```
 ///
-/// In a cluster that keeps no replica eligible, the last ones in sync stay in sync although they do not run, unless
-/// they may have lost records.
+/// If the ELR feature is disabled, the last in-sync replicas stay in the ISR while offline, unless they may have lost
+/// records.
 ///
 /// Source: KIP-455 (reassignment), KIP-704 (recovery state), KIP-966 (eligible leader replicas).
 final class PartitionChange {
@@ -51,17 +51,17 @@ final class PartitionChange {
     private List<Integer> removing;
     private boolean isRecovering;
 
-    /// Which replicas may win.
+    /// The election type, which determines the replicas that may become leader.
     enum Election {
         /// The leader stays if it can; else the next replica that has everything.
         ANY,
-        /// As [#ANY], but the first replica comes before the leader.
+        /// Like [#ANY], but the preferred replica takes precedence over the current leader.
         PREFERRED,
-        /// As [#ANY], and if no replica has all records, the best that runs.
+        /// Like [#ANY], but falls back to the best online replica if none has all committed records.
         UNCLEAN
     }
 
-    /// @param isUnclean the winner may lack committed records
+    /// @param isUnclean whether the new leader may lack committed records
     private record Winner(int broker, boolean isUnclean) {}
 
     /// @param mayLead   whether a broker runs and can reach its replica
@@ -79,7 +79,7 @@ final class PartitionChange {
         this.isRecovering = before.isRecovering();
     }
 
-    /// The same leader in a new epoch.
+    /// Returns a record that bumps the leader epoch and keeps the leader.
     static MetadataRecord renewal(Uuid topicId, PartitionImage partition) {
         var record = new PartitionChangeRecord()
                 .topicId(topicId)
@@ -88,7 +88,7 @@ final class PartitionChange {
         return new MetadataRecord(record, VERSION);
     }
 
-    /// The same leader in a given epoch. A record of a change can only add 1, so this one replaces the partition.
+    /// Returns a record that sets the leader epoch. It replaces the partition, as a change record can only add 1.
     static MetadataRecord renewal(Uuid topicId, PartitionImage partition, int leaderEpoch) {
         var record = partition.record(topicId).leaderEpoch(leaderEpoch).partitionEpoch(partition.partitionEpoch() + 1);
         return new MetadataRecord(record, VERSION);
@@ -104,19 +104,19 @@ final class PartitionChange {
         return this;
     }
 
-    /// These brokers are no longer in sync.
+    /// Removes these brokers from the ISR.
     PartitionChange leave(Collection<Integer> brokers) {
         isr = without(isr, brokers);
         return this;
     }
 
-    /// These brokers may have lost the end of their logs: they are neither in sync nor eligible.
+    /// Removes these brokers from the ISR and the ELR, because they may have lost the tail of their logs.
     PartitionChange lost(Set<Integer> brokers) {
         lossy = brokers;
         return leave(brokers);
     }
 
-    /// These brokers may have nothing left of their logs, so they do not count as the last leader either.
+    /// Excludes these brokers as the last known leader, because they may have lost their logs entirely.
     PartitionChange withoutDirectory(Set<Integer> brokers) {
         withoutDirectory = brokers;
         return this;
@@ -137,7 +137,7 @@ final class PartitionChange {
         return this;
     }
 
-    /// Where the replica of a broker lies now.
+    /// Sets the log directory of a broker's replica.
     PartitionChange directory(int broker, Uuid directory) {
         newDirectories.put(broker, directory);
         return this;
@@ -181,7 +181,7 @@ final class PartitionChange {
         return record.equals(unchanged()) ? Optional.empty() : Optional.of(new MetadataRecord(record, VERSION));
     }
 
-    /// As [#decide], but when everything stays as it is a new partition epoch begins all the same.
+    /// Like [#decide], but bumps the partition epoch even if nothing changes.
     MetadataRecord decideAnew() {
         return decide().orElseGet(() -> new MetadataRecord(unchanged(), VERSION));
     }

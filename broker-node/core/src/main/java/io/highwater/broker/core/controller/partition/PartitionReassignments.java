@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Moves partitions between brokers. The new replicas are added to the old ones and copy the log; when all of them are
-/// in sync, the same change of the ISR removes the old ones ([PartitionChange]).
+/// Reassigns partitions between brokers. The new replicas are added to the old ones and replicate the log. The ISR
+/// change that brings the last of them in sync also removes the old ones ([PartitionChange]).
 ///
 /// Source: KIP-455, KIP-860.
 public final class PartitionReassignments {

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Rules for the replicas of a partition, and the record of a new one.
+/// Validates replica assignments, and builds the record of a new partition.
 public final class ReplicaAssignments {
     private static final short PARTITION_VERSION = 2;
 

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What brokers report about their logs of partitions without a leader, and which of these logs is the best.
-/// Heartbeats repeat the reports, so none of this is in the metadata.
+/// Collects the brokers' reports on their logs of leaderless partitions, and selects the best log. Heartbeats repeat
+/// the reports, so they are not stored in the metadata.
 ///
 /// Source: KIP-966 (unclean recovery).
 final class ReplicaLogReports {
@@ -24,7 +24,7 @@ final class ReplicaLogReports {
 
     private final Map<Integer, Map<Key, LeaderlessLog>> byBroker = new HashMap<>();
 
-    /// A report holds only for the process that made it.
+    /// The key of a report. It includes the broker epoch, because a report is invalid after a restart.
     private record Key(long brokerEpoch, Uuid topicId, int partition) {}
 
     void heard(MetadataImage image, BrokerHeartbeatRequest request) {

@@ -24,8 +24,8 @@ import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/// Changes the leaders and the in-sync replicas of all partitions when brokers come and go. Every method looks at an
-/// image in which the broker has its new state already.
+/// Updates the leaders and ISRs of all partitions when brokers join or leave. Every method expects an image that
+/// already contains the broker's new state.
 public final class ReplicationControlManager {
     private final Map<String, String> staticConfig;
     private final ReplicaLogReports logs = new ReplicaLogReports();
@@ -51,7 +51,7 @@ public final class ReplicationControlManager {
         return change;
     }
 
-    /// These brokers can no longer be used: others lead, and no leader waits for them.
+    /// Returns the records that remove these brokers from all ISRs and elect other leaders.
     public List<MetadataRecord> leave(MetadataImage image, Collection<Integer> brokers) {
         return changes(
                 image,
@@ -147,8 +147,8 @@ public final class ReplicationControlManager {
 
     // ---- what brokers say about their logs
 
-    /// What follows from the heartbeat of a registered process: elections that waited for its logs, and the epochs that
-    /// it needs.
+    /// Returns the records that follow from a registered broker's heartbeat: elections that were waiting for its
+    /// log reports, and the leader epoch bumps that it requests.
     public List<MetadataRecord> reported(MetadataImage image, BrokerHeartbeatRequest request) {
         logs.heard(image, request);
         var records = electAmong(image, request.leaderlessLogs());
@@ -169,7 +169,8 @@ public final class ReplicationControlManager {
         return records;
     }
 
-    /// Only for the present leader: a deposed one finds a later epoch in the store, too.
+    /// Bumps the leader epoch only for the current leader, as a deposed one also finds later epochs in the remote
+    /// tier.
     private static Optional<MetadataRecord> raiseEpoch(MetadataImage image, int broker, UsedEpoch used) {
         return image.topic(used.topicId())
                 .flatMap(topic -> topic.partition(used.partition()))

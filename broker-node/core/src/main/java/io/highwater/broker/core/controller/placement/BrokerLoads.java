@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// How many replicas each broker holds, and how many partitions it leads when all have their preferred leaders.
+/// Counts the replicas and the preferred leaderships of each broker.
 final class BrokerLoads {
     private final Map<Integer, Integer> replicas = new HashMap<>();
     private final Map<Integer, Integer> leaderships = new HashMap<>();

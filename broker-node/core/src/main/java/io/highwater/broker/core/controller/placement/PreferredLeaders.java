@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// Chooses a preferred leader among the replicas of each new partition, so that all brokers lead equally many. Where
-/// the replicas of a partition lead more than others, leaderships are handed on: one of them leads the new partition,
-/// and leaves another one to a broker that leads fewer.
+/// Chooses a preferred leader for each new partition, so that leaderships are spread evenly over the brokers. If all
+/// replicas of a partition already lead more than other brokers, one of them leads the new partition and passes another
+/// leadership to a less loaded broker.
 final class PreferredLeaders {
     private static final int NONE = -1;
 
@@ -23,7 +23,7 @@ final class PreferredLeaders {
     private final List<Integer> leaders = new ArrayList<>();
     private final Map<Integer, Integer> counts = new HashMap<>();
 
-    /// By leader and by each of its other replicas: the partitions that the one could hand on to the other.
+    /// The partitions whose leadership could be transferred, by current leader and then by receiving replica.
     private final Map<Integer, Map<Integer, Set<Integer>>> shared = new HashMap<>();
 
     PreferredLeaders(BrokerLoads ofTopic, BrokerLoads ofCluster) {
@@ -56,9 +56,10 @@ final class PreferredLeaders {
         return counts.getOrDefault(broker, 0);
     }
 
-    /// For each broker that can lead one more partition, which one: the new one, or one whose leader can lead another.
+    /// Maps each broker that can lead one more partition to that partition: either the new one, or one whose leader
+    /// can lead another instead.
     ///
-    /// @param wanted the search ends with this broker
+    /// @param wanted the broker at which the search stops
     private Map<Integer, Integer> offers(int partition, List<Integer> replicas, int wanted) {
         var offers = new LinkedHashMap<Integer, Integer>();
         replicas.forEach(broker -> offers.put(broker, partition));

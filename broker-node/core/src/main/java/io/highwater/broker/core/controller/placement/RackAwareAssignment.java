@@ -13,10 +13,10 @@ import java.util.random.RandomGenerator;
 
 /// Spreads the replicas of new partitions over brokers and racks, in two steps:
 ///
-/// 1. Each replica goes to the broker with the fewest, unless its rack has no room. A rack has room for one replica of
-///    each partition; replicas beyond the number of racks may be anywhere.
-/// 2. Partition by partition, replicas are taken where most are left to be taken. So none are left over in a rack that
-///    the last partitions have used already.
+/// 1. Each replica is allotted to the broker with the fewest, unless its rack is full. A rack holds one replica of each
+///    partition; replicas beyond the number of racks may go to any rack.
+/// 2. Each partition in turn draws its replicas from the racks and brokers with the most allotted replicas left. This
+///    avoids leftovers in a rack that the last partitions already use.
 ///
 /// Thread-safety: none; used for one topic.
 final class RackAwareAssignment {
@@ -46,7 +46,7 @@ final class RackAwareAssignment {
         private int share;
     }
 
-    /// A broker, and how many of the new replicas it is still to take.
+    /// A broker, and the number of new replicas that are allotted to it but not yet assigned to a partition.
     private static final class Candidate {
         private final int broker;
         private final Rack rack;

@@ -13,12 +13,11 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// Chooses brokers for the replicas of new partitions. Of each topic, and then of all topics together, every broker
-/// holds as many replicas and leads as many partitions as the others, as far as racks allow: a partition has replicas
-/// in as many racks as it can.
+/// Chooses brokers for the replicas of new partitions. Replicas and leaderships are spread evenly, first within each
+/// topic and then across all topics, as far as racks allow: each partition spans as many racks as possible.
 ///
-/// Fenced brokers hold replicas only if the active ones are too few, and never first. Brokers whose log directories are
-/// all cordoned hold none.
+/// Fenced brokers get replicas only if there are too few active brokers, and never as the preferred leader. Brokers
+/// whose log directories are all cordoned get none.
 public final class ReplicaPlacer {
     private final List<Integer> active;
     private final List<Integer> inactive;

@@ -23,12 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Sets and removes client quotas. Each entity of a request is decided separately, and is changed as a whole or not at
-/// all.
+/// Sets and removes client quotas. Each entity of a request is validated separately and changed atomically.
 public final class ClientQuotaControlManager {
     private ClientQuotaControlManager() {}
 
-    /// One entry of a request, read.
+    /// One parsed entry of an AlterClientQuotas request.
     private record Alteration(
             AlterClientQuotasRequest.EntryData entry, Optional<QuotaEntity> entity, Optional<ApiError> refusal) {
         static Alteration refused(AlterClientQuotasRequest.EntryData entry, String message) {

@@ -20,7 +20,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the quotas that a client asks for.
+/// Handles DescribeClientQuotas: finds the quotas that match the request's filter.
 public final class QuotaDescriptions {
     private static final byte EXACT = 0;
     private static final byte DEFAULT = 1;

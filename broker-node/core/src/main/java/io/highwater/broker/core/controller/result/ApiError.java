@@ -2,8 +2,8 @@ package io.highwater.broker.core.controller.result;
 
 import io.highwater.broker.protocol.ErrorCode;
 
-/// An error code, with a message that says why and what to do. The message may repeat what the client sent, so it is
-/// cut to a length that fits into any answer.
+/// An error code with a message that gives the cause and the remedy. The message may quote client input, so it is
+/// truncated to fit into any response.
 public record ApiError(ErrorCode error, String message) {
     private static final int LONGEST_MESSAGE = 1_000;
     private static final String ELLIPSIS = "…";

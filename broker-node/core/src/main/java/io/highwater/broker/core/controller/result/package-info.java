@@ -1,4 +1,4 @@
-/// What a decision of the controller returns: records with a response, or an error.
+/// The results of controller operations: metadata records with a response, or an error.
 @NullMarked
 package io.highwater.broker.core.controller.result;
 

@@ -4,15 +4,15 @@ import io.highwater.broker.core.controller.security.ResourcePattern.PatternType;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.metadata.AccessControlEntryRecord;
 
-/// One rule of access.
+/// One access control entry, together with its resource pattern.
 ///
 /// @param principal `User:name`, or `User:*` for all users
-/// @param host      an IP address, a CIDR range, or `*`
+/// @param host an IP address, a CIDR range, or `*`
 public record Acl(
         ResourcePattern pattern, String principal, String host, AclOperation operation, Permission permission) {
     private static final String ALL_USERS = "User:*";
 
-    /// The ordinal is the code in the protocol. `ANY` occurs in filters only.
+    /// The ACL permission type. The ordinal is the protocol code. `ANY` occurs only in filters.
     public enum Permission {
         UNKNOWN,
         ANY,
@@ -44,7 +44,7 @@ public record Acl(
                 .permissionType(Codes.of(permission));
     }
 
-    /// The same rule for another resource.
+    /// Returns a copy of this ACL with another resource name.
     public Acl withName(String name) {
         return new Acl(
                 new ResourcePattern(pattern.type(), pattern.patternType(), name),

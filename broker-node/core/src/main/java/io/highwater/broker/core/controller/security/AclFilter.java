@@ -5,7 +5,7 @@ import io.highwater.broker.protocol.message.DeleteAclsRequest;
 import io.highwater.broker.protocol.message.DescribeAclsRequest;
 import org.jspecify.annotations.Nullable;
 
-/// Selects ACLs to list or to delete. A null text and the constant `ANY` select all.
+/// Selects ACLs to list or to delete. A null string or the constant `ANY` matches every value.
 public record AclFilter(
         ResourceType type,
         PatternType patternType,

@@ -1,9 +1,9 @@
 package io.highwater.broker.core.controller.security;
 
-/// What an ACL allows or denies. The ordinal is the code in the protocol.
+/// The operation that an ACL allows or denies. The ordinal is the protocol code.
 public enum AclOperation {
     UNKNOWN,
-    /// In filters only.
+    /// Matches every operation; valid only in filters.
     ANY,
     ALL,
     READ,

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// All ACLs of a cluster, indexed by resource. A decision reads only the rules that cover its resource. Immutable.
+/// All ACLs of a cluster, indexed so that authorization reads only those that match the resource. Immutable.
 public final class Acls {
     public static final Acls NONE = new Acls(Map.of());
 
@@ -22,7 +22,7 @@ public final class Acls {
     private final Map<ResourcePattern, List<Acl>> byPattern = new HashMap<>();
     private final int[] prefixLengths;
 
-    /// The party that wants to do something.
+    /// The client whose request is being authorized.
     public interface Client {
         /// `User:name`
         String principal();
@@ -44,7 +44,7 @@ public final class Acls {
                 .toArray();
     }
 
-    /// In the order of their creation.
+    /// Returns the ACLs by id, in creation order.
     public Map<Uuid, Acl> byId() {
         return byId;
     }

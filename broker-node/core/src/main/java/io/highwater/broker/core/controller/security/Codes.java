@@ -1,6 +1,6 @@
 package io.highwater.broker.core.controller.security;
 
-/// Translates between the protocol and the enums of this package, whose first constant stands for unknown codes.
+/// Converts between protocol codes and the enums of this package, whose first constant stands for unknown codes.
 @SuppressWarnings("EnumOrdinal")
 public final class Codes {
     private Codes() {}

@@ -1,10 +1,10 @@
 package io.highwater.broker.core.controller.security;
 
-/// The resources that an ACL is about: one name, all names (the literal `*`), or all names with a prefix.
+/// The resources that an ACL applies to: one name, all names (the literal `*`), or all names with a prefix.
 public record ResourcePattern(ResourceType type, PatternType patternType, String name) {
     static final String WILDCARD = "*";
 
-    /// The ordinal is the code in the protocol. `ANY` and `MATCH` occur in filters only.
+    /// How the name is matched. The ordinal is the protocol code. `ANY` and `MATCH` occur only in filters.
     public enum PatternType {
         UNKNOWN,
         ANY,

@@ -13,10 +13,10 @@ import static io.highwater.broker.core.controller.security.AclOperation.WRITE;
 
 import java.util.List;
 
-/// What an ACL is about. The ordinal is the code in the protocol.
+/// The type of resource that an ACL applies to. The ordinal is the protocol code.
 public enum ResourceType {
     UNKNOWN,
-    /// In filters only.
+    /// Matches every resource type; valid only in filters.
     ANY,
     TOPIC,
     GROUP,

@@ -13,9 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The part of the metadata that is about users. Immutable; readers must not change the records in it.
+/// The ACLs, SCRAM credentials and delegation tokens in the metadata. Immutable; callers must not modify the records.
 ///
-/// @param tokens by their id
+/// @param tokens the delegation tokens by token id
 public record SecurityImage(
         Acls acls, Map<ScramUser, UserScramCredentialRecord> credentials, Map<String, DelegationTokenRecord> tokens) {
     public static final SecurityImage EMPTY = new SecurityImage(Acls.NONE, Map.of(), Map.of());

@@ -1,4 +1,4 @@
-/// What the metadata log says about users: ACLs, SCRAM credentials and delegation tokens.
+/// The security metadata: ACLs, SCRAM credentials and delegation tokens.
 @NullMarked
 package io.highwater.broker.core.controller.security;
 

@@ -1,6 +1,6 @@
 package io.highwater.broker.core.controller.topic;
 
-/// How many partitions the client may still create and delete.
+/// Limits the number of partitions that a client may create and delete.
 @FunctionalInterface
 public interface ControllerMutationQuota {
     /// There is no limit.

@@ -11,15 +11,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// How many more replicas the brokers can hold, and how many more partitions each tenant may have. Without this limit,
-/// a client that creates topics in a loop would end every broker, and again after each restart.
+/// Tracks how many more replicas the brokers can hold, and how many more partitions each tenant may have. Without this
+/// limit, a client that creates topics in a loop would crash every broker, and again after each restart.
 final class ReplicaCapacity {
     private final MetadataImage image;
     private final int maxPerBroker;
     private final long capacity;
     private long left;
 
-    /// Of the tenants that the request has named so far, with what it has added.
+    /// The counts of the tenants seen so far in the request, including the partitions that the request adds.
     private final Map<Namespace, Count> byTenant = new HashMap<>();
 
     private record Count(long partitions, long replicas) {

@@ -33,9 +33,9 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/// Creates and deletes topics, and adds partitions. The rules for one new topic are in [TopicCreator].
+/// Creates and deletes topics, and adds partitions. [TopicCreator] validates and builds each new topic.
 public final class TopicControlManager {
-    /// From this version on a topic can be named by its id.
+    /// The first DeleteTopics version that can identify a topic by id.
     private static final short DELETE_BY_ID = 6;
 
     private static final short DELETION_DISABLED = 3;

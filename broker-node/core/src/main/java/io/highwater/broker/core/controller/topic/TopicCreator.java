@@ -28,9 +28,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Decides about one topic that shall be created.
+/// Validates one topic of a CreateTopics request and builds its records.
 final class TopicCreator {
-    /// From this version on the answer carries the topic's configuration.
+    /// The first CreateTopics version whose response includes the topic's configs.
     private static final short RETURNS_CONFIGS = 5;
 
     private final ControllerSettings settings;
@@ -45,7 +45,7 @@ final class TopicCreator {
         this.topic = topic;
     }
 
-    /// The decision about the topic.
+    /// The response entry and the metadata records for one topic.
     record Outcome(CreatableTopicResult result, List<MetadataRecord> records) {
         static Outcome refused(CreatableTopic topic, ApiError refusal) {
             var result = new CreatableTopicResult()

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The names of topics by what they have in common with others: two that differ only in `.` and `_` have the same
-/// metrics, so they must not both exist. Looked through once for a request, however many topics it creates.
+/// Detects topic names that differ only in `.` and `_`. Such topics would have the same metric names, so they must not
+/// both exist. The existing topics are scanned once per request, however many topics it creates.
 final class TopicNameCollisions {
     private final Map<String, String> byMetricName = new HashMap<>();
 

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/// Answers DescribeTopicPartitions: topics in the order of their names, cut into pages of partitions. A page that is
-/// full says with a cursor where the next one begins.
+/// Handles DescribeTopicPartitions: returns topics in name order, paginated by partition. A full page has a cursor to
+/// the start of the next one.
 ///
 /// Source: KIP-966.
 public final class TopicPages {
@@ -56,7 +56,7 @@ public final class TopicPages {
                 : Optional.empty();
     }
 
-    /// One page.
+    /// Returns one page.
     public DescribeTopicPartitionsResponse describe(MetadataImage image, DescribeTopicPartitionsRequest request) {
         var all = request.topics().isEmpty();
         var response = new DescribeTopicPartitionsResponse();

@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/// The assignors that consumers can ask for with `group.remote.assignor`.
+/// The server-side assignors that consumers can select with `group.remote.assignor`.
 public enum Assignor {
     /// Gives all members about as many partitions, and moves as few as that allows.
     UNIFORM,

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/// One partition. A topic that is deleted and created anew has other partitions.
+/// A partition, identified by topic id, so that a deleted and recreated topic has different partitions.
 public record Partition(Uuid topicId, int index) implements Comparable<Partition> {
     @Override
     public int compareTo(Partition other) {
@@ -28,7 +28,7 @@ public record Partition(Uuid topicId, int index) implements Comparable<Partition
                 .toList();
     }
 
-    /// The other way round.
+    /// Flattens a message's per-topic lists of partition indexes into a set; the inverse of `byTopic`.
     public static <T> SortedSet<Partition> of(
             List<T> topics, Function<T, Uuid> id, Function<T, List<Integer>> indexes) {
         var partitions = new TreeSet<Partition>();

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Members with the same subscription. Most groups have one subscription group.
+/// The members of a group that have the same subscription. Most groups have only one such set.
 ///
-/// @param topics those of the subscription that exist
+/// @param topics the subscribed topics that exist
 public record SubscriptionGroup(Iterable<Topic> topics, List<Candidate> members) {
-    /// One member.
+    /// A member to assign partitions to.
     ///
-    /// @param instanceId null unless it is static
-    /// @param previous   its part of the last target
+    /// @param instanceId the group instance id; null unless the member is static
+    /// @param previous the member's previous target assignment
     public record Candidate(String id, @Nullable String instanceId, Set<Partition> previous) {}
 }

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Topics that have the same subscribers, so that any of their partitions can go to any of these.
+/// Topics that have the same subscribers, so that any of their partitions can be assigned to any of those members.
 ///
-/// @param subscriptionGroups which of all subscription groups subscribe, by index
+/// @param subscriptionGroups the indexes of the subscription groups that subscribe to the topics
 record TopicPool(List<Topic> topics, BitSet subscriptionGroups) {
-    /// In the order of their first topic's name.
+    /// Groups the topics into pools, ordered by the name of each pool's first topic.
     static List<TopicPool> of(List<SubscriptionGroup> all) {
         var subscribers = new TreeMap<Topic, BitSet>(Comparator.comparing(Topic::name));
         for (var index = 0; index < all.size(); index++) {

@@ -11,11 +11,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/// One run of [Assignor#UNIFORM]:
+/// Computes one assignment of [Assignor#UNIFORM]:
 ///
-/// 1. Members keep what they had and still subscribe to.
-/// 2. Each free partition goes to the subscriber that has the fewest.
-/// 3. Partitions move to a subscriber that has at least two fewer than their owner, until there is none.
+/// 1. Members keep their previous partitions of the topics that they still subscribe to.
+/// 2. Each unassigned partition goes to the subscriber that has the fewest.
+/// 3. Partitions move to subscribers that have at least two fewer than the owner, until no such move is left.
 ///
 /// If all members have the same subscription, no balanced assignment needs fewer moves.
 final class UniformAssignor {

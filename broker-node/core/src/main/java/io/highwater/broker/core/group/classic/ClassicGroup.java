@@ -30,11 +30,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a classic group and their generation. Holds the facts and answers questions about them; what happens
-/// when is decided by [Rebalance] and the request classes.
+/// The members and the generation of a classic group. This class holds the state and the queries on it; [Rebalance] and
+/// the request handlers decide on the transitions.
 ///
-/// Map of the file: memory; identity and state; members coming and going; static members; the joining phase;
-/// protocols; the next generation; checks of a member's claims; offsets; the end.
+/// Sections: memory; identity and state; joining and leaving members; static members; the join phase; protocols; the
+/// next generation; member validation; offsets; deletion.
 public final class ClassicGroup implements GroupKind {
     /// The protocol type of consumers, whose subscriptions we can read.
     public static final String CONSUMER = "consumer";
@@ -90,7 +90,7 @@ public final class ClassicGroup implements GroupKind {
         return group.id();
     }
 
-    /// What it has in common with groups of other kinds.
+    /// Returns the state that is common to all group types.
     Group group() {
         return group;
     }
@@ -394,7 +394,7 @@ public final class ClassicGroup implements GroupKind {
         stateSinceMs = recordedSinceMs;
     }
 
-    /// All recorded members are there.
+    /// Completes loading, after all members have been restored from the group's record.
     void restored() {
         state = members.isEmpty() ? new Empty() : new Stable();
         subscribedTopics = readSubscriptions();
@@ -495,8 +495,9 @@ public final class ClassicGroup implements GroupKind {
         return state instanceof Stable;
     }
 
-    /// For an empty group, that is when its last member left, unless the commit came later. For simple consumers, and
-    /// for topics that an active group does not read, it is the time of the commit.
+    /// Returns when an offset's retention starts. For an empty group, that is the later of the commit and the last
+    /// member's departure. For simple consumers, and for topics that an active group does not read, it is the
+    /// commit.
     @Override
     public OptionalLong retentionBaseMs(long commitTimestampMs) {
         if (protocolType == null) {

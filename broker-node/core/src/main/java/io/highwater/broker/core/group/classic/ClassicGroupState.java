@@ -1,6 +1,6 @@
 package io.highwater.broker.core.group.classic;
 
-/// The state of a classic group. A state holds only what that state knows.
+/// The state of a classic group. Each state holds only its own data.
 ///
 /// ```
 ///                first member joins                    all joined, or the join deadline passed
@@ -13,12 +13,12 @@ package io.highwater.broker.core.group.classic;
 ///  eted│   │ not written       joins, leaves │                                          ▼ is written
 ///      ▼   │                   or times out  │                                     ┌────────┐
 ///    ┌──────┐                                └──────────────────────────────────── │ Stable │
-///    │ Dead │ ── tombstones written ──▶ (forgotten)                                └────────┘
+///    │ Dead │ ── tombstones written ──▶ (removed)                                  └────────┘
 ///    └──────┘
 /// ```
 ///
-/// `Stable` and `CompletingRebalance` do not fall back to `Empty` at once when the last member leaves: they prepare a
-/// rebalance, which completes without members and makes a new, empty generation.
+/// `Stable` and `CompletingRebalance` do not return to `Empty` directly when the last member leaves: they prepare a
+/// rebalance, which completes without members and creates a new, empty generation.
 sealed interface ClassicGroupState {
     /// The name that clients and tools see.
     String displayName();
@@ -47,14 +47,14 @@ sealed interface ClassicGroupState {
         }
     }
 
-    /// The first rebalance of an empty group: waits a little for more members, and longer while they keep coming.
+    /// The first rebalance of an empty group, which waits for more members and extends the delay while they join.
     ///
-    /// @param grew        a member came since the delay was last extended
-    /// @param delayMs     the delay that is running
-    /// @param remainingMs by how much the delay may still be extended in total
+    /// @param grew whether a member has joined since the delay was last extended
+    /// @param delayMs the length of the current delay
+    /// @param remainingMs the total time by which the delay may still be extended
     record GatheringMembers(boolean grew, int delayMs, int remainingMs) implements PreparingRebalance {}
 
-    /// Any later rebalance: complete as soon as all known members have joined.
+    /// A rebalance of a non-empty group, which completes as soon as all known members have rejoined.
     record AwaitingJoins() implements PreparingRebalance {}
 
     /// A generation exists; waiting for the leader's assignment to arrive and to be written.
@@ -75,7 +75,7 @@ sealed interface ClassicGroupState {
         }
     }
 
-    /// Being deleted: the tombstones are on their way. Clients are asked to come back later.
+    /// The group is being deleted and its tombstones are being written. Clients get a retriable error.
     record Dead() implements ClassicGroupState {
         @Override
         public String displayName() {

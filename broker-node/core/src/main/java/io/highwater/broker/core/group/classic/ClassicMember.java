@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClassicMember {
     static final byte[] NO_ASSIGNMENT = new byte[0];
 
-    /// What a member takes on the heap with its timer, without its texts and protocols.
+    /// Heap overhead of a member and its timer in bytes, excluding strings and protocols.
     private static final int BYTES = 600;
 
     private static final int PROTOCOL_BYTES = 100;
@@ -61,7 +61,7 @@ public final class ClassicMember {
         return member;
     }
 
-    /// The same member under another id: a static member that came back. It waits for nothing.
+    /// Returns a copy with a new member id and no pending requests, for a static member that has rejoined.
     ClassicMember renamed(String newId) {
         var member = new ClassicMember(
                 newId, instanceId, clientId, clientHost, rebalanceTimeoutMs, sessionTimeoutMs, protocols);
@@ -93,7 +93,7 @@ public final class ClassicMember {
         return protocols.stream().anyMatch(p -> p.name().equals(protocol));
     }
 
-    /// What the member sent along with this protocol; empty when it does not support it.
+    /// Returns the member's metadata for the protocol, or an empty array if it does not support the protocol.
     byte[] metadata(String protocol) {
         for (var candidate : protocols) {
             if (candidate.name().equals(protocol)) {
@@ -120,7 +120,7 @@ public final class ClassicMember {
                 + assignment.length;
     }
 
-    /// As [#bytes], of a member that has nothing but its id yet.
+    /// Returns the heap size, as in [#bytes], of a pending member that has only an id.
     static long pendingBytes(String id) {
         return BYTES + 2L * id.length();
     }

@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The requests, deadlines and records of classic groups. To it, a group of another kind does not exist.
+/// Handles the requests, deadlines and records of classic groups. Groups of other types are treated as unknown.
 ///
 /// Source: Apache Kafka's classic group protocol; KIP-62 (rebalance timeout), KIP-134 (initial delay), KIP-345 (static
 /// members), KIP-394 (member id required), KIP-559 (protocol type), KIP-814 (skip assignment).
 public final class ClassicProtocol {
-    /// From this version of DescribeGroups on an unknown group is an error; before, it looked like a dead one.
+    /// The first DescribeGroups version that returns an error for an unknown group. Earlier ones report it as dead.
     private static final short UNKNOWN_IS_AN_ERROR = 6;
 
     private final ClassicSettings settings;
@@ -63,7 +63,6 @@ public final class ClassicProtocol {
         members.onLeaveGroup(request, caller, nowMs);
     }
 
-    /// One group with its members.
     public DescribeGroupsResponse.DescribedGroup describe(String groupId, short version) {
         return groups.find(groupId, ClassicGroup.class)
                 .map(ClassicProtocol::describe)
@@ -115,7 +114,7 @@ public final class ClassicProtocol {
 
     // ---- groups that change their kind
 
-    /// What is wrong with a join, whatever the kind of its group.
+    /// Validates the fields of a JoinGroup request, independently of the group's type.
     public ErrorCode check(JoinGroupRequest request) {
         return joins.check(request);
     }

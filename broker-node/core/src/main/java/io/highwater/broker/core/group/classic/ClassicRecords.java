@@ -8,7 +8,7 @@ import io.highwater.broker.protocol.message.JoinGroupRequest;
 import java.util.List;
 import java.util.Map;
 
-/// The record of a classic group: one, with all its members.
+/// Builds the single metadata record of a classic group, which contains all its members.
 final class ClassicRecords {
     private ClassicRecords() {}
 

@@ -4,7 +4,7 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.message.JoinGroupRequest;
 import io.highwater.broker.protocol.message.JoinGroupResponse;
 
-/// Builds answers to joins, with the peculiarities of the versions.
+/// Builds JoinGroup responses for each API version.
 public final class JoinReplies {
     private static final short MEMBER_ID_REQUIRED = 4;
     private static final short NULLABLE_PROTOCOL_NAME = 7;

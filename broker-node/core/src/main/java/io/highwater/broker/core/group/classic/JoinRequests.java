@@ -15,18 +15,18 @@ import java.util.List;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-/// Decides what a JoinGroup means: a new member, a member that announces changes, or a static member that came back.
+/// Handles JoinGroup from a new member, from a known member that reports changes, or from a rejoining static member.
 ///
-/// Map of the file: admission; new members; known members; static members that came back.
+/// Sections: admission; new members; known members; rejoining static members.
 final class JoinRequests {
-    /// What the members of a group may bring along together, in bytes. Eight times what fits into the record of a group
-    /// that Apache Kafka writes by default.
+    /// The maximum total size of a group's member metadata, in bytes. This is eight times the size of the largest
+    /// group record that Apache Kafka writes by default.
     private static final long MAX_METADATA_SIZE = 8 * 1024 * 1024;
 
     /// Clients name a handful. Each is compared with those of all other members.
     private static final int MAX_PROTOCOLS = 100;
 
-    /// Of a client's id, so much goes into the id of its member, which must fit into a string of the protocol.
+    /// The maximum length of the client id prefix in a member id, which must fit into a protocol string.
     private static final int MAX_PREFIX_LENGTH = 1_000;
 
     private static final String NO_MEMBER = "";
@@ -66,7 +66,7 @@ final class JoinRequests {
         }
     }
 
-    /// What is wrong with a join, whatever its group.
+    /// Validates the fields of a JoinGroup request, independently of the group.
     ErrorCode check(JoinGroupRequest request) {
         if (request.groupId().isEmpty()) {
             return ErrorCode.INVALID_GROUP_ID;
@@ -101,7 +101,7 @@ final class JoinRequests {
         }
     }
 
-    /// In bytes; nothing for a member that comes again as it was.
+    /// Returns the additional heap bytes that the join needs; 0 for a member that rejoins unchanged.
     private static long growth(ClassicGroup group, JoinGroupRequest request, Caller caller) {
         var known = group.member(group.staticMember(request.groupInstanceId()).orElse(request.memberId()));
         return ClassicMember.joining(request.memberId(), request, caller).bytes()
@@ -284,7 +284,7 @@ final class JoinRequests {
         });
     }
 
-    /// How a static member was before it came back.
+    /// The state of a static member before it rejoined.
     private record Former(
             String id,
             String leader,

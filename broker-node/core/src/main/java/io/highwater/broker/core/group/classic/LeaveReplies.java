@@ -6,9 +6,9 @@ import io.highwater.broker.protocol.message.LeaveGroupResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads and answers LeaveGroup, with the peculiarities of the versions.
+/// Reads LeaveGroup requests and builds their responses for each API version.
 public final class LeaveReplies {
-    /// From this version on several members can leave with one request.
+    /// The first LeaveGroup version in which one request can remove several members.
     private static final short BATCHED_LEAVE = 3;
 
     private LeaveReplies() {}

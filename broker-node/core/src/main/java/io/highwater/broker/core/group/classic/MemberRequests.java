@@ -17,7 +17,7 @@ import io.highwater.broker.protocol.message.LeaveGroupResponse.MemberResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Members that stay (heartbeats), leave (LeaveGroup) or time out (session timeout).
+/// Handles Heartbeat, LeaveGroup and session timeouts of classic group members.
 final class MemberRequests {
     private final Groups groups;
     private final Rebalance rebalance;

@@ -14,10 +14,9 @@ import io.highwater.broker.protocol.message.SyncGroupResponse;
 import java.util.List;
 import java.util.Map;
 
-/// Moves a group through its rebalance.
+/// Drives the rebalance of a classic group.
 ///
-/// Map of the file: starting; the joining phase and its deadline; completing the join; the syncing phase; sessions
-/// and removal.
+/// Sections: starting; the join phase and its deadline; completing the join; the sync phase; sessions and removal.
 final class Rebalance {
     private final ClassicSettings settings;
     private final Effects effects;

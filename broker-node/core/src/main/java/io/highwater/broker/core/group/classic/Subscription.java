@@ -7,8 +7,8 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Reads the topics out of what a consumer sends as the metadata of its assignor. All versions of that format begin
-/// alike: version, then the topic names; the rest is ignored.
+/// Parses the topic names from a classic consumer's protocol metadata. Every version of that format begins with the
+/// version and the topic names; the rest is ignored.
 final class Subscription {
     private Subscription() {}
 

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the members that want their assignment, and takes the assignment from the leader.
+/// Handles SyncGroup: holds the members' requests until the group leader has sent the assignment.
 final class SyncRequests {
-    /// From this version on the request says for which protocol it asks.
+    /// The first SyncGroup version whose request includes the protocol type and name.
     private static final short NAMES_PROTOCOL = 5;
 
     private final Groups groups;
@@ -97,7 +97,7 @@ final class SyncRequests {
         }
     }
 
-    /// By how many bytes the assignments are larger than those of the generation before.
+    /// Returns by how many bytes the new assignments exceed those of the previous generation.
     private static long growth(ClassicGroup group, SyncGroupRequest request) {
         return request.assignments().isEmpty()
                 ? 0

@@ -1,7 +1,6 @@
-/// Groups of the classic protocol: all members join in each rebalance, and one of them assigns.
+/// Groups of the classic protocol: all members rejoin in each rebalance, and the group leader computes the assignment.
 ///
-/// Start at [io.highwater.broker.core.group.classic.ClassicProtocol]; the states and their diagram are in
-/// `ClassicGroupState`.
+/// Start at [io.highwater.broker.core.group.classic.ClassicProtocol]; the state diagram is in `ClassicGroupState`.
 @NullMarked
 package io.highwater.broker.core.group.classic;
 

@@ -28,10 +28,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Serves members of the classic protocol in a consumer group. Each goes through a rebalance of its own:
+/// Handles the requests of classic-protocol members of a consumer group. Each member rebalances on its own:
 ///
-/// 1. Heartbeat answers `REBALANCE_IN_PROGRESS` when there is a step to take.
-/// 2. JoinGroup says what the member owns, and takes the step. The generation is its epoch; no member leads.
+/// 1. Heartbeat returns `REBALANCE_IN_PROGRESS` when the member has a reconciliation step to take.
+/// 2. JoinGroup reports the owned partitions and takes the step. The generation is the member epoch; no member leads.
 /// 3. SyncGroup fetches the assignment.
 ///
 /// Steps 2 and 3 are each due within the member's rebalance timeout.

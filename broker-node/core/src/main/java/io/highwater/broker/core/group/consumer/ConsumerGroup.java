@@ -25,14 +25,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a consumer group: a [Membership] whose units are partitions, with the rules for their offsets.
+/// A consumer group: a [Membership] that assigns partitions, plus the rules for the group's offsets.
 ///
-/// Map of the file: its parts; what members of both protocols do; offsets; the end.
+/// Sections: components; operations common to both protocols; offsets; deletion.
 public final class ConsumerGroup implements GroupKind {
-    /// What its parts take on the heap while they are empty.
+    /// Heap overhead of the components of an empty group, in bytes.
     private static final int BYTES = 900;
 
-    /// From this version on OffsetCommit knows member epochs.
+    /// The first OffsetCommit version that supports member epochs.
     private static final short COMMIT_WITH_EPOCH = 9;
 
     private final Group group;
@@ -253,7 +253,7 @@ public final class ConsumerGroup implements GroupKind {
         return !isEmpty();
     }
 
-    /// As in a classic group, offsets outlive the last member by the retention time.
+    /// Starts offset retention when the last member has left, as in a classic group, or at a later commit.
     @Override
     public OptionalLong retentionBaseMs(long commitTimestampMs) {
         return OptionalLong.of(

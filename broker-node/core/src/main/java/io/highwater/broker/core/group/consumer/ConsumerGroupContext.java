@@ -7,10 +7,10 @@ import io.highwater.broker.protocol.Uuid;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/// What all consumer groups of a coordinator share.
+/// The dependencies that all consumer groups of a coordinator share.
 ///
-/// @param settings by group id; they can change at any time
-/// @param random   source of member ids
+/// @param settings looks up a group's settings by group id; they can change at any time
+/// @param random the source of member ids
 record ConsumerGroupContext(
         Groups groups,
         Effects effects,

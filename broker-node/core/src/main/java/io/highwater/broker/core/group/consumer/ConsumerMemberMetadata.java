@@ -10,12 +10,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a consumer has said about itself.
+/// The metadata that a consumer group member has reported, such as its subscription.
 ///
-/// @param topics   the names that it subscribes to, sorted and each once
-/// @param regex    a regular expression for more names; empty for none
-/// @param assignor the one that it asks for; null for any
-/// @param classic  null unless it speaks the classic protocol
+/// @param topics the subscribed topic names, sorted and distinct
+/// @param regex the subscribed regular expression; empty for none
+/// @param assignor the requested server-side assignor; null for any
+/// @param classic null unless the member uses the classic protocol
 record ConsumerMemberMetadata(
         @Nullable String instanceId,
         @Nullable String rackId,
@@ -27,19 +27,19 @@ record ConsumerMemberMetadata(
         @Nullable String assignor,
         @Nullable Classic classic)
         implements MemberMetadata {
-    /// Of a member that has said nothing yet.
+    /// The metadata of a member that has not reported anything yet.
     static final ConsumerMemberMetadata BLANK =
             new ConsumerMemberMetadata(null, null, "", "", List.of(), "", -1, null, null);
 
-    /// What a name or a protocol takes on the heap without its characters, with its place in the group's sums.
+    /// Heap overhead in bytes of a name or protocol and its entry in the group's counts, excluding characters.
     private static final int NAME_BYTES = 100;
 
-    /// What a topic's name takes in a list. The name itself is shared.
+    /// Heap size in bytes of a list's reference to a topic name. The name itself is shared.
     static final int REFERENCE_BYTES = 4;
 
-    /// What only a member of the classic protocol has.
+    /// The metadata that is specific to a classic-protocol member.
     ///
-    /// @param protocols at least one, in its order of preference
+    /// @param protocols the supported protocols in the member's order of preference; at least one
     record Classic(int sessionTimeoutMs, List<JoinGroupRequest.JoinGroupRequestProtocol> protocols) {
         Stream<String> names() {
             return protocols.stream()
@@ -53,7 +53,7 @@ record ConsumerMemberMetadata(
         return names.stream().sorted().distinct().map(String::intern).toList();
     }
 
-    /// Of a member of the classic protocol. Its client resolves regular expressions by itself.
+    /// Creates the metadata of a classic-protocol member, whose client resolves regular expressions itself.
     static ConsumerMemberMetadata ofClassic(
             @Nullable String instanceId,
             String clientId,
@@ -74,7 +74,7 @@ record ConsumerMemberMetadata(
                 classic);
     }
 
-    /// With what a heartbeat changes. A field that is null has not changed.
+    /// Returns a copy with the heartbeat's changes applied. Null fields of the request mean unchanged.
     ConsumerMemberMetadata updated(ConsumerGroupHeartbeatRequest request, Caller caller) {
         var names = request.subscribedTopicNames();
         return new ConsumerMemberMetadata(

@@ -14,9 +14,9 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The requests, deadlines and records of consumer groups.
+/// Handles the requests, deadlines and records of consumer groups.
 ///
-/// Source: KIP-848; KIP-1082 (member ids), KIP-1099 (member type), KIP-1251 (epochs of partitions).
+/// Source: KIP-848; KIP-1082 (member ids), KIP-1099 (member type), KIP-1251 (assignment epochs).
 public final class ConsumerProtocol {
     private final ConsumerGroupContext around;
     private final Migration migration;
@@ -42,7 +42,7 @@ public final class ConsumerProtocol {
         heartbeats.on(request, caller, nowMs);
     }
 
-    /// For requests of the classic protocol that name a consumer group.
+    /// Returns the handler for classic-protocol requests to a consumer group.
     public ClassicRequests classicRequests() {
         return classicRequests;
     }

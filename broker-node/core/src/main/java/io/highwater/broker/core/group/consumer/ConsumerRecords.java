@@ -22,7 +22,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/// The records of one consumer group, in Apache Kafka's format. [ConsumerReplay] reads them.
+/// Builds the records of one consumer group, in Apache Kafka's format. [ConsumerReplay] reads them.
 record ConsumerRecords(String groupId) implements MemberRecords<ConsumerMemberMetadata, Partition> {
     @Override
     public CoordinatorRecord groupEpoch(int epoch, long metadataHash) {
@@ -126,7 +126,7 @@ record ConsumerRecords(String groupId) implements MemberRecords<ConsumerMemberMe
         return new ConsumerGroupRegularExpressionKey().groupId(groupId).regularExpression(regex);
     }
 
-    /// What follows the tombstones of the members. Apache Kafka 4.0 may have written the partition counts.
+    /// Returns the tombstones to write after the members'. Apache Kafka 4.0 may have written partition metadata.
     List<CoordinatorRecord> groupTombstones() {
         return List.of(
                 CoordinatorRecord.tombstone(new ConsumerGroupTargetAssignmentMetadataKey().groupId(groupId)),

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Rebuilds consumer groups from their records. Compaction leaves the last record of each key, so any of them may come
-/// first, and a tombstone may come for what was never seen.
+/// Rebuilds consumer groups from their records. Compaction keeps only the last record of each key, so records may
+/// arrive in any order, and a tombstone may refer to an unknown key.
 record ConsumerReplay(ConsumerGroupContext around) {
     /// @param value null for a tombstone
     void apply(Message key, @Nullable Message value, String owner) {

@@ -3,16 +3,16 @@ package io.highwater.broker.core.group.consumer;
 import io.highwater.broker.core.group.assignor.Assignor;
 import java.util.List;
 
-/// The settings that count for one consumer group.
+/// The effective settings of one consumer group.
 ///
-/// @param sessionTimeoutMs       silence after which a member is removed; `consumer.session.timeout.ms`
-/// @param heartbeatIntervalMs    how often a member reports that waits for nothing; `consumer.heartbeat.interval.ms`
-/// @param assignmentIntervalMs   shortest time between two targets; `consumer.assignment.interval.ms`
-/// @param maxSize                most members; `group.consumer.max.size`
-/// @param regexRefreshIntervalMs how often a regular expression is resolved although no topic has changed;
-///                               `group.consumer.regex.refresh.interval.ms`
-/// @param assignors              those that members may ask for, the default first; `group.consumer.assignors`
-/// @param migration              `group.consumer.migration.policy`
+/// @param sessionTimeoutMs how long a member may miss heartbeats before it is removed; `consumer.session.timeout.ms`
+/// @param heartbeatIntervalMs the heartbeat interval of a member with nothing pending; `consumer.heartbeat.interval.ms`
+/// @param assignmentIntervalMs the minimum time between two target assignments; `consumer.assignment.interval.ms`
+/// @param maxSize the maximum number of members; `group.consumer.max.size`
+/// @param regexRefreshIntervalMs how often a regular expression is resolved again although no topic has changed;
+///     `group.consumer.regex.refresh.interval.ms`
+/// @param assignors the assignors that members may select, the default first; `group.consumer.assignors`
+/// @param migration `group.consumer.migration.policy`
 public record ConsumerSettings(
         int sessionTimeoutMs,
         int heartbeatIntervalMs,
@@ -31,7 +31,7 @@ public record ConsumerSettings(
             List.of(Assignor.values()),
             MigrationPolicy.BIDIRECTIONAL);
 
-    /// Which way a group with members may change its protocol. An empty group always may.
+    /// The directions in which a non-empty group may change its protocol. An empty group can always change.
     public enum MigrationPolicy {
         BIDIRECTIONAL,
         UPGRADE,
@@ -54,7 +54,7 @@ public record ConsumerSettings(
         }
     }
 
-    /// The same settings with the times that a group may set for itself.
+    /// Returns a copy with the timeout and intervals that a group config can override.
     public ConsumerSettings withTimes(int sessionMs, int heartbeatMs, int assignmentMs) {
         return new ConsumerSettings(
                 sessionMs, heartbeatMs, assignmentMs, maxSize, regexRefreshIntervalMs, assignors, migration);

@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 
-/// What tools see of a consumer group.
+/// Builds the ConsumerGroupDescribe response for a group.
 record Descriptions(ConsumerGroupContext around) {
     private static final byte CLASSIC_MEMBER = 0;
     private static final byte CONSUMER_MEMBER = 1;

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.BiFunction;
 
-/// Subscriptions and assignments as classic consumers put them into the bytes of JoinGroup and SyncGroup: a version,
-/// then a message. Later versions only add to its end.
+/// Encodes and decodes the subscriptions and assignments that classic consumers embed in JoinGroup and SyncGroup: a
+/// version, then a message. Later versions only append fields.
 record EmbeddedProtocol(Topics topics) {
     private static final short NEWEST = 3;
 
@@ -44,7 +44,7 @@ record EmbeddedProtocol(Topics topics) {
         }
     }
 
-    /// What a member may use, in the version of its subscription. Topics that are gone are left out.
+    /// Serializes a member's assignment in the version of its subscription. Deleted topics are left out.
     byte[] write(ConsumerMemberMetadata.Classic member, CurrentAssignment<Partition> progress) {
         var named = Partition.byTopic(
                 progress.assigned().keySet(),

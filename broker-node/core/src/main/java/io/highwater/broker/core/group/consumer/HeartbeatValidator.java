@@ -8,9 +8,9 @@ import io.highwater.broker.protocol.message.ConsumerGroupHeartbeatRequest;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the fields of a ConsumerGroupHeartbeat, whatever its group. The messages are Apache Kafka's.
+/// Validates the fields of a ConsumerGroupHeartbeat, independently of the group. The error messages are Apache Kafka's.
 final class HeartbeatValidator {
-    /// From this version on the client makes its member id (KIP-1082).
+    /// The first ConsumerGroupHeartbeat version in which the client generates its member id (KIP-1082).
     private static final short CLIENT_MAKES_ID = 1;
 
     private HeartbeatValidator() {}

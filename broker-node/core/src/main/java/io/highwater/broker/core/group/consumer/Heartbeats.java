@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Answers ConsumerGroupHeartbeat, with which a member joins, stays and leaves.
+/// Handles ConsumerGroupHeartbeat, with which a member joins the group, renews its session and leaves.
 final class Heartbeats {
 
     private final ConsumerGroupContext around;

@@ -17,8 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Changes a group from one protocol to the other while its members go on working. A classic group is upgraded when
-/// the first member of the consumer protocol joins, and downgraded when the last one has gone.
+/// Migrates a group between the classic and the consumer protocol while its members keep consuming. A classic group is
+/// upgraded when the first consumer-protocol member joins, and downgraded when the last one has left.
 final class Migration {
     private final ClassicProtocol classic;
     private final EmbeddedProtocol embedded;
@@ -105,7 +105,7 @@ final class Migration {
         return Optional.empty();
     }
 
-    /// In the middle of a cooperative rebalance, a member still uses partitions that are in no assignment.
+    /// Marks owned but unassigned partitions as being revoked: a member still uses them in a cooperative rebalance.
     private static void keepUntilRevoked(
             MembershipState<ConsumerMemberMetadata, Partition> membershipState,
             Member<ConsumerMemberMetadata, Partition> member,

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The topics that a group subscribes to and that exist, as they were when the group last looked.
+/// A snapshot of the existing topics that a group subscribes to, as of the group's last metadata refresh.
 record SubscribedTopics(NavigableMap<String, Topic> byName) {
     static final SubscribedTopics NONE = new SubscribedTopics(Collections.emptyNavigableMap());
 
@@ -23,7 +23,7 @@ record SubscribedTopics(NavigableMap<String, Topic> byName) {
         return new SubscribedTopics(byName);
     }
 
-    /// Those among these names.
+    /// Returns the subscribed topics that have one of these names.
     Stream<Topic> named(Stream<String> names) {
         return names.map(byName::get).filter(Objects::nonNull);
     }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the members of a group want, in sum, and the topics that their regular expressions stand for.
+/// Aggregates the subscriptions of a group's members, and holds the topics that their regular expressions match.
 final class Subscriptions implements MemberAggregator<ConsumerMemberMetadata> {
     /// No version of the topics.
     static final long OUTDATED = -1;
@@ -25,12 +25,12 @@ final class Subscriptions implements MemberAggregator<ConsumerMemberMetadata> {
     private int classicCount;
     private long bytes;
 
-    /// The topics of a regular expression.
+    /// The topics that a regular expression matches.
     ///
-    /// @param topics  sorted
-    /// @param version of the topics among which they were found
-    /// @param dueMs   when to look again, even if that version still holds
-    /// @param isCut   whether topics are left out for lack of memory
+    /// @param topics the matching topic names, sorted
+    /// @param version the version of the cluster's topics that the expression was resolved against
+    /// @param dueMs when to resolve the expression again, even if that version is still current
+    /// @param isCut whether topics are left out for lack of memory
     record Resolution(List<String> topics, long version, long dueMs, boolean isCut) {
         long bytes() {
             return (long) ConsumerMemberMetadata.REFERENCE_BYTES * topics.size();
@@ -107,7 +107,7 @@ final class Subscriptions implements MemberAggregator<ConsumerMemberMetadata> {
         bytes += (resolution == null ? 0 : resolution.bytes()) - (before == null ? 0 : before.bytes());
     }
 
-    /// By how much [#bytes] would grow with a member that names these topics.
+    /// Returns how much [#bytes] would grow if a member subscribed to these topics.
     long growth(List<String> topics) {
         return topics.stream()
                 .filter(name -> !names.containsKey(name))

@@ -15,19 +15,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Decides when a consumer group needs a new epoch and a new target, and computes the target. All of it happens during
-/// heartbeats, so an idle group costs nothing else.
+/// Decides when a consumer group needs a new group epoch and target assignment, and computes the assignment. This runs
+/// only during heartbeats, so an idle group causes no other work.
 final class TargetAssignmentBuilder {
-    /// What a partition takes on the heap: in the target, with its member, and among those that are held.
+    /// Heap bytes per partition: in the target assignment, in its member's assignment and in the set of held ones.
     private static final int PARTITION_BYTES = 100;
 
-    /// What a subscribed topic takes beside its partitions.
+    /// Heap overhead of a subscribed topic in bytes, excluding its partitions.
     private static final int TOPIC_BYTES = 70;
 
     /// A target waits so long for regular expressions. Without them, it would take partitions away for a moment.
     private static final long REGEX_TIMEOUT_MS = 1_000;
 
-    /// The same while a member that waits for its expression has partitions to lose.
+    /// How long the target assignment waits for the unresolved regex of a member that has partitions to lose.
     private static final long ASSIGNED_REGEX_TIMEOUT_MS = 30_000;
 
     /// When a group that had no room for more topics tries again.
@@ -219,7 +219,7 @@ final class TargetAssignmentBuilder {
                 + (long) TOPIC_BYTES * topics.byName().size();
     }
 
-    /// By how much [#bytes] would grow with a subscription to these names.
+    /// Returns how much [#bytes] would grow with a subscription to these topics.
     long growth(List<String> names) {
         var added = SubscribedTopics.of(names.stream().filter(name -> !subscriptions.includes(name)), around.topics());
         return PARTITION_BYTES * added.partitionCount()

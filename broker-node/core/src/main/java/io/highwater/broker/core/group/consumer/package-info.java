@@ -1,5 +1,5 @@
-/// Consumer groups (KIP-848): the coordinator assigns partitions, and each member follows at its own pace. Members of
-/// the classic protocol can be among them while a group changes from one protocol to the other.
+/// Consumer groups (KIP-848): the coordinator assigns partitions, and each member reconciles independently. A group can
+/// also contain classic-protocol members while it migrates between the protocols.
 ///
 /// Start at [io.highwater.broker.core.group.consumer.ConsumerProtocol].
 @NullMarked

@@ -10,22 +10,22 @@ import java.util.stream.Stream;
 /// The epoch and the assignment of one member, while it reconciles with the target assignment. Immutable.
 ///
 /// ```
-///              the target takes something away
+///              the target removes units
 ///   ┌────────┐ ───────────────────────────────▶ ┌───────────┐
 ///   │ STABLE │ ◀─────────────────────────────── │ UNREVOKED │  keeps its epoch
-///   └────────┘   it has let go, nothing is owed └───────────┘
+///   └────────┘   revoked, and no unit is awaited└───────────┘
 ///     │    ▲                                       │     ▲
-///     │    │ all is free             it has let go │     │ the target takes something away
+///     │    │ all units are released        revoked │     │ the target removes units
 ///     │    │                                       ▼     │
 ///     │    └─────────────────────────────────── ┌────────────┐
 ///     └───────────────────────────────────────▶ │ UNRELEASED │  has the target's epoch
-///       another member still holds what it gets └────────────┘
+///       another member still holds a new unit   └────────────┘
 /// ```
 ///
-/// @param <U>           what is assigned
-/// @param previousEpoch the epoch that the member had when it was last told something, in case that answer is lost
-/// @param assigned      what it may use, each with the epoch at which it got that (KIP-1251)
-/// @param revoking      what it must give up and may still use, likewise
+/// @param <U> the unit of assignment, such as a partition
+/// @param previousEpoch the member's epoch before the last update was sent to it, in case that response is lost
+/// @param assigned the units that the member may use, each with the epoch in which it was assigned (KIP-1251)
+/// @param revoking the units that the member must revoke but may still use, each with its assignment epoch
 public record CurrentAssignment<U extends Comparable<U>>(
         int epoch, int previousEpoch, State state, SortedMap<U, Integer> assigned, SortedMap<U, Integer> revoking) {
     /// The epoch with which a member joins.
@@ -37,7 +37,7 @@ public record CurrentAssignment<U extends Comparable<U>>(
     /// The epoch with which a static member leaves for a while, and that it has until it returns.
     public static final int AWAY = -2;
 
-    /// See the diagram.
+    /// The reconciliation state; see the diagram on [CurrentAssignment].
     public enum State {
         STABLE(0),
         UNREVOKED(1),
@@ -49,7 +49,7 @@ public record CurrentAssignment<U extends Comparable<U>>(
             this.code = (byte) code;
         }
 
-        /// Its number in the records.
+        /// Returns the state's code in the coordinator's records.
         public byte code() {
             return code;
         }
@@ -68,7 +68,7 @@ public record CurrentAssignment<U extends Comparable<U>>(
         revoking = copy(revoking);
     }
 
-    /// Of a member that has just come.
+    /// Returns the empty assignment of a member that has just joined.
     public static <U extends Comparable<U>> CurrentAssignment<U> none() {
         return new CurrentAssignment<U>(JOIN, JOIN, State.STABLE, new TreeMap<>(), new TreeMap<>());
     }
@@ -78,7 +78,7 @@ public record CurrentAssignment<U extends Comparable<U>>(
         return state == State.STABLE && epoch == targetEpoch;
     }
 
-    /// What no other member may get.
+    /// Returns the units that are assigned or being revoked, which no other member may receive.
     public Stream<U> held() {
         return Stream.concat(assigned.keySet().stream(), revoking.keySet().stream());
     }
@@ -118,7 +118,8 @@ public record CurrentAssignment<U extends Comparable<U>>(
         return isSame ? this : new CurrentAssignment<>(targetEpoch, claim.epoch(), next, kept, new TreeMap<>());
     }
 
-    /// Of a static member whose process has ended. It keeps its assignment, but no epoch of that process is valid.
+    /// Returns the state of a static member that has shut down. Its assignment is kept, but its old epochs are
+    /// invalid.
     CurrentAssignment<U> suspended(int newEpoch) {
         var kept = new TreeMap<>(assigned);
         kept.replaceAll((_, _) -> JOIN);

@@ -3,7 +3,7 @@ package io.highwater.broker.core.group.membership;
 import io.highwater.broker.protocol.ErrorCode;
 import java.util.Optional;
 
-/// Why a heartbeat is not taken.
+/// The error with which a heartbeat is rejected.
 public record HeartbeatError(ErrorCode error, String message) {
     /// Clients hand this error to the application. With one that may be retried, they would wait in silence.
     public static final HeartbeatError NO_MEMORY = new HeartbeatError(

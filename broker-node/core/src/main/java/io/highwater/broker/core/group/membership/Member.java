@@ -1,6 +1,6 @@
 package io.highwater.broker.core.group.membership;
 
-/// One member. Its [MembershipState] and [Membership] change it.
+/// One member of a group, modified by its [MembershipState] and [Membership].
 public final class Member<D extends MemberMetadata, U extends Comparable<U>> {
     static final long NEVER = Long.MAX_VALUE;
 
@@ -8,18 +8,19 @@ public final class Member<D extends MemberMetadata, U extends Comparable<U>> {
     D details;
     CurrentAssignment<U> progress = CurrentAssignment.none();
 
-    /// Where its newest record is in the group's log. It is told nothing before that is written.
+    /// The position of the member's latest record in the group's log. Responses wait until that record is written.
     long position;
 
     long sessionEndMs = NEVER;
 
-    /// By when it must have done what it was asked to.
+    /// The deadline by which the member must complete a requested rebalance step.
     long dueMs = NEVER;
 
     /// Since when its heartbeats have found something to wait for.
     long waitingSinceMs = NEVER;
 
-    /// Its assignment has changed within one epoch, and it has not said yet that it uses the new one.
+    /// Whether the assignment has changed within one epoch, and the member has not yet reported the new one as
+    /// owned.
     boolean isUnconfirmed;
 
     Member(String id, D details) {

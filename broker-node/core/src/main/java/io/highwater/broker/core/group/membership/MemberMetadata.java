@@ -2,7 +2,7 @@ package io.highwater.broker.core.group.membership;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a member has said about itself, such as its subscription. Immutable, and compared by value.
+/// The metadata that a member has reported, such as its subscription. Immutable, and compared by value.
 public interface MemberMetadata {
     /// Null unless the member is static.
     @Nullable

@@ -4,8 +4,8 @@ import io.highwater.broker.core.group.state.CoordinatorRecord;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/// The five records of a membership. Each kind of group has its own keys and values for them. A null argument asks for
-/// the tombstone.
+/// Builds the five record types of a membership. Each group type has its own keys and values for them. A null argument
+/// produces the tombstone.
 public interface MemberRecords<D, U extends Comparable<U>> {
     CoordinatorRecord groupEpoch(int epoch, long metadataHash);
 

@@ -15,18 +15,18 @@ import java.util.SortedSet;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Moves the members of one group through their epochs, and writes each step to the group's log.
+/// Advances the members of one group through their epochs, and writes each step to the group's log.
 ///
-/// 1. A change of members, subscriptions or topics raises the epoch of the group ([#raiseEpoch]).
-/// 2. The kind of group computes a target assignment for that epoch ([#setTargets]).
-/// 3. Each member goes there in steps, one for each heartbeat ([#reconcile]). The others go on working meanwhile.
+/// 1. A change of members, subscriptions or topics bumps the group epoch ([#raiseEpoch]).
+/// 2. The group type computes a target assignment for that epoch ([#setTargets]).
+/// 3. Each member converges on it, one step per heartbeat ([#reconcile]), while the others keep consuming.
 ///
-/// Map of the file: the caller; coming and going; the three steps; deadlines; answers; all records.
+/// Sections: the caller; joining and leaving; the three steps; deadlines; responses; all records.
 ///
 /// Source: KIP-848. Share groups (KIP-932) and streams groups (KIP-1071) have the same epochs and records.
 ///
-/// @param <D> what a member says about itself
-/// @param <U> what is assigned
+/// @param <D> the member metadata
+/// @param <U> the unit of assignment, such as a partition
 public final class Membership<D extends MemberMetadata, U extends Comparable<U>> {
     /// A tenth of the usual interval.
     private static final int SHORTEST_INTERVAL_MS = 500;
@@ -126,7 +126,7 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         excuse(member);
     }
 
-    /// What the member held is free at once. The caller raises the epoch.
+    /// Removes the member and releases its assignment immediately. The caller bumps the group epoch.
     public void remove(Member<D, U> member) {
         membershipState.remove(member);
         effects.cancel(session(member));

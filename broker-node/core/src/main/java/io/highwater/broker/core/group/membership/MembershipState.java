@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/// The members, epochs and target assignment of a group, as its records have them. Changes here write nothing and check
-/// nothing, so records can be replayed in any order. Compaction can make a partition seem to have two holders for a
-/// while, for example.
+/// The members, epochs and target assignment of a group, as stored in its records. The mutators neither write records
+/// nor validate, so records can be replayed in any order. After compaction, for example, a partition can temporarily
+/// appear to have two owners.
 public final class MembershipState<D extends MemberMetadata, U extends Comparable<U>> {
-    /// What a member takes on the heap with its timer, without its details and texts.
+    /// Heap overhead of a member and its timer in bytes, excluding its metadata and strings.
     private static final int MEMBER_BYTES = 700;
 
     /// A new group has this epoch, so that no member gets the epoch of a join.
@@ -77,7 +77,7 @@ public final class MembershipState<D extends MemberMetadata, U extends Comparabl
 
     // ---- members
 
-    /// In the order in which they came.
+    /// Returns the members in the order in which they joined.
     public Collection<Member<D, U>> members() {
         return Collections.unmodifiableCollection(members.values());
     }
@@ -142,12 +142,12 @@ public final class MembershipState<D extends MemberMetadata, U extends Comparabl
         return !holders.containsKey(unit);
     }
 
-    /// What a member is to have at the target's epoch.
+    /// Returns a member's target assignment, or an empty set if it has none.
     public SortedSet<U> target(String memberId) {
         return targets.getOrDefault(memberId, Collections.emptySortedSet());
     }
 
-    /// By member id. A member that came after the target was computed has none.
+    /// Returns the target assignments by member id. A member that joined after the last computation has none.
     public Map<String, SortedSet<U>> targets() {
         return Collections.unmodifiableMap(targets);
     }
@@ -175,7 +175,8 @@ public final class MembershipState<D extends MemberMetadata, U extends Comparabl
         return bytes;
     }
 
-    /// As [#bytes], for one member. Each of its three records repeats both ids, and all may be in one batch.
+    /// Returns one member's share of [#bytes]. Each of its three records repeats both ids, and all may be in one
+    /// batch.
     public long bytes(String memberId, D details) {
         return MEMBER_BYTES + 8L * memberId.length() + 6L * group.id().length() + details.bytes();
     }

@@ -1,7 +1,7 @@
-/// The membership of groups in which the coordinator assigns: epochs, the target assignment, the way of each member to
-/// it, and time-outs. It does not know what is assigned, or how.
+/// Membership of groups with server-side assignment: epochs, the target assignment, reconciliation and timeouts. This
+/// package is independent of the unit of assignment and of the assignor.
 ///
-/// Start at [io.highwater.broker.core.group.membership.Membership]; the diagram is in
+/// Start at [io.highwater.broker.core.group.membership.Membership]; the state diagram is in
 /// [io.highwater.broker.core.group.membership.CurrentAssignment].
 @NullMarked
 package io.highwater.broker.core.group.membership;

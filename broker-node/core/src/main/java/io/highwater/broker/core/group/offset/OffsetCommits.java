@@ -18,12 +18,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Takes commits of offsets from members, and from simple consumers and tools that are no members.
+/// Handles offset commits from group members, and from simple consumers and tools that are not members.
 ///
-/// An offset is visible only after its record is in the log: a reader must never be sent to an offset that is then
-/// forgotten.
+/// An offset becomes visible only after its record is in the log, so that a reader never gets an offset that is then
+/// lost.
 public final class OffsetCommits {
-    /// From this version on an unknown group is called by its name.
+    /// The first OffsetCommit version that returns `GROUP_ID_NOT_FOUND` for an unknown group.
     private static final short NAMES_UNKNOWN_GROUP = 9;
 
     private static final long NO_EXPIRY = -1;

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Answers with the committed offsets of a group. An unknown group or partition counts as one without a commit: offset
-/// -1. So does a commit in a deleted topic of the same name.
+/// Handles OffsetFetch. An unknown group or partition is reported as having no commit (offset -1), and so is a commit
+/// for a deleted topic of the same name.
 ///
 /// Offsets are served even while the group is being deleted: they are valid until its tombstones are written, and a
 /// consumer without an offset would start from the beginning.

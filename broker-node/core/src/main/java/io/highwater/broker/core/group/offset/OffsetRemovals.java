@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Removes offsets and groups: because a tool asks for it, or because they were not used for the retention time.
+/// Deletes offsets and groups, on request or when they have been unused for the retention time.
 public final class OffsetRemovals {
     private final OffsetSettings settings;
     private final Groups groups;

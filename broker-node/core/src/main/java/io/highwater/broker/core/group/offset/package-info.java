@@ -1,4 +1,4 @@
-/// Commits, reads and removals of offsets, for groups of every kind.
+/// Commits, fetches and deletes the offsets of all group types.
 @NullMarked
 package io.highwater.broker.core.group.offset;
 

@@ -13,7 +13,7 @@ import io.highwater.broker.protocol.message.ShareGroupHeartbeatResponse;
 import java.util.Optional;
 import java.util.Set;
 
-/// Answers ShareGroupHeartbeat, with which a member joins, stays and leaves. The messages are Apache Kafka's.
+/// Handles ShareGroupHeartbeat (join, session renewal and leave). The error messages are Apache Kafka's.
 record Heartbeats(ShareGroupContext around) {
     void on(ShareGroupHeartbeatRequest request, Caller caller, long nowMs) {
         flaw(request)

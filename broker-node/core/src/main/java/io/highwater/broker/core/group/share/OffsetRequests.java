@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/// Moves and deletes the start offsets of share groups that have no members.
+/// Alters and deletes the start offsets of share groups that have no members.
 public final class OffsetRequests {
     private final ShareGroupContext around;
 

@@ -16,10 +16,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a share group: a [Membership] in which several members may have the same partition. It has no
-/// committed offsets, and does not expire.
+/// A share group: a [Membership] in which several members may be assigned the same partition. A share group has no
+/// committed offsets and does not expire.
 public final class ShareGroup implements GroupKind {
-    /// What its parts take on the heap while they are empty.
+    /// Heap overhead of the components of an empty group, in bytes.
     private static final int BYTES = 700;
 
     private static final String TYPE = "share";

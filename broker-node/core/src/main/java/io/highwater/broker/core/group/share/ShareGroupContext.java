@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// What all share groups of a coordinator have in common.
+/// The dependencies that all share groups of a coordinator have in common.
 ///
-/// @param settings by group id; they can change at any time
-/// @param changes  brings a change to the share coordinators
+/// @param settings looks up a group's settings by group id; they can change at any time
+/// @param changes forwards a state change to the share coordinators
 record ShareGroupContext(
         Groups groups,
         Effects effects,
@@ -29,7 +29,7 @@ record ShareGroupContext(
                 .orElseGet(() -> Optional.of(notFound(groupId)));
     }
 
-    /// As [#withGroup], but a new id gets a group unless the request is refused.
+    /// Like [#withGroup], but creates an unknown group, and removes it again if the request is rejected.
     Optional<HeartbeatError> withGroupOrNew(
             String groupId, Caller caller, long nowMs, Function<ShareGroup, Optional<HeartbeatError>> request) {
         if (groups.find(groupId).isPresent()) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The requests and records of share groups.
+/// Handles the requests and records of share groups.
 public final class ShareProtocol {
     private final List<StateChange> changes = new ArrayList<>();
     private final ShareGroupContext around;
@@ -62,7 +62,7 @@ public final class ShareProtocol {
         }
     }
 
-    /// For groups without members; the others do it at a heartbeat.
+    /// Drops the state of deleted topics. Empty groups need this call; the others also do it on a heartbeat.
     public void dropDeletedTopics() {
         for (var group : around.groups().all()) {
             group.as(ShareGroup.class)

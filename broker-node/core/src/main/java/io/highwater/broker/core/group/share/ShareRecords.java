@@ -19,7 +19,7 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The records of one share group's members, in Apache Kafka's format. [ShareReplay] reads them.
+/// Builds the membership records of one share group, in Apache Kafka's format. [ShareReplay] reads them.
 record ShareRecords(String groupId) implements MemberRecords<Subscription, Partition> {
     @Override
     public CoordinatorRecord groupEpoch(int epoch, long metadataHash) {
@@ -86,7 +86,7 @@ record ShareRecords(String groupId) implements MemberRecords<Subscription, Parti
                         .assignedPartitions(topics));
     }
 
-    /// What follows the tombstones of the members.
+    /// Returns the group's tombstones, which are written after those of the members.
     Stream<CoordinatorRecord> groupTombstones() {
         return Stream.of(
                 CoordinatorRecord.tombstone(new ShareGroupTargetAssignmentMetadataKey().groupId(groupId)),

@@ -22,8 +22,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Rebuilds share groups from their records. Compaction leaves the last record of each key, so any of them may come
-/// first, and a tombstone may come for what was never seen.
+/// Rebuilds share groups from their records. Compaction keeps only the last record of each key, so records may arrive
+/// in any order, and a tombstone may refer to an unknown key.
 record ShareReplay(ShareGroupContext around) {
     void put(Message key, Message value, String owner) {
         Function<String, ShareGroup> group = groupId -> around.findOrCreate(groupId, owner, Groups.UNKNOWN_TIME);
@@ -53,7 +53,7 @@ record ShareReplay(ShareGroupContext around) {
         }
     }
 
-    /// The other tombstones come in one batch with that of their member or group.
+    /// Replays a tombstone. Types not handled here are in the same batch as their member's or group's tombstone.
     void remove(Message key) {
         switch (key) {
             case ShareGroupMetadataKey of -> around.groups().replayEnd(of.groupId(), ShareGroup.class);

@@ -11,9 +11,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Spreads members over partitions, in the numbers of Apache Kafka's `simple`: every partition gets as many members as
-/// it takes to give every member a partition. A member keeps what it had where it can, because a partition that
-/// moves is not read between the heartbeats of two members.
+/// Assigns share group members to partitions, with the same counts as Apache Kafka's `simple` assignor: each partition
+/// gets as many members as are needed to give every member a partition. Assignments are sticky, because a partition
+/// that moves is not read between the heartbeats of the two members.
 final class SimpleAssignor {
     static final String NAME = "simple";
 

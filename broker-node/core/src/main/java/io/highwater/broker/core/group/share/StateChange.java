@@ -4,13 +4,13 @@ import io.highwater.broker.core.group.assignor.Partition;
 import java.util.List;
 import java.util.Map;
 
-/// What a group asks of the share coordinators. Asking twice does no more than asking once.
+/// An idempotent request from a share group to the share coordinators, to initialize or delete partition state.
 ///
-/// @param stateEpoch   fences earlier changes, and leaders that have read an earlier state
-/// @param startOffsets where partitions begin anew
-/// @param deletions    partitions whose state goes
+/// @param stateEpoch fences earlier changes, and leaders that have read an earlier state
+/// @param startOffsets the partitions to initialize, with their start offsets
+/// @param deletions the partitions whose state is deleted
 public record StateChange(
         String groupId, int stateEpoch, Map<Partition, Long> startOffsets, List<Partition> deletions) {
-    /// In place of an offset: the partition's leader decides by `share.auto.offset.reset`.
+    /// A start offset that the partition's leader chooses according to `share.auto.offset.reset`.
     public static final long UNDECIDED = -1;
 }

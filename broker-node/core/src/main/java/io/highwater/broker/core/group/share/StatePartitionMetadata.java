@@ -20,10 +20,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The partitions in which a group has a state, or may have one. Only those that are initialized are assigned.
+/// Tracks the partitions for which a share group has, or may have, state. Only initialized partitions are assigned.
 ///
-/// A change takes three steps: the intent is written to the group's log, the share coordinators act, and the result is
-/// written. So no state is forgotten when a coordinator fails in between. One change is under way at a time.
+/// A change has three steps: the intent is written to the group's log, the share coordinators apply it, and the result
+/// is written. No state is therefore orphaned if a coordinator fails midway. One change runs at a time.
 final class StatePartitionMetadata {
     private final Group group;
     private final ShareGroupContext around;
@@ -69,7 +69,7 @@ final class StatePartitionMetadata {
         return isBusy;
     }
 
-    /// Those of deleted topics, and those whose deletion was cut short.
+    /// Returns the partitions of deleted topics, and partitions whose deletion was interrupted.
     List<Partition> obsolete() {
         return all().stream()
                 .filter(partition -> phases.get(partition) == Phase.DELETING
@@ -77,8 +77,8 @@ final class StatePartitionMetadata {
                 .toList();
     }
 
-    /// Where the partitions of these topics start that are not initialized. One that was added to a topic which the
-    /// group reads already starts at 0, or its first records would be lost (KAFKA-20742).
+    /// Returns the start offsets for the uninitialized partitions of these topics. A partition added to a topic
+    /// that the group already reads starts at 0, or its first records would be lost (KAFKA-20742).
     Map<Partition, Long> missing(Stream<Topic> topics) {
         var starts = new TreeMap<Partition, Long>();
         topics.forEach(topic -> {

@@ -8,22 +8,22 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a share consumer has said about itself.
+/// The metadata that a share group member has reported.
 ///
-/// @param topics sorted and each once
+/// @param topics the subscribed topic names, sorted and distinct
 record Subscription(@Nullable String rackId, String clientId, String clientHost, List<String> topics)
         implements MemberMetadata {
-    /// Of a member that has said nothing yet.
+    /// The subscription of a member that has not reported anything yet.
     static final Subscription BLANK = new Subscription(null, "", "", List.of());
 
-    /// What a text takes on the heap without its characters.
+    /// Heap overhead of a `String` in bytes, excluding its characters.
     private static final int TEXT_BYTES = 60;
 
     Subscription {
         topics = topics.stream().sorted().distinct().toList();
     }
 
-    /// With what a heartbeat changes. A field that is null has not changed.
+    /// Returns a copy with the heartbeat's changes applied. Null fields of the request mean unchanged.
     Subscription updated(ShareGroupHeartbeatRequest request, Caller caller) {
         return new Subscription(
                 request.rackId() == null ? rackId : request.rackId(),

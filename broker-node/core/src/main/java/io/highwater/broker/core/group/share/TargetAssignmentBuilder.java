@@ -15,9 +15,9 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Has the partitions of a share group initialized, and computes its target. All of it happens during heartbeats.
+/// Requests the initialization of a share group's partitions and computes its target assignment, during heartbeats.
 final class TargetAssignmentBuilder {
-    /// What a partition takes on the heap in the register, and again for each member that has it.
+    /// Heap bytes per partition in [StatePartitionMetadata], and again for each member that is assigned it.
     static final int PARTITION_BYTES = 100;
 
     private static final long OUTDATED = -1;
@@ -105,7 +105,7 @@ final class TargetAssignmentBuilder {
                 .collect(Collectors.toSet());
     }
 
-    /// By how many bytes the group grows at most with a subscription to these topics.
+    /// Returns the maximum number of bytes by which a subscription to these topics grows the group.
     long growth(List<String> topics) {
         return subscriptionGroups().containsKey(topics)
                 ? 0
@@ -114,7 +114,7 @@ final class TargetAssignmentBuilder {
                         * named(topics).mapToLong(Topic::partitionCount).sum();
     }
 
-    /// By subscription, the members with their last targets.
+    /// Returns the members and their previous target assignments, grouped by subscription.
     private Map<List<String>, Map<String, Set<Partition>>> subscriptionGroups() {
         var subscriptionGroups = new LinkedHashMap<List<String>, Map<String, Set<Partition>>>();
         for (var member : membershipState.members()) {

@@ -3,14 +3,14 @@ package io.highwater.broker.core.group.state;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.coordinator.OffsetCommitValue;
 
-/// How far a group has read one partition.
+/// A group's committed offset for one partition.
 ///
-/// @param offset            next offset to read
-/// @param leaderEpoch       epoch of the last record read, -1 when unknown
-/// @param metadata          the client's note, may be empty
+/// @param offset the next offset to read
+/// @param leaderEpoch the leader epoch of the last record read, -1 if unknown
+/// @param metadata the client's metadata string; may be empty
 /// @param commitTimestampMs when the commit arrived
-/// @param expireTimestampMs when it expires if an old client has set that, -1 for the coordinator's own retention
-/// @param topicId           id of the topic, zero in records of older versions
+/// @param expireTimestampMs the expiry time that an old client has set, or -1 to use the coordinator's retention
+/// @param topicId the topic id; zero in records of older versions
 public record CommittedOffset(
         long offset, int leaderEpoch, String metadata, long commitTimestampMs, long expireTimestampMs, Uuid topicId) {
 

@@ -2,13 +2,13 @@ package io.highwater.broker.core.group.state;
 
 import io.highwater.broker.protocol.ErrorCode;
 
-/// Continues after an append.
+/// A callback for the result of an append.
 @FunctionalInterface
 public interface Completion {
     /// `error` is [ErrorCode#NONE], or the reason in the words that the members' clients understand.
     void done(ErrorCode error, long nowMs);
 
-    /// As [#done], when the append has failed although its records are in the leader's log.
+    /// Called instead of [#done] when the append has failed although its records are in the leader's log.
     default void unreplicated(ErrorCode error, long nowMs) {
         done(error, nowMs);
     }

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /// One record of `__consumer_offsets`.
 ///
-/// @param key   a generated `…Key` message
-/// @param value the generated `…Value` message that belongs to it, or null for a tombstone
+/// @param key a generated `…Key` message
+/// @param value the matching generated `…Value` message, or null for a tombstone
 public record CoordinatorRecord(ApiMessage key, @Nullable Message value) {
     public static CoordinatorRecord tombstone(ApiMessage key) {
         return new CoordinatorRecord(key, null);

@@ -1,10 +1,10 @@
 package io.highwater.broker.core.group.state;
 
-/// Names a time by which something must have happened in a group.
+/// Identifies a session, join or sync deadline of a group.
 ///
 /// @param memberId empty for a deadline of the whole group
 public record Deadline(Phase phase, String groupId, String memberId) {
-    /// What ends at the deadline.
+    /// The phase that the deadline ends.
     public enum Phase {
         SESSION,
         JOIN,

@@ -4,7 +4,7 @@ import io.highwater.broker.protocol.ProducerIdAndEpoch;
 import io.highwater.broker.protocol.wire.Message;
 import java.util.List;
 
-/// What the rules of groups can ask of the coordinator's host. It happens in the order of the calls.
+/// The actions that group logic can request from the coordinator's host. They are executed in call order.
 public interface Effects {
     void reply(long token, Message response);
 

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// One group: its owner, its offsets, and its members by the rules of its [GroupKind].
+/// One group: its owner, its offsets, and its members, which its [GroupKind] manages.
 public final class Group {
-    /// What a group takes on the heap without its members, its offsets and the characters of its id.
+    /// Heap overhead of a group in bytes, excluding its members, its offsets and the characters of its id.
     private static final int BYTES = 900;
 
     private final String id;
@@ -45,7 +45,7 @@ public final class Group {
         return kind;
     }
 
-    /// Its members, if it is of this kind.
+    /// Returns the group's [GroupKind] as the given type, or empty if the group has another type.
     public <K extends GroupKind> Optional<K> as(Class<K> type) {
         return type.isInstance(kind) ? Optional.of(type.cast(kind)) : Optional.empty();
     }

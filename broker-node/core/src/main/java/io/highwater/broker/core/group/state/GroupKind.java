@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a [Group], by the rules of one protocol. These are the questions that offsets and tools have for
-/// every kind. A group can change its kind and keeps its offsets.
+/// The protocol-specific part of a [Group], which manages its members. The interface has the queries that offset
+/// handling and admin requests need for every group type. A group keeps its offsets when its type changes.
 public interface GroupKind {
     /// The id, type, state and protocol type, as ListGroups shows them.
     ListGroupsResponse.ListedGroup listed();
@@ -36,7 +36,7 @@ public interface GroupKind {
     /// Whether members are at work, so that the time of a commit does not decide when its offset expires.
     boolean isAtWork();
 
-    /// From when the retention of an offset is counted, if no member reads its topic. Empty while it does not expire.
+    /// Returns when retention starts for an offset whose topic no member reads, or empty while it cannot expire.
     OptionalLong retentionBaseMs(long commitTimestampMs);
 
     // ---- the end

@@ -8,16 +8,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/// The records of one group's members on their way to the log. One batch is in flight at a time, so the log never has
-/// a later change without an earlier one. What changes meanwhile is written together.
+/// Queues the membership records of one group for the log. One batch is in flight at a time, so the log never has a
+/// later change without an earlier one. Changes made in the meantime are written together.
 ///
 /// There are two ways to write:
 ///
-/// - [#put]: the change has happened in memory, and its record is repeated until it is written. Nothing is rolled
-///   back. To a client that is told of a failure, that looks like a lost answer.
-/// - [#attempt]: one try, after which the caller goes on or rolls back.
+/// - [#put]: the change is already applied in memory, and its record is retried until it is written. Nothing is rolled
+///   back. For a client that receives an error, the outcome is the same as after a lost response.
+/// - [#attempt]: a single attempt, after which the caller continues or rolls back.
 public final class GroupLog {
-    /// So many entries may pile up while the log fails, before they are compacted.
+    /// The number of entries that may accumulate while appends fail, before they are compacted.
     private static final int MAX_BACKLOG = 1_000;
 
     private final BiConsumer<List<CoordinatorRecord>, Completion> append;
@@ -83,7 +83,7 @@ public final class GroupLog {
         completion.done(ErrorCode.NONE, nowMs);
     }
 
-    /// As [#after], for everything so far.
+    /// Calls [#after] for all records queued so far.
     public void afterAll(long nowMs, Completion completion) {
         after(lastNumber, nowMs, completion);
     }

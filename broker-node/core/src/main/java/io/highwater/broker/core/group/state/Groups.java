@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/// All groups of one coordinator, and the memory that they take.
+/// All groups of one coordinator, and their memory accounting.
 public final class Groups {
     /// The time of a group that is first seen through a record without one.
     public static final long UNKNOWN_TIME = -1;
@@ -23,14 +23,14 @@ public final class Groups {
 
     private final Map<String, Group> byId = new LinkedHashMap<>();
 
-    /// By producer id, where its open transaction has committed offsets.
+    /// The pending offset commits of each open transaction, by producer id.
     private final Map<Long, Set<Place>> byTransaction = new HashMap<>();
 
     private final Budget budget;
     private final Effects effects;
     private final BiFunction<Group, Long, GroupKind> blank;
 
-    /// What the budget counts for each group, by its id.
+    /// The bytes charged to the memory budget for each group, by group id.
     private final Map<String, Charge> charges = new HashMap<>();
 
     private final Set<String> changed = new LinkedHashSet<>();
@@ -72,7 +72,7 @@ public final class Groups {
                         : bytes + group.bytes() + budget.heldBy(group.owner()) / RESERVE_DIVISOR);
     }
 
-    /// Tells the budget what has changed, and writes what waits; after each input.
+    /// Updates the memory budget and flushes the queued records of changed groups. Called after each input.
     public void settle() {
         for (var id : changed) {
             var group = byId.get(id);

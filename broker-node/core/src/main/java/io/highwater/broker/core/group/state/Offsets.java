@@ -12,16 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The committed offsets of one group, those that wait for the end of a transaction, and which partitions have commits
-/// on their way to the log.
+/// The committed offsets of one group, its pending transactional offsets, and the partitions with commits in flight.
 public final class Offsets {
-    /// What an offset takes on the heap without its note.
+    /// Heap overhead of an offset in bytes, excluding its metadata string.
     private static final int OFFSET_BYTES = 104;
 
-    /// What a topic takes beside its offsets. Its name is shared with other groups.
+    /// Heap overhead of a topic in bytes, excluding its offsets. Its name is shared with other groups.
     private static final int TOPIC_BYTES = 120;
 
-    /// What a note takes without its characters.
+    /// Heap overhead of an offset's metadata string in bytes, excluding its characters.
     private static final int NOTE_BYTES = 40;
 
     private static final int ORDINARY_ID_LENGTH = 250;
@@ -45,7 +44,7 @@ public final class Offsets {
         this.onResize = onResize;
     }
 
-    /// Those of a group that does not exist.
+    /// Returns the empty offsets of a group that does not exist.
     public static Offsets none() {
         return new Offsets("", () -> {});
     }
@@ -61,7 +60,7 @@ public final class Offsets {
         onResize.run();
     }
 
-    /// By how much [#bytes] would grow with [#reserve].
+    /// Returns how much [#bytes] would grow if [#reserve] were called with this count.
     public long growthToReserve(long count) {
         return beyondReserve(bytesEach * count - bytes);
     }
@@ -71,7 +70,7 @@ public final class Offsets {
         return Math.max(0, bytes + growth - Math.max(bytes, reservedBytes));
     }
 
-    /// By how much [#bytes] would grow with this offset. Not at all when it only moves on, also in a transaction.
+    /// Returns how much [#bytes] would grow with this offset: 0 if the offset only advances, even in a transaction.
     public long growth(TopicPartition id, CommittedOffset offset) {
         return Math.max(
                 0,
@@ -202,7 +201,7 @@ public final class Offsets {
         return committed.isEmpty();
     }
 
-    /// All offsets by topic and partition, sorted.
+    /// Returns all committed offsets, sorted by topic and partition.
     public NavigableMap<String, ? extends NavigableMap<Integer, CommittedOffset>> all() {
         return committed;
     }

@@ -2,5 +2,5 @@ package io.highwater.broker.core.group.state;
 
 import io.highwater.broker.protocol.Uuid;
 
-/// A topic, as far as groups must know it.
+/// The topic metadata that groups need.
 public record Topic(String name, Uuid id, int partitionCount) {}

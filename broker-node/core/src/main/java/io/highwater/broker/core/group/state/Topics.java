@@ -3,7 +3,7 @@ package io.highwater.broker.core.group.state;
 import io.highwater.broker.protocol.Uuid;
 import java.util.Optional;
 
-/// The topics of the cluster, as they are now.
+/// A live view of the cluster's topics.
 public interface Topics {
     /// A cluster without topics.
     Topics NONE = new Topics() {
@@ -37,7 +37,7 @@ public interface Topics {
         return !id.equals(Uuid.ZERO) && withId(id).isEmpty();
     }
 
-    /// Not negative. It changes when a topic comes, goes or gets more partitions, and when ACLs change. It is asked at
-    /// every heartbeat.
+    /// Returns a non-negative version that changes when a topic is created, is deleted or gains partitions, and
+    /// when ACLs change. Called on every heartbeat.
     long version();
 }

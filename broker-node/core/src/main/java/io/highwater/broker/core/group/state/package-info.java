@@ -1,5 +1,5 @@
-/// What groups of every kind have: an owner, committed offsets, records on their way to the log, and a share of the
-/// memory. [io.highwater.broker.core.group.state.GroupKind] is what a kind adds to that.
+/// The state common to all group types: an owner, committed offsets, records queued for the log, and a share of the
+/// memory budget. [io.highwater.broker.core.group.state.GroupKind] adds the protocol-specific part.
 @NullMarked
 package io.highwater.broker.core.group.state;
 

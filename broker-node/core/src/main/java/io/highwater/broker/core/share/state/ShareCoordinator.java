@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The states in one partition of `__share_group_state`. They are always what the records of the local log add up to:
-/// [#decide] changes nothing, and the host calls [#replay] for what it has appended.
+/// Manages the share-partition states in one partition of `__share_group_state`. They always reflect the records of the
+/// local log: [#decide] changes nothing, and the host calls [#replay] for each record that it has appended.
 ///
 /// Thread-safety: none; owned by the partition's shard.
 public final class ShareCoordinator {
-    /// What a state takes on the heap without its batches and its group's id.
+    /// Heap overhead of a state in bytes, excluding its batches and its group id.
     private static final int STATE_BYTES = 250;
 
     private static final int BATCH_BYTES = 36;
-    /// So many batches are stored even when the memory is full, so that a sound group goes on.
+    /// The number of batches that are stored even when memory is full, so that a healthy group can make progress.
     private static final int FREE_BATCHES = 16;
 
     private final Map<SharePartitionKey, Stored> states = new LinkedHashMap<>();
@@ -27,10 +27,10 @@ public final class ShareCoordinator {
 
     private record Stored(int snapshotEpoch, ShareState state, String owner) {}
 
-    /// The result may be told when the log, with the record, is committed.
+    /// A result and the record to append. The result may be sent once the log, including the record, is committed.
     public record Decision(StateResult result, Optional<StateRecord> record) {}
 
-    /// All groups count as one owner.
+    /// Creates a coordinator that charges all groups to a single owner.
     public ShareCoordinator(Budget memory) {
         this(memory, _ -> Budget.ANONYMOUS);
     }
@@ -58,7 +58,8 @@ public final class ShareCoordinator {
         };
     }
 
-    /// The same epoch again is a repetition, and must not undo what was consumed since the first.
+    /// Initializes the state. A repeated state epoch is a retry, and must not undo what was consumed in the
+    /// meantime.
     private Decision initialize(SharePartitionKey key, @Nullable Stored stored, ShareState initial) {
         if (stored == null) {
             return memory.admits(ownerOfGroup.apply(key.groupId()), bytes(key, initial))

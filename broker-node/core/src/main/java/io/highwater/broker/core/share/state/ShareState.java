@@ -3,12 +3,12 @@ package io.highwater.broker.core.share.state;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What is stored about a share partition, or a change of that.
+/// The stored state of a share partition, or an update to it.
 ///
-/// @param stateEpoch    the group's epoch when the state was initialized
-/// @param leaderEpoch   of the leader that has read it last, or [#UNKNOWN]
-/// @param startOffset   all records before it are finished; [#UNKNOWN] until a leader has decided
-/// @param finishedCount how many records from there on are finished, or [#UNKNOWN]
+/// @param stateEpoch the group epoch at which the state was initialized
+/// @param leaderEpoch the epoch of the last leader that read the state, or [#UNKNOWN]
+/// @param startOffset the offset before which all records are finished; [#UNKNOWN] until a leader has set it
+/// @param finishedCount the number of finished records from the start offset on, or [#UNKNOWN]
 public record ShareState(
         int stateEpoch, int leaderEpoch, long startOffset, int finishedCount, List<StateBatch> batches) {
     public static final int UNKNOWN = -1;

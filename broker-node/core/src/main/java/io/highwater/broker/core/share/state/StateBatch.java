@@ -8,10 +8,10 @@ import java.util.PriorityQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Consecutive offsets with the same stored state. An offset that is in no batch has not been delivered.
+/// A range of offsets with the same stored delivery state. An offset that is in no batch has not been delivered.
 ///
-/// @param lastOffset inclusive
-/// @param state      one of the constants here. That a record is acquired (1) is never stored.
+/// @param lastOffset the last offset, inclusive
+/// @param state one of the constants of this class; the acquired state (1) is never stored
 public record StateBatch(long firstOffset, long lastOffset, byte state, short deliveryCount) {
     public static final byte AVAILABLE = 0;
     public static final byte ACKNOWLEDGED = 2;

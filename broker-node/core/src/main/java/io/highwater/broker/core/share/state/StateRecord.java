@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```
 /// key:   i16 0 snapshot, 1 update │ group, topic id, partition
-/// value: i16 version              │ the state, or what has changed      (no value: the state is deleted)
+/// value: i16 version              │ the full state, or the changes      (no value: the state is deleted)
 /// ```
 ///
-/// @param snapshotEpoch counts the snapshots of the key
-/// @param state         null for a tombstone
+/// @param snapshotEpoch increases with each snapshot of the key
+/// @param state null for a tombstone
 public record StateRecord(
         SharePartitionKey key,
         boolean isSnapshot,
@@ -27,7 +27,7 @@ public record StateRecord(
         @Nullable ShareState state) {
     private static final short VERSION = 0;
 
-    /// Both kinds of key have the same fields.
+    /// Serializes the key. Snapshot keys and update keys have the same fields.
     public byte[] keyBytes() {
         return MessageWriter.prefixed(
                 isSnapshot ? ShareSnapshotKey.API_KEY : ShareUpdateKey.API_KEY,

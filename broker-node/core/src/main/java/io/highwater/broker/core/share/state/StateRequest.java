@@ -1,19 +1,19 @@
 package io.highwater.broker.core.share.state;
 
-/// What a share coordinator is asked about one share partition. Each may be repeated.
+/// A request to the share coordinator about one share partition. Every request may be retried.
 public sealed interface StateRequest {
-    /// From the group's coordinator: the partition begins anew.
+    /// Resets the state to a start offset. Sent by the group coordinator.
     record Initialize(int stateEpoch, long startOffset) implements StateRequest {}
 
-    /// From the partition's leader. Earlier leaders cannot write afterwards.
+    /// Reads the state and fences the writes of earlier leaders. Sent by the partition's leader.
     record Read(int leaderEpoch) implements StateRequest {}
 
-    /// From the leader that has read the state.
+    /// Stores a state change. Sent by the leader that has read the state.
     record Write(ShareState change) implements StateRequest {}
 
-    /// From the group's coordinator.
+    /// Deletes the state. Sent by the group coordinator.
     record Delete() implements StateRequest {}
 
-    /// For tools. The answer may lack the batches.
+    /// Reads a summary of the state for admin tools. The result may lack the batches.
     record Summarize() implements StateRequest {}
 }

@@ -1,4 +1,4 @@
-/// What is stored about share partitions in `__share_group_state`, and the coordinator that keeps it.
+/// The share coordinator, and the share-partition state that it stores in `__share_group_state`.
 @NullMarked
 package io.highwater.broker.core.share.state;
 
