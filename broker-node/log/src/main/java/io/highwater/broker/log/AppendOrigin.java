@@ -1,6 +1,6 @@
 package io.highwater.broker.log;
 
-/// The source of an append, which decides what is checked and whether the log assigns the offsets.
+/// The source of an append, which determines the validation and whether the log assigns the offsets.
 public enum AppendOrigin {
     /// A producer: everything is checked, the log assigns the offsets.
     CLIENT,

@@ -4,16 +4,16 @@ import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.record.RecordError;
 import java.util.List;
 
-/// What became of an append.
+/// The result of an append.
 ///
-/// @param error           [ErrorCode#NONE] when the records are in the log, now or (see `duplicate`) since before
-/// @param message         what is wrong, for the producer's owner; empty without an error
-/// @param recordErrors    which records are to blame; empty for none in particular
-/// @param baseOffset      offset of the first record, -1 with an error
-/// @param lastOffset      offset of the last record, -1 with an error
-/// @param logAppendTimeMs the broker's time in place of the producer's timestamps, -1 where the latter were kept
-/// @param duplicate       whether these records had been appended before: nothing was written
-/// @param rolled          whether a new segment was begun: a good moment to flush the old one
+/// @param error [ErrorCode#NONE] if the records are in the log, from this append or an earlier one (see `duplicate`)
+/// @param message the error message for the producer; empty on success
+/// @param recordErrors the invalid records; empty if the error is not specific to any record
+/// @param baseOffset the offset of the first record, -1 on error
+/// @param lastOffset the offset of the last record, -1 on error
+/// @param logAppendTimeMs the broker time that replaced the producer's timestamps, -1 if they were kept
+/// @param duplicate whether the records had been appended before, so that nothing was written
+/// @param rolled whether the log rolled a new segment, which is a good time to flush the old one
 public record AppendResult(
         ErrorCode error,
         String message,

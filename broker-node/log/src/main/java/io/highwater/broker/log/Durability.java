@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// How much of a log is on the disk for certain, and what has to be forced for the rest.
+/// Tracks a log's recovery point, and the files that need an fsync to advance it.
 ///
-/// The log says what changes, and returns a [FlushTask] that the caller runs elsewhere. One at a time: the next one
-/// is prepared when this one has ended, and takes with it whatever was appended meanwhile.
+/// The log reports its changes here, and returns a [FlushTask] that the caller runs on another thread. One flush runs
+/// at a time: the next is prepared when the current one has ended, and covers everything appended in the meantime.
 ///
 /// Thread-safety: none; owned by the log's shard.
 final class Durability {
@@ -78,9 +78,9 @@ final class Durability {
 
     // ---- flushes ----
 
-    /// What is to be forced so that everything before `toOffset` is durable; empty when it is already.
+    /// Returns the task that makes all records before `toOffset` durable, or empty if nothing needs flushing.
     ///
-    /// @param segmentEnd how many segments to look at, from the oldest on
+    /// @param segmentEnd the number of segments to consider, counted from the oldest
     Optional<FlushTask> prepare(long toOffset, int segmentEnd) {
         var epochsChanged = epochsVersionOnDisk < epochsVersionDue;
         if (toOffset <= recoveryPoint && !epochsChanged && !namesChanged) {

@@ -8,8 +8,8 @@ import io.highwater.broker.log.segment.DamagedRange;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Compares the leader epochs in the batches of a segment, which no checksum covers, with those that the log
-/// remembers, while a scrub walks through them. Where one of the two knows no epoch, nothing is compared.
+/// Compares the leader epochs in a segment's batches, which no checksum covers, with the leader epoch cache during a
+/// scrub. The comparison is skipped where either side has no epoch.
 ///
 /// Thread-safety: none; one thread at a time.
 final class EpochCheck {

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Stops all changes of a log after the first fault of its disk: after a failed fsync it is unknown what the disk
-/// holds, and another fsync would only hide it.
+/// Blocks all changes to a log after its first disk failure. After a failed fsync the contents of the disk are unknown,
+/// and another fsync would only hide that.
 ///
 /// Thread-safety: none; owned by the log's shard.
 final class FailStop {

@@ -2,15 +2,15 @@ package io.highwater.broker.log;
 
 import io.highwater.broker.protocol.wire.Records;
 
-/// What a read found.
+/// The result of reading from a log.
 public sealed interface FetchResult {
-    /// Records from the batch that holds the offset on; empty at the end of the readable part. If they are
-    /// [io.highwater.broker.log.segment.FileRecords], the receiver gives them back by `release()`.
+    /// The records, starting with the batch that contains the fetch offset; empty at the end of the readable range.
+    /// If they are [io.highwater.broker.log.segment.FileRecords], the caller must call `release()`.
     record FetchData(Records records) implements FetchResult {}
 
-    /// The log does not hold the offset.
+    /// The fetch offset is outside the log.
     ///
-    /// @param logStartOffset first offset it holds
-    /// @param nextOffset     one past the last offset it holds
+    /// @param logStartOffset the log's first offset
+    /// @param nextOffset the log end offset
     record OffsetOutOfRange(long logStartOffset, long nextOffset) implements FetchResult {}
 }

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes a stretch of a log durable. Prepared on the owner's thread, run once on any other, then handed back to the
-/// owner by [PartitionLog#flushed].
+/// Makes a range of a log durable. Prepared on the log's thread, run once on any other thread, and then passed to
+/// [PartitionLog#flushed] on the log's thread.
 ///
 /// If [#run] throws, the log must not be used any more: see [PartitionLog#fail].
 public final class FlushTask implements Runnable {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// Compares the indexes of a segment, which have no checksums, with its batches while a scrub walks through them.
+/// Compares the indexes of a segment, which have no checksums, with its batches during a scrub.
 ///
 /// Thread-safety: none; one thread at a time.
 final class IndexCheck {
@@ -20,13 +20,13 @@ final class IndexCheck {
     private final ByteBuf offsets;
     private final ByteBuf times;
 
-    /// By the offset of their markers.
+    /// The entries of the transaction index, by the offset of their abort marker.
     private final Map<Long, AbortedTransaction> aborted = new HashMap<>();
 
-    /// Of the transactions that are open at the current batch: by producer id, the first offset in this segment.
+    /// The first offset in this segment of each transaction that is open at the current batch, by producer id.
     private final Map<Long, Long> open = new HashMap<>();
 
-    /// By producer id, where it has ended its last transaction.
+    /// The offset of each producer's last transaction marker, by producer id.
     private final Map<Long, Long> ended = new HashMap<>();
 
     private boolean findsOffsets = true;

@@ -13,11 +13,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The segments of one log, from its start offset to its end offset, and every change of them: a new one begins, old
-/// ones go, the end is cut off, cleaned ones take the place of others.
+/// The local segments of one log, and all changes to them: rolling, deletion, truncation, and replacement by cleaned
+/// segments.
 ///
-/// Files that leave the log are renamed at once and deleted later, by a [DeletionTask]. [Durability] learns of each
-/// change.
+/// Files that are removed from the log are renamed immediately and deleted later by a [DeletionTask]. Each change is
+/// reported to [Durability].
 ///
 /// Thread-safety: none; owned by the log's shard.
 final class LocalLog {
@@ -199,7 +199,7 @@ final class LocalLog {
         return directory;
     }
 
-    /// Only to be looked at: changes go through the methods above.
+    /// Returns the segments for reading only. Changes must go through this class's methods.
     LogSegments segments() {
         return segments;
     }

@@ -7,8 +7,8 @@ import io.highwater.broker.log.cleanup.LogToClean;
 import io.highwater.broker.log.cleanup.SegmentRepair;
 import java.util.Optional;
 
-/// Writes sealed segments of one log anew: compaction leaves out records that newer ones replace, a repair takes the
-/// place of damage. The work is prepared here, done on another thread, and comes back by [#swapIn].
+/// Rewrites sealed segments of one log: compaction removes superseded records, and a repair replaces corrupt ones. The
+/// work is prepared here and runs on another thread, and [#swapIn] installs the result.
 ///
 /// Thread-safety: none; owned by the log's shard.
 public final class LogCleaner {

@@ -5,13 +5,12 @@ import io.highwater.broker.log.cleanup.Compaction;
 
 /// A running compaction, and the generation of the log from which it was prepared.
 ///
-/// @param work       to be run on another thread
-/// @param generation of the log; after a truncation the work is not used
+/// @param work the compaction, to be run on another thread
+/// @param generation the log's generation; the result is discarded if the log is truncated in the meantime
 public record LogCompaction(Compaction work, long generation) implements AutoCloseable {
-    /// A finished group of segments, on its way back to the log.
+    /// A cleaned group of segments that is ready to be swapped into the log.
     ///
-    /// @param group      what the work handed over
-    /// @param generation of the compaction it came from
+    /// @param generation the log's generation when the compaction was prepared
     public record Finished(CleanedGroup group, long generation) {}
 
     /// To be handed to [LogCleaner#swapIn].

@@ -8,25 +8,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// Settings of one log: a topic's, as [Settings] defines them; `-1` means "no limit" where Kafka says so.
+/// The configuration of one log, from the topic configs in [Settings]. `-1` means "no limit" where it does in Kafka.
 ///
-/// @param segmentBytes       size at which the active segment rolls; `segment.bytes`
-/// @param segmentMs          age at which it rolls with the next append; `segment.ms`
-/// @param segmentIndexBytes  size at which an index is full; `segment.index.bytes`
-/// @param indexIntervalBytes bytes of records between two index entries; `index.interval.bytes`
-/// @param maxMessageBytes    largest batch a client may send; `max.message.bytes`
-/// @param retentionMs        how long records are kept; `retention.ms`
-/// @param retentionBytes     how many bytes are kept; `retention.bytes`
-/// @param fileDeleteDelayMs  how long a deleted segment stays on disk; `file.delete.delay.ms`
-/// @param deletes            whether `cleanup.policy` contains `delete`
-/// @param compacts           whether `cleanup.policy` contains `compact`
-/// @param timestampType      whose clock counts; `message.timestamp.type`
-/// @param timestampBeforeMaxMs how old a record may be on arrival; `message.timestamp.before.max.ms`
-/// @param timestampAfterMaxMs  how far in the future; `message.timestamp.after.max.ms`
-/// @param compression        what batches are stored with; `compression.type` and its level
-/// @param flushMode          what durable means; `flush.mode` (ours)
-/// @param compaction         when and how it is compacted
-/// @param tiering            what leaves the disk for an object store
+/// @param segmentBytes the size at which the active segment rolls; `segment.bytes`
+/// @param segmentMs the age at which the active segment rolls on the next append; `segment.ms`
+/// @param segmentIndexBytes the size at which an index is full; `segment.index.bytes`
+/// @param indexIntervalBytes the bytes of records between two index entries; `index.interval.bytes`
+/// @param maxMessageBytes the largest batch that a client may send; `max.message.bytes`
+/// @param retentionMs how long records are kept; `retention.ms`
+/// @param retentionBytes how many bytes are kept; `retention.bytes`
+/// @param fileDeleteDelayMs how long a deleted segment stays on disk; `file.delete.delay.ms`
+/// @param deletes whether `cleanup.policy` contains `delete`
+/// @param compacts whether `cleanup.policy` contains `compact`
+/// @param timestampType whether records carry the producer's or the broker's time; `message.timestamp.type`
+/// @param timestampBeforeMaxMs how far in the past a record's timestamp may be; `message.timestamp.before.max.ms`
+/// @param timestampAfterMaxMs how far in the future a record's timestamp may be; `message.timestamp.after.max.ms`
+/// @param compression the codec of stored batches; `compression.type` and its level
+/// @param flushMode when an append counts as durable; `flush.mode`, which is specific to Highwater
+/// @param compaction the compaction settings
+/// @param tiering the tiered storage settings
 public record LogConfig(
         int segmentBytes,
         long segmentMs,
@@ -101,11 +101,12 @@ public record LogConfig(
                 TieringConfig.OFF);
     }
 
-    /// What counts as durable, and so when an append may be acknowledged.
+    /// Defines when an append counts as durable and may be acknowledged.
     public enum FlushMode {
-        /// What was forced to the disk.
+        /// An append is durable after an fsync.
         GROUP_COMMIT,
-        /// What was handed to the operating system; replicas make up for a lost machine.
+        /// An append is durable once it is in the page cache; replication protects against the loss of a
+        /// machine.
         PAGE_CACHE
     }
 
@@ -115,7 +116,6 @@ public record LogConfig(
         }
     }
 
-    /// All defaults.
     public static LogConfig defaults() {
         return of(Map.of());
     }

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Reads one log: finds where a range of offsets lies and cuts the slice. A read near the end uses the remembered
-/// positions of the newest batches, any other read the index.
+/// Reads one log: locates a range of offsets and returns that slice of a segment. A read near the log end uses the
+/// cached positions of the newest batches; any other read uses the index.
 ///
 /// Thread-safety: none; owned by the log's shard.
 final class LogReader {
@@ -31,7 +31,7 @@ final class LogReader {
         this.tail = log.tail();
     }
 
-    /// As [PartitionLog#read].
+    /// Implements [PartitionLog#read].
     FetchResult read(long fetchOffset, int maxBytes, boolean minOneBatch, long upperBoundOffset) {
         if (fetchOffset < log.localStartOffset() || fetchOffset > log.nextOffset()) {
             return new FetchResult.OffsetOutOfRange(log.startOffset(), log.nextOffset());
@@ -117,7 +117,7 @@ final class LogReader {
         return found;
     }
 
-    /// As [PartitionLog#abortedTransactionsIn].
+    /// Implements [PartitionLog#abortedTransactionsIn].
     List<AbortedTransaction> abortedTransactionsIn(long from, int bytes, long upper) {
         var hasNone = bytes == 0 || visitAborted(from, _ -> false);
         return hasNone ? List.of() : abortedTransactions(from, Math.min(upper, offsetAfter(from, bytes)));
@@ -172,7 +172,7 @@ final class LogReader {
         return newest.timestamp == RecordBatch.NO_TIMESTAMP ? Optional.empty() : offsetForTimestamp(newest.timestamp);
     }
 
-    /// The largest timestamp seen.
+    /// Finds the largest timestamp of the visited batches.
     private static final class NewestTimestamp implements BatchVisitor {
         private final long fromOffset;
         private long timestamp = RecordBatch.NO_TIMESTAMP;

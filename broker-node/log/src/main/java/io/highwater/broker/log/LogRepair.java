@@ -4,8 +4,8 @@ import io.highwater.broker.log.cleanup.SegmentRepair;
 
 /// A running repair, and the generation of the log from which it was prepared.
 ///
-/// @param work       to be given records on another thread
-/// @param generation of the log; after a truncation the work is not used
+/// @param work the repair, which receives its records on another thread
+/// @param generation the log's generation; the result is discarded if the log is truncated in the meantime
 public record LogRepair(SegmentRepair work, long generation) implements AutoCloseable {
     /// Makes the new segment durable; the result is to be handed to [LogCleaner#swapIn].
     public LogCompaction.Finished finish() {

@@ -6,8 +6,8 @@ import io.highwater.broker.log.segment.LogSegment;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds damage in the segments of one log, in their indexes and in its leader epochs. Each is read by a
-/// [ScrubTask] on another thread.
+/// Detects corruption in a log's segments, indexes and leader epochs. A [ScrubTask] reads each segment on another
+/// thread.
 ///
 /// Thread-safety: none; owned by the log's shard.
 public final class LogScrubber {
@@ -31,7 +31,7 @@ public final class LogScrubber {
         return Optional.empty();
     }
 
-    /// As [#prepare], for what the active segment holds now. A quiet log may not seal it for days.
+    /// Like [#prepare], for the current contents of the active segment, which a quiet log may not roll for days.
     public Optional<ScrubTask> prepareActive(long fromOffset) {
         var active = log.segments().active();
         return active.baseOffset() >= fromOffset && active.size() > 0

@@ -2,12 +2,12 @@ package io.highwater.broker.log;
 
 import io.highwater.broker.log.recovery.ClosedLog;
 
-/// What the checkpoints of the log directory say about a log.
+/// A log's state according to the checkpoint files of its log directory.
 ///
-/// @param logStartOffset first offset that readers may ask for; 0 if nothing is known
-/// @param recoveryPoint  everything before was flushed; 0 if nothing is known
-/// @param cleanShutdown  whether the log was closed
-/// @param closed         the state of the log at its close, if it was kept
+/// @param logStartOffset the first offset that can be fetched; 0 if unknown
+/// @param recoveryPoint the offset before which all records were flushed; 0 if unknown
+/// @param cleanShutdown whether the log was closed cleanly
+/// @param closed the log's state when it was closed, if that was saved
 public record LogState(long logStartOffset, long recoveryPoint, boolean cleanShutdown, ClosedLog closed) {
     /// A new log.
     public static final LogState NEW = new LogState(0, 0, false);

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/// A log's side of tiered storage: what can be uploaded, and dropping what has been. It does not know the store.
+/// The local side of tiered storage: selects ranges to upload and deletes uploaded segments. Never accesses the store.
 ///
-/// Thread-safety: none but for [#save]; owned by the log's shard.
+/// Thread-safety: none, except for [#save]; owned by the log's shard.
 public final class LogTiering {
     /// A range ends after so many aborts, because they are held in memory for its upload and for its readers.
     private static final int MAX_ABORTED = 10_000;
@@ -39,7 +39,7 @@ public final class LogTiering {
         this.failStop = failStop;
     }
 
-    /// Where the active segment begins.
+    /// Returns the base offset of the active segment.
     public long closedEnd() {
         return segments.active().baseOffset();
     }
@@ -54,10 +54,10 @@ public final class LogTiering {
                         .isPresent();
     }
 
-    /// From an offset that [#canUpload] to the end of its segment. Replicas roll at different offsets, so a new leader
-    /// may begin in the middle of one.
+    /// Returns the range from an offset that passes [#canUpload] to the end of its segment. Replicas roll at
+    /// different offsets, so a new leader may start in the middle of a segment.
     ///
-    /// @throws CorruptBatchException when the segment is known to be damaged
+    /// @throws CorruptBatchException if the segment is known to be corrupt
     public SegmentRange range(long offset) {
         var found = segments.find(offset).orElseThrow();
         var segment = found.segment();
@@ -136,7 +136,7 @@ public final class LogTiering {
                 .exists(RemoteLogAuxState.file(log.directory(), segments.first().baseOffset()));
     }
 
-    /// As [RemoteLogAuxState#manifestRevision], from that file; [Long#MAX_VALUE] when it is unknown.
+    /// Returns the first segment's [RemoteLogAuxState#manifestRevision], or [Long#MAX_VALUE] if it is unknown.
     public long manifestRevision() {
         return RemoteLogAuxState.read(
                         log.disk(), log.directory(), segments.first().baseOffset())

@@ -13,8 +13,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.List;
 
-/// Checks a batch between the producer and the log, and converts it to the codec of the topic. It needs only the
-/// settings of the log, so it may run on any thread.
+/// Validates a produced batch before it is appended, and converts it to the topic's codec. Needs only the log's config,
+/// so it may run on any thread.
 ///
 /// ```
 /// size → frame and checksum → header → every record → codec of the topic → size again
@@ -28,12 +28,12 @@ public final class LogValidator {
 
     private LogValidator() {}
 
-    /// The result of a quick check.
+    /// The result of a validation that skips expensive batches.
     public sealed interface Precheck {
-        /// The same result as that of [#admit].
+        /// The validation is complete, with the same result as [#admit].
         record Known(BatchValidation validation) implements Precheck {}
 
-        /// The batch must be converted, or its decompression takes long: call [#admit] on another thread.
+        /// The batch needs conversion or is expensive to decompress: call [#admit] on another thread.
         record Costly() implements Precheck {}
     }
 

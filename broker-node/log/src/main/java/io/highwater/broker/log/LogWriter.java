@@ -17,7 +17,7 @@ import io.highwater.broker.protocol.record.TimestampType;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/// Appends to one log: checks batches, gives them offsets, decides when a new segment begins, and knows the producers.
+/// Appends to one log: validates batches, assigns offsets, rolls segments, and maintains the producer state.
 ///
 /// Thread-safety: none; owned by the log's shard.
 final class LogWriter {
@@ -35,7 +35,7 @@ final class LogWriter {
         this.replay = new ProducerReplay(producers);
     }
 
-    /// As [PartitionLog#append].
+    /// Implements [PartitionLog#append].
     AppendResult append(ByteBuf batches, int leaderEpoch, AppendOrigin origin, long nowMs) {
         return switch (origin) {
             case CLIENT -> appendProduced(batches, leaderEpoch, nowMs);

@@ -6,9 +6,9 @@ import io.highwater.broker.protocol.record.RecordCursor;
 import io.highwater.broker.protocol.record.TimestampType;
 import java.util.Optional;
 
-/// A record found by its timestamp.
+/// The result of looking up a record by timestamp.
 ///
-/// @param leaderEpoch epoch of its batch, -1 for none
+/// @param leaderEpoch the leader epoch of the record's batch, -1 for none
 public record OffsetAndTimestamp(long offset, long timestamp, int leaderEpoch) {
     /// The first record of a whole batch, from `fromOffset` on, whose timestamp is `timestamp` or later.
     ///

@@ -28,13 +28,13 @@ import java.util.Optional;
 ///       |-- object store --|--- sealed segments ---|--------- active segment -----|
 /// ```
 ///
-/// After the first fault of the disk the log has failed: every method that writes throws that fault again, and
-/// nothing is acknowledged any more. A full disk is not a fault: the append is refused and may be tried again.
+/// After the first disk failure, every method that writes rethrows that failure, and nothing more is acknowledged. A
+/// full disk does not count as a failure: the append is rejected and may be retried.
 ///
-/// A map of this file: opening, append, read, flush, the start, the end, closing, plain facts. For compaction and
-/// repair see [#cleaner], for damage [#scrubber], for the object store [#tiering].
+/// Sections: opening, append, read, flush, log start, log end, closing, accessors. See [#cleaner] for compaction and
+/// repair, [#scrubber] for corruption checks, and [#tiering] for tiered storage.
 ///
-/// Thread-safety: none; owned by one shard. [FlushTask], [DeletionTask] and records that were read may travel.
+/// Thread-safety: none; owned by one shard. Other threads may use a [FlushTask], a [DeletionTask] and fetched records.
 public final class PartitionLog implements AutoCloseable {
     private final TopicPartition partition;
     private final LocalLog log;
@@ -127,8 +127,8 @@ public final class PartitionLog implements AutoCloseable {
         return reader.read(fetchOffset, maxBytes, minOneBatch, upperBoundOffset);
     }
 
-    /// Where readers of committed data must stop: the high watermark, or before it the first record of a transaction
-    /// that is open or whose end the high watermark has not passed.
+    /// Returns the last stable offset, where `read_committed` consumers stop: the high watermark or, if lower, the
+    /// first offset of a transaction that is open or whose marker the high watermark has not passed.
     public long lastStableOffset(long highWatermark) {
         return Math.min(highWatermark, Math.max(logStartOffset(), producers().firstUnstableOffset(highWatermark)));
     }
@@ -163,7 +163,7 @@ public final class PartitionLog implements AutoCloseable {
         return prepareFlush(nextOffset(), log.segments().count());
     }
 
-    /// As [#prepareFlush], for sealed segments only: what a log in the page cache does after a roll.
+    /// Like [#prepareFlush], but only for sealed segments. A log in page cache mode flushes these after a roll.
     public Optional<FlushTask> prepareFlushOfSealed() {
         return prepareFlush(log.segments().active().baseOffset(), log.segments().count() - 1);
     }
@@ -413,12 +413,12 @@ public final class PartitionLog implements AutoCloseable {
         return config().flushMode() == FlushMode.PAGE_CACHE ? nextOffset() : recoveryPoint();
     }
 
-    /// Which epoch wrote what. Appends keep it up to date.
+    /// Returns the leader epoch cache, which appends keep up to date.
     public LeaderEpochCache epochs() {
         return log.epochs();
     }
 
-    /// Where `epoch` ended in this log.
+    /// Returns the end offset of the leader epoch in this log.
     public EpochEnd endOffsetFor(int epoch) {
         return epochs().endOffsetFor(epoch, nextOffset());
     }

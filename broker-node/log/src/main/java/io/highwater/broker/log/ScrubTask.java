@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a segment again and checks that every batch and index entry is what was written. Prepared on the owner's
-/// thread, run piece by piece on any other, then handed back by [LogScrubber#scrubbed].
+/// Rereads a segment and verifies every batch and index entry. Prepared on the log's thread, run incrementally on any
+/// other thread, and then passed to [LogScrubber#scrubbed].
 ///
-/// Gives the file back with [#close]. Thread-safety: none; one thread at a time.
+/// [#close] releases the file. Thread-safety: none; one thread at a time.
 public final class ScrubTask implements AutoCloseable {
     private final SegmentFile file;
     private final long baseOffset;
@@ -36,10 +36,10 @@ public final class ScrubTask implements AutoCloseable {
     /// Null before the first step, and when the files went away with their segment.
     private @Nullable IndexCheck indexes;
 
-    /// The segment as it was when the task was prepared. Only the log's owner may look into it.
+    /// The segment's state when the task was prepared. Only the log's thread may access the segment itself.
     ///
-    /// @param nextOffset one past its last record
-    /// @param cuts       see [LocalLog#cuts]
+    /// @param nextOffset the offset after the segment's last record
+    /// @param cuts see [LocalLog#cuts]
     record Subject(LogSegment segment, int size, long nextOffset, boolean isActive, long cuts) {}
 
     /// @param indexFiles reads them; blocking

@@ -5,14 +5,14 @@ import io.highwater.broker.log.producer.RemoteLogAuxState;
 import io.highwater.broker.log.segment.FileRecords;
 import java.util.List;
 
-/// Batches of one closed segment on their way to the object store, with all that their readers need.
+/// A range of batches in one sealed segment to upload to the object store, with the metadata that readers need.
 ///
-/// @param endOffset    where the next range begins
-/// @param lastEpoch    the leader epoch of its last record
-/// @param lastAppendMs when its segment was last written
-/// @param records      a share of the file, which the receiver gives back
-/// @param aborted      every aborted transaction with records in the range, wherever its marker is
-/// @param auxState   for a replica that begins at `endOffset`
+/// @param endOffset the base offset of the next range
+/// @param lastEpoch the leader epoch of the last record
+/// @param lastAppendMs when the segment was last written
+/// @param records a retained slice of the segment file, which the caller must release
+/// @param aborted every aborted transaction with records in the range, wherever its marker is
+/// @param auxState the state for a replica whose local log starts at `endOffset`
 public record SegmentRange(
         long baseOffset,
         long endOffset,

@@ -1,8 +1,8 @@
 package io.highwater.broker.log;
 
-/// Where the last batches of the active segment lie, so that reading at the end of the log needs no index.
+/// Caches the positions of the active segment's last batches, so that reads at the log end need no index lookup.
 ///
-/// Primitive arrays, because a batch is noted with every append. Thread-safety: none.
+/// Uses primitive arrays, because every append adds a batch. Thread-safety: none.
 final class TailBatches {
     private static final int CAPACITY = 64;
 
@@ -39,7 +39,7 @@ final class TailBatches {
         return positions[(int) (number % CAPACITY)];
     }
 
-    /// One past the batch's last byte.
+    /// Returns the position after the batch's last byte.
     int end(long number, int segmentSize) {
         return number + 1 < noted ? position(number + 1) : segmentSize;
     }

@@ -3,13 +3,13 @@ package io.highwater.broker.log;
 import io.highwater.broker.settings.Settings;
 import java.util.Map;
 
-/// Whether a log has its older part in an object store, and what stays on the disk.
+/// The tiered storage settings of a log, including its local retention.
 ///
-/// @param enabled             `remote.storage.enable`
-/// @param copies              false while `remote.log.copy.disable` is set
-/// @param deletesOnDisable    `remote.log.delete.on.disable`
-/// @param localRetentionMs    `local.retention.ms`, or what it stands for; negative for no limit
-/// @param localRetentionBytes `local.retention.bytes`, likewise
+/// @param enabled `remote.storage.enable`
+/// @param copies false while `remote.log.copy.disable` is set
+/// @param deletesOnDisable `remote.log.delete.on.disable`
+/// @param localRetentionMs the effective `local.retention.ms`; negative for no limit
+/// @param localRetentionBytes the effective `local.retention.bytes`; negative for no limit
 public record TieringConfig(
         boolean enabled, boolean copies, boolean deletesOnDisable, long localRetentionMs, long localRetentionBytes) {
     public static final TieringConfig OFF = new TieringConfig(false, true, false, -1, -1);

@@ -1,7 +1,7 @@
 /// The log of one partition in Kafka's file formats: append, read, look up, flush, truncate, delete.
 ///
-/// Start with [PartitionLog]. Nothing here creates threads, reads a clock or logs: time is an argument, blocking
-/// work is returned as a task, and what happened is returned or told to a listener.
+/// Start at [PartitionLog]. Nothing here creates threads, reads a clock or logs: the caller passes in the time,
+/// blocking work is returned as a task, and outcomes are returned or reported to a listener.
 @NullMarked
 package io.highwater.broker.log;
 

@@ -7,12 +7,12 @@ import io.highwater.broker.protocol.record.RecordCursor;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/// Decides what is left of a batch and writes it.
+/// Decides which records of a batch survive compaction, and writes them.
 ///
-/// A record stays if it is the newest of its key, or if it comes after the last offset that the map covers. A tombstone
-/// that is the newest of its key stays until the delete horizon of its batch. The horizon is set when compaction first
-/// sees the tombstone. The same holds for a marker when no record of its transaction is left. A batch that keeps all
-/// its records is copied as bytes. Source: KIP-534.
+/// A record is retained if it is the latest for its key, or lies beyond the last offset in the offset map. A tombstone
+/// that is the latest for its key is retained until its batch's delete horizon, which is set when compaction first sees
+/// the tombstone. The same applies to a marker once no record of its transaction is left. A batch that retains all its
+/// records is copied as bytes. Source: KIP-534.
 ///
 /// Thread-safety: none.
 final class BatchFilter {

@@ -9,8 +9,8 @@ import io.netty.buffer.Unpooled;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Reads segments from start to end in large pieces and shows whole batches with valid checksums, in the buffer they
-/// were read into. One buffer serves all segments of a run; it grows only for a larger batch whose checksum is right.
+/// Reads segments sequentially in large chunks, and exposes whole batches with valid checksums in the read buffer. One
+/// buffer serves all segments of a compaction; it grows only for a larger batch whose checksum is valid.
 ///
 /// Thread-safety: none.
 final class BatchReader implements AutoCloseable {

@@ -6,10 +6,10 @@ import java.util.List;
 
 /// Consecutive segments, and the new segment in `.cleaned` files that replaces them. The files are durable.
 ///
-/// @param sources segments of the log, which only its shard may touch
-/// @param files   the files of the new segment
+/// @param sources the segments to replace, which only the log's shard may access
+/// @param files the files of the new segment
 public record CleanedGroup(List<LogSegment> sources, SegmentFiles files) {
-    /// Takes over a group; on any thread, returns when it has taken effect.
+    /// Receives a cleaned group. Called on any thread; returns once the replacement has taken effect.
     @FunctionalInterface
     public interface Sink {
         /// Puts the new segment in the place of the sources.

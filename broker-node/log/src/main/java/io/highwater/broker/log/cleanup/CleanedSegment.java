@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
-/// A segment that will replace others, while it is written. Batches are collected and written in large pieces.
+/// A segment that is being written to replace others. Batches are buffered and written in large chunks.
 final class CleanedSegment implements AutoCloseable {
     private final LogSegment segment;
     private final Disk disk;
@@ -27,7 +27,7 @@ final class CleanedSegment implements AutoCloseable {
         this.out = Unpooled.directBuffer(writeBytes + writeBytes / 8);
     }
 
-    /// Where batches are to be appended.
+    /// Returns the buffer to which batches are appended.
     ByteBuf out() {
         return out;
     }

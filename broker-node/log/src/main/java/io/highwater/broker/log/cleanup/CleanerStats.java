@@ -1,16 +1,16 @@
 package io.highwater.broker.log.cleanup;
 
-/// What one compaction did.
+/// The statistics of one compaction.
 ///
-/// @param firstDirtyOffset where it began to collect keys
-/// @param endOffset        up to where the log is clean now
-/// @param keys             how many keys were collected
-/// @param mapBytes         memory that took
-/// @param recordsRead      how many records there were in all segments
-/// @param recordsKept      how many are left
-/// @param keptWhole        always 0: no batch is too large
-/// @param sizeBefore       bytes of the segments before
-/// @param sizeAfter        bytes of the segments that took their place
+/// @param firstDirtyOffset the offset from which keys were collected
+/// @param endOffset the offset up to which the log is clean afterwards
+/// @param keys the number of keys in the offset map
+/// @param mapBytes the size of the offset map
+/// @param recordsRead the number of records read from all segments
+/// @param recordsKept the number of records retained
+/// @param keptWhole always 0, because no batch is too large to be cleaned
+/// @param sizeBefore the size of the original segments, in bytes
+/// @param sizeAfter the size of the cleaned segments, in bytes
 public record CleanerStats(
         long firstDirtyOffset,
         long endOffset,

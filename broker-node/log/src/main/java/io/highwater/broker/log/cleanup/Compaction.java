@@ -14,10 +14,10 @@ import io.highwater.broker.protocol.record.RecordCursor;
 import java.nio.file.Path;
 import java.util.List;
 
-/// One compaction of one log. It is prepared on the shard of the log and runs once on another thread. It collects the
-/// newest offset of each key in the dirty part. Then it writes all segments up to there anew, group by group, and hands
-/// over each group before it begins the next. The order matters: a tombstone may be dropped only after all older
-/// values.
+/// One compaction of one log, prepared on the log's shard and run once on another thread. It maps each key in the dirty
+/// range to its latest offset. It then rewrites all segments up to the end of that range, group by group, and hands
+/// over each group before it starts the next. The order matters: a tombstone may be removed only after all older values
+/// of its key.
 ///
 /// Blocking. Thread-safety: none; may be handed from the shard to another thread once.
 public final class Compaction implements AutoCloseable {
@@ -30,12 +30,12 @@ public final class Compaction implements AutoCloseable {
     private final long firstDirtyOffset;
     private final long end;
 
-    /// What the log's settings say.
+    /// The topic configs that apply to a compaction.
     ///
-    /// @param segmentBytes       `segment.bytes`
-    /// @param segmentIndexBytes  `segment.index.bytes`
+    /// @param segmentBytes `segment.bytes`
+    /// @param segmentIndexBytes `segment.index.bytes`
     /// @param indexIntervalBytes `index.interval.bytes`
-    /// @param deleteRetentionMs  `delete.retention.ms`
+    /// @param deleteRetentionMs `delete.retention.ms`
     public record Limits(int segmentBytes, int segmentIndexBytes, int indexIntervalBytes, long deleteRetentionMs) {}
 
     Compaction(

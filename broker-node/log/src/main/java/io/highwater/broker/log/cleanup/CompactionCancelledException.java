@@ -1,6 +1,6 @@
 package io.highwater.broker.log.cleanup;
 
-/// A compaction was cancelled because the log has changed or is about to be closed. This is no fault.
+/// Signals that a compaction was cancelled because the log has changed or is closing. This is not a failure.
 public final class CompactionCancelledException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -1,11 +1,11 @@
 package io.highwater.broker.log.cleanup;
 
-/// Settings of compaction, by Kafka's topic names.
+/// The topic configs for compaction.
 ///
-/// @param deleteRetentionMs how long a tombstone or marker stays after it was first cleaned; `delete.retention.ms`
-/// @param minDirtyRatio     share of the log that must be dirty; `min.cleanable.dirty.ratio`
-/// @param minLagMs          how long a record is safe; `min.compaction.lag.ms`
-/// @param maxLagMs          after how long a record is dirt enough by itself; `max.compaction.lag.ms`
+/// @param deleteRetentionMs how long a tombstone or marker is kept after it was first cleaned; `delete.retention.ms`
+/// @param minDirtyRatio the fraction of the log that must be dirty to trigger compaction; `min.cleanable.dirty.ratio`
+/// @param minLagMs how long a record is exempt from compaction; `min.compaction.lag.ms`
+/// @param maxLagMs the age at which a dirty record triggers compaction regardless of ratio; `max.compaction.lag.ms`
 public record CompactionConfig(long deleteRetentionMs, double minDirtyRatio, long minLagMs, long maxLagMs) {
     public CompactionConfig {
         require("delete.retention.ms", deleteRetentionMs >= 0, "0 or more", deleteRetentionMs);

@@ -1,7 +1,7 @@
 package io.highwater.broker.log.cleanup;
 
-/// Watches a compaction, on the thread that runs it. May delay it to limit the load of the disk, and may end it with a
-/// [CompactionCancelledException].
+/// Observes a compaction, on the thread that runs it. An observer may block to throttle disk I/O, and may abort the
+/// compaction with a [CompactionCancelledException].
 public interface CompactionObserver {
     /// An observer that never stops it.
     CompactionObserver NONE = new CompactionObserver() {

@@ -8,11 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects on the log's shard what a compaction needs to know, so that it can run without the log.
-///
-/// @param segments  of the log
-/// @param producers of the log
-/// @param limits    from the log's settings
+/// Captures the inputs of a compaction on the log's shard, so that the compaction can run without accessing the log.
 public record CompactionPlan(
         Disk disk, Path directory, LogSegments segments, ProducerStateManager producers, Compaction.Limits limits) {
     /// A compaction of the segments before the end of the dirty part.

@@ -4,12 +4,12 @@ import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.segment.SegmentFile;
 import io.highwater.broker.log.segment.SegmentFiles;
 
-/// A sealed segment to be compacted, as it was when its shard looked at it.
+/// A sealed segment to be compacted, as of when the log's shard prepared the compaction.
 ///
-/// @param segment to be handed back to the shard, not to be touched elsewhere
-/// @param file    with a share of its count
-/// @param files   sizes
-/// @param end     where the next segment begins
+/// @param segment the segment, which only the shard may access
+/// @param file a retained reference to the segment's log file
+/// @param files the sizes of the segment's files
+/// @param end the base offset of the next segment
 record CompactionSource(LogSegment segment, SegmentFile file, SegmentFiles files, long end) {
     long baseOffset() {
         return files.baseOffset();

@@ -2,13 +2,12 @@ package io.highwater.broker.log.cleanup;
 
 import java.nio.ByteBuffer;
 
-/// A keyed hash of 128 bits: SipHash-2-4.
+/// A keyed 128-bit hash of record keys: SipHash-2-4.
 ///
-/// Compaction treats two records with the same hash as records of the same key, and drops one. With a secret that is
-/// new in each run, a client cannot prepare keys that collide. Source: Aumasson and Bernstein, "SipHash: a fast
-/// short-input PRF".
+/// Compaction treats two records with the same hash as having the same key, and removes one. Each run uses a new
+/// secret, so a client cannot craft colliding keys. Source: Aumasson and Bernstein, "SipHash: a fast short-input PRF".
 ///
-/// Thread-safety: none; the result of the last call is kept in fields, so that no object is made for a record.
+/// Thread-safety: none; the last result is kept in fields, to avoid an allocation per record.
 final class KeyHash {
     private static final int COMPRESSION_ROUNDS = 2;
     private static final int FINAL_ROUNDS = 4;
@@ -79,7 +78,7 @@ final class KeyHash {
         return high;
     }
 
-    /// The other eight.
+    /// Returns the last eight bytes of the most recent hash.
     long low() {
         return low;
     }

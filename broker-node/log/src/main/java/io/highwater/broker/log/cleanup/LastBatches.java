@@ -5,16 +5,16 @@ import io.highwater.broker.log.producer.ProducerStateManager;
 import io.highwater.broker.protocol.record.RecordBatch;
 import io.netty.util.collection.LongObjectHashMap;
 
-/// The batches that hold the last known sequence number or epoch of an active producer. They stay, if necessary without
-/// records. Otherwise a start without a snapshot would forget the producer.
+/// The batches that hold the last known sequence number or epoch of an active producer. Compaction retains them, even
+/// if empty, because a restart without a snapshot would otherwise lose the producer's state.
 ///
-/// The last batch of a producer may not be durable yet. If a crash loses it, the batch before it must still exist, or
-/// the producer could not continue. So that batch stays too. Thread-safety: none; handed to another thread once.
+/// A producer's last batch may not be durable yet. If a crash loses it, the producer can continue only if the preceding
+/// batch still exists, so that batch is retained too. Thread-safety: none; handed to another thread once.
 final class LastBatches {
     private final LongObjectHashMap<Last> byProducer = new LongObjectHashMap<>();
     private final long end;
 
-    /// What is known of one producer.
+    /// The latest offsets and the epoch of one producer.
     private static final class Last {
         private final long newestOffset;
         private final short epoch;

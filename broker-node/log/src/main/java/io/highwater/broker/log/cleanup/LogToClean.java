@@ -4,17 +4,17 @@ import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.segment.LogSegments;
 import io.highwater.broker.protocol.record.RecordBatch;
 
-/// How much of a log waits for compaction.
+/// The dirty range of a log that is waiting for compaction, and its size.
 ///
 /// ```
-/// log start ── clean ── firstDirtyOffset ── dirty ── end ── not to be touched yet ── log end
+/// log start ── clean ── firstDirtyOffset ── dirty ── end ── not yet cleanable ── log end
 /// ```
 ///
-/// @param firstDirtyOffset from here on, a record may replace an older one with the same key
-/// @param end              only whole segments before this offset may be compacted now
-/// @param cleanBytes       size of the segments before the first dirty one
-/// @param dirtyBytes       size of the segments between
-/// @param overdueMs        by how much the oldest dirty record exceeds `max.compaction.lag.ms`; 0 if it does not
+/// @param firstDirtyOffset the offset from which a record may supersede an older one with the same key
+/// @param end only whole segments before this offset may be compacted now
+/// @param cleanBytes the size of the segments before the first dirty one
+/// @param dirtyBytes the size of the dirty segments before `end`
+/// @param overdueMs by how much the oldest dirty record exceeds `max.compaction.lag.ms`; 0 if it does not
 public record LogToClean(long firstDirtyOffset, long end, long cleanBytes, long dirtyBytes, long overdueMs) {
     /// Looks at a log.
     ///

@@ -5,11 +5,11 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 
-/// The newest offset of every key in a stretch of a log, outside of the heap and of bounded size.
+/// An off-heap hash table of bounded size that maps each key in a range of a log to its latest offset.
 ///
-/// A slot has 20 bytes: 16 of the key's hash and 4 of the offset, relative to the first one; 0 says that it is free.
-/// The search begins at the slot that the hash names and goes on to the next ones. The table starts small and doubles.
-/// The old and the new table together never exceed the bound, so the last table has two thirds of it.
+/// A slot has 20 bytes: 16 for the key's hash and 4 for the offset relative to the first one, where 0 marks a free
+/// slot. Collisions are resolved by linear probing. The table starts small and doubles. The old and the new table
+/// together never exceed the bound, so the final table has two thirds of it.
 ///
 /// Thread-safety: none; one thread creates, uses and closes it.
 final class OffsetMap implements AutoCloseable {

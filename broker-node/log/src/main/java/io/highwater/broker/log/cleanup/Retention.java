@@ -4,12 +4,12 @@ import io.highwater.broker.log.index.TimeIndex;
 import io.highwater.broker.log.segment.LogSegment;
 import io.highwater.broker.log.segment.LogSegments;
 
-/// Decides how many of the oldest segments exceed a log's limits. Pure.
+/// Computes how many of a log's oldest segments exceed its retention limits. Has no side effects.
 ///
-/// @param retentionMs    a segment is dropped when its newest record is older; negative for no limit
-/// @param retentionBytes the oldest segments are dropped while the rest is at least this large; negative for no limit
-/// @param logStartOffset a segment wholly before this offset is dropped in any case
-/// @param deletableEnd   the high watermark: no segment that reaches beyond it is dropped
+/// @param retentionMs a segment is deleted when its newest record is older than this; negative for no limit
+/// @param retentionBytes the oldest segments are deleted while the rest is at least this large; negative for no limit
+/// @param logStartOffset a segment that lies entirely before this offset is always deleted
+/// @param deletableEnd the high watermark; a segment that extends beyond it is never deleted
 public record Retention(long retentionMs, long retentionBytes, long logStartOffset, long deletableEnd) {
     /// How many segments, counted from the oldest, may be dropped. The active one is among them only because of its
     /// age or a limit of 0 bytes, and never when it is empty.

@@ -3,10 +3,10 @@ package io.highwater.broker.log.cleanup;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Groups consecutive segments that compaction writes into one new segment. Three limits apply: bytes, size of the
-/// indexes, and the range of offsets, which are stored relative to the base offset. Pure.
+/// Groups consecutive segments that compaction merges into one new segment. Three limits apply: log size, index size,
+/// and the range of offsets, which are stored relative to the base offset. Has no side effects.
 ///
-/// @param maxBytes      `segment.bytes`
+/// @param maxBytes `segment.bytes`
 /// @param maxIndexBytes `segment.index.bytes`
 record SegmentGroups(int maxBytes, int maxIndexBytes) {
     List<List<CompactionSource>> of(List<CompactionSource> sources) {

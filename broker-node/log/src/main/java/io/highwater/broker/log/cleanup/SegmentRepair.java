@@ -9,11 +9,11 @@ import io.netty.buffer.ByteBuf;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Writes a damaged segment anew from the records that another replica has at the same offsets. Committed records are
-/// the same on all replicas, so only the damage changes.
+/// Rewrites a corrupt segment from the records that another replica has at the same offsets. Committed records are
+/// identical on all replicas, so only the corrupt bytes change.
 ///
-/// It is prepared on the shard of the log, gets its records on another thread, and is handed back like a compaction.
-/// Blocking. Thread-safety: none; one thread at a time.
+/// The repair is prepared on the log's shard, receives its records on another thread, and is swapped in like a
+/// compaction. Blocking. Thread-safety: none; one thread at a time.
 public final class SegmentRepair implements AutoCloseable {
     private static final int WRITE_BYTES = 1024 * 1024;
 

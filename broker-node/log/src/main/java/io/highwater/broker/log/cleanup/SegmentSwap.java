@@ -9,15 +9,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Replaces segments by the cleaned segment that was made of them, only by renaming files:
+/// Replaces segments with the cleaned segment that was built from them, using only renames:
 ///
 /// ```
-/// X.log.cleaned → X.log.swap      from here on a restart goes forward, before it goes back
+/// X.log.cleaned → X.log.swap      after this step recovery completes the swap; before it, recovery undoes it
 /// A.log, B.log  → *.deleted
-/// X.log.swap    → X.log           the log file first: an index without one would pass for an old one
+/// X.log.swap    → X.log           the log file first: an index without one would be mistaken for an old one
 /// ```
 ///
-/// After a crash between any two steps, the next start can complete or undo the swap; see
+/// After a crash between any two steps, the next startup can complete or undo the swap; see
 /// `recovery.InterruptedCompaction`. Runs on the log's shard.
 public record SegmentSwap(Disk disk, Path directory, LogSegments segments, int maxIndexBytes) {
     /// Does the swap.

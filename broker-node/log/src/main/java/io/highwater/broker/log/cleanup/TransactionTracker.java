@@ -10,11 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Tells, batch by batch in the order of the log, which records belong to aborted transactions, and which markers have
-/// no records left.
+/// Tracks transactions batch by batch in log order, to identify aborted records and markers that have no records left.
 ///
-/// A marker must stay longer than the last record of its transaction. Without the marker, a reader would take an
-/// aborted record for a committed one, or wait for ever. Thread-safety: none.
+/// A marker must outlive the last record of its transaction. Without the marker, a consumer would treat an aborted
+/// record as committed, or wait forever. Thread-safety: none.
 final class TransactionTracker {
     private final List<AbortedTransaction> aborted;
     private final Map<Long, Aborting> aborting = new HashMap<>();
@@ -22,7 +21,7 @@ final class TransactionTracker {
     private int next;
     private @Nullable AbortedTransaction stillIndexed;
 
-    /// An aborted transaction that the walk is in.
+    /// An aborted transaction that is open at the current position of the scan.
     private static final class Aborting {
         private final AbortedTransaction transaction;
         private boolean hasRecords;

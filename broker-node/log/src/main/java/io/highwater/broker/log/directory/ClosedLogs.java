@@ -18,14 +18,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
-/// The file `.highwater-closed-logs`: what every log of a directory knew when the broker stopped, so that a start reads
-/// one file instead of thousands. Lives from a clean stop to the next start.
+/// The file `.highwater-closed-logs`, which holds the state of every log in a directory at shutdown, so that startup
+/// reads one file instead of thousands. It exists from a clean shutdown until the next startup.
 ///
-/// Each entry is bound to the time at which the folder of the partition was last changed. If Apache Kafka or
-/// a user creates, renames or deletes a file there in the meantime, the start reads the files.
+/// Each entry is tied to the modification time of the partition's directory. If Apache Kafka or a user creates, renames
+/// or deletes a file there in the meantime, startup reads the log's files instead.
 ///
-/// i32 version, u32 CRC-32C of everything behind it, i32 count, and for each log its folder's name and time, the id of
-/// its topic, and the bytes of a [ClosedLog].
+/// Format: i32 version, u32 CRC-32C of the rest, i32 count, and for each log its directory's name and modification
+/// time, its topic id, and the bytes of a [ClosedLog].
 final class ClosedLogs {
     static final ClosedLogs NONE = new ClosedLogs(Map.of());
 
@@ -39,10 +39,10 @@ final class ClosedLogs {
         this.entries = entries;
     }
 
-    /// A log in a folder that was last changed at `changedMs`.
+    /// The saved state of a log whose directory was last modified at `changedMs`.
     record Entry(long changedMs, Uuid topicId, ClosedLog log) {}
 
-    /// What is known of the log in a folder as it is now.
+    /// Returns the saved state of the log in this directory, unless the directory has been modified since.
     Optional<Entry> in(DiskEntry folder) {
         return Optional.ofNullable(entries.get(folder.name()))
                 .filter(entry -> entry.changedMs() == folder.lastModifiedMs());

@@ -6,6 +6,5 @@ import io.highwater.broker.protocol.Uuid;
 
 /// A partition whose log was closed.
 ///
-/// @param topicId id of its topic
-/// @param log     what the log knew
+/// @param log the log's state when it was closed
 public record ClosedPartition(TopicPartition partition, Uuid topicId, ClosedLog log) {}

@@ -8,15 +8,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// Tells whether Apache Kafka has used a directory since a journal was left in it. Apache Kafka knows nothing of the
-/// journal, and may have cut or rewritten the segments that it names.
+/// Detects whether Apache Kafka has used a log directory since a journal was left in it. Apache Kafka ignores the
+/// journal, and may have truncated or rewritten the segments that it refers to.
 ///
-/// The file `.highwater_witness` names a journal whose broker has sealed the checkpoints. Apache Kafka rewrites them
-/// without a seal: every five seconds, and whenever it cuts a log.
+/// The file `.highwater_witness` identifies a journal whose broker has written the checkpoint files with checksums.
+/// Apache Kafka rewrites them without a checksum: every five seconds, and whenever it truncates a log.
 record ForeignUseCheck(Disk disk, Path directory, List<OffsetCheckpointFile> checkpoints) {
     private static final String FILE_NAME = ".highwater_witness";
 
-    /// Before the journal takes anything. Not forced: without the file a journal is restored.
+    /// Writes the witness file before the journal's first entry. No fsync: without the file, a journal is replayed.
     void begin(long salt) {
         try {
             checkpoints.stream().filter(OffsetCheckpointFile::isForeign).forEach(one -> one.write(one.read()));

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 
 /// A partition found in a log directory.
 ///
-/// @param path          its own directory
-/// @param topicId       id of its topic, [Uuid#ZERO] when it is not known
-/// @param state         what the checkpoints say, to open the log with
-/// @param highWatermark last known high watermark, 0 when it is not known
+/// @param path the partition's directory
+/// @param topicId the topic id, [Uuid#ZERO] if unknown
+/// @param state the checkpointed state with which to open the log
+/// @param highWatermark the last known high watermark, 0 if unknown
 public record HostedPartition(TopicPartition partition, Path path, Uuid topicId, LogState state, long highWatermark) {}

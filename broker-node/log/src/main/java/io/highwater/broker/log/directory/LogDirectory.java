@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 
 /// One log directory, locked for this process until closed.
 ///
-/// It knows its partitions, the checkpoints that the last broker wrote, and whether that broker stopped cleanly.
-/// [#begin] removes the marker of a clean stop until [#markCleanShutdown]. After a kill, the directory knows
-/// whether the operating system has been running since ([#markRunning]).
+/// Provides the directory's partitions, the previous broker's checkpoints, and whether that broker shut down cleanly.
+/// [#begin] removes the clean shutdown marker, and [#markCleanShutdown] writes it again. After a kill, the marker from
+/// [#markRunning] shows whether the operating system has kept running since.
 ///
-/// All methods block. Thread-safety: any thread may call; each partition is created and deleted by one at a time.
+/// All methods block. Thread-safety: any thread; each partition is created or deleted by one thread at a time.
 public final class LogDirectory implements AutoCloseable {
     private static final String LOCK = ".lock";
     private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
@@ -198,11 +198,11 @@ public final class LogDirectory implements AutoCloseable {
         return formerBrokerEpoch;
     }
 
-    /// What lies in the directory.
+    /// The contents of the log directory.
     ///
-    /// @param partitions with what the checkpoints say of them
-    /// @param copies     unfinished copies from another directory
-    /// @param hasLostFolders whether the checkpoints name a partition that has no folder
+    /// @param partitions the partitions, with their checkpointed state
+    /// @param copies unfinished copies from another log directory
+    /// @param hasLostFolders whether the checkpoints list a partition that has no directory
     public record Content(List<HostedPartition> partitions, List<UnfinishedCopy> copies, boolean hasLostFolders) {}
 
     /// Lists its partitions, and completes interrupted deletions.
@@ -435,12 +435,11 @@ public final class LogDirectory implements AutoCloseable {
         disk.move(temporary, path.resolve(RUNNING));
     }
 
-    /// What was written may be incomplete: a write has failed somewhere.
+    /// Deletes the marker of [#markRunning], because a write has failed and the data may be incomplete.
     public void forgetRunning() {
         disk.delete(path.resolve(RUNNING));
     }
 
-    /// Where it lies.
     public Path path() {
         return path;
     }

@@ -10,11 +10,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The file `meta.properties`: the cluster and node that a log directory belongs to. Kafka's version 1.
-///
-/// @param clusterId   id of the cluster
-/// @param nodeId      id of the node
-/// @param directoryId id of the directory
+/// The file `meta.properties` in Kafka's version 1, which identifies a log directory, its cluster and its node.
 public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
     static final String FILE_NAME = "meta.properties";
 

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A file that holds one offset for each of many partitions: a [CheckpointFile] with a line `topic partition offset`
-/// each. Always replaced as a whole.
+/// A [CheckpointFile] that holds one offset per partition, in lines of the form `topic partition offset`. The file is
+/// always replaced as a whole.
 ///
 /// Thread-safety: any thread may read and write; one instance per file.
 public final class OffsetCheckpointFile {
     private final Disk disk;
     private final Path file;
-    /// What the file holds, once it was read or written.
+    /// The cached contents of the file; null until it is first read or written.
     private @Nullable Map<TopicPartition, Long> content;
 
     OffsetCheckpointFile(Disk disk, Path file) {

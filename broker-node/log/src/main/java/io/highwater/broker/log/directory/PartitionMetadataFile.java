@@ -6,8 +6,8 @@ import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.protocol.Uuid;
 import java.nio.file.Path;
 
-/// The file `partition.metadata` in a partition's directory: the id of its topic, so that a topic that was deleted
-/// and created anew under the same name is not mistaken for the old one.
+/// The file `partition.metadata` in a partition's directory. It holds the topic id, so that a topic that was deleted
+/// and recreated under the same name is not mistaken for the old one.
 final class PartitionMetadataFile {
     static final String FILE_NAME = "partition.metadata";
 
@@ -15,8 +15,8 @@ final class PartitionMetadataFile {
 
     private PartitionMetadataFile() {}
 
-    /// Not forced: a torn file counts as none, and the partition is then opened for any topic id. Nothing may
-    /// follow the id, not even a seal: a torn file could then hold a whole id that is wrong.
+    /// Writes the file without an fsync: a torn file counts as missing, and the partition then opens for any topic
+    /// id. Nothing may follow the id, not even a checksum, or a torn file could hold a complete but wrong id.
     static void write(Disk disk, Path directory, Uuid topicId) {
         disk.write(directory.resolve(FILE_NAME), ("version: 0\n" + TOPIC_ID + topicId).getBytes(UTF_8));
     }

@@ -2,11 +2,10 @@ package io.highwater.broker.log.directory;
 
 import java.nio.file.Path;
 
-/// A file that says what a log directory is cannot be understood, or says that the directory belongs to another node.
+/// Signals that a log directory's metadata file cannot be parsed, or assigns the directory to another node.
 public final class UnusableDirectoryException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /// What is wrong with `file`.
     public UnusableDirectoryException(Path file, String reason) {
         super("cannot use %s: %s".formatted(file, reason));
     }

@@ -1,4 +1,4 @@
-/// A log directory: one entry of `log.dirs`, with its partitions and the files that describe all of them.
+/// A log directory: one entry of `log.dirs`, with its partitions and its checkpoint and metadata files.
 @NullMarked
 package io.highwater.broker.log.directory;
 

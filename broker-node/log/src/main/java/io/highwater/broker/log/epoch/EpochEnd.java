@@ -1,9 +1,9 @@
 package io.highwater.broker.log.epoch;
 
-/// Where a leader epoch ended.
+/// A leader epoch and its end offset.
 ///
-/// @param epoch     the largest epoch known that is not beyond the requested one, or [#UNDEFINED_EPOCH]
-/// @param endOffset one past the last offset of that epoch, or [#UNDEFINED_OFFSET]
+/// @param epoch the largest known epoch that is not greater than the requested one, or [#UNDEFINED_EPOCH]
+/// @param endOffset the offset after the last record of that epoch, or [#UNDEFINED_OFFSET]
 public record EpochEnd(int epoch, long endOffset) {
     /// No such epoch.
     public static final int UNDEFINED_EPOCH = -1;

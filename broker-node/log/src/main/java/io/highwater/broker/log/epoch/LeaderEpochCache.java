@@ -4,10 +4,10 @@ import static io.highwater.broker.log.epoch.EpochEnd.UNDEFINED_EPOCH;
 
 import java.util.Arrays;
 
-/// The start offset of every leader epoch in the log. Pure: [LeaderEpochCheckpointFile] knows the file.
+/// The start offset of every leader epoch in the log. Does no I/O; [LeaderEpochCheckpointFile] handles the file.
 ///
-/// Epochs and start offsets both rise strictly. An epoch without records leaves no trace once the next one starts
-/// at the same offset. Epoch 0 is an epoch like any other.
+/// Epochs and start offsets both increase strictly. An epoch without records is removed once the next one starts at the
+/// same offset. Epoch 0 is a valid epoch.
 ///
 /// Thread-safety: none; owned by the log's shard. Source: KIP-101, KIP-279.
 public final class LeaderEpochCache {
@@ -56,8 +56,8 @@ public final class LeaderEpochCache {
         return count == 0 ? UNDEFINED_EPOCH : epochs[count - 1];
     }
 
-    /// Where `epoch` ended. The newest epoch ends at the end of the log; an epoch unknown here but older than the
-    /// first one known ends where that one starts; one that is newer than all is undefined.
+    /// Returns the end offset of `epoch`. The latest epoch ends at the log end offset, and an epoch older than the
+    /// first known one ends where that one starts. An epoch newer than the latest gives [EpochEnd#UNDEFINED].
     public EpochEnd endOffsetFor(int epoch, long logEndOffset) {
         if (count == 0 || epoch < 0 || epoch > latestEpoch()) {
             return EpochEnd.UNDEFINED;

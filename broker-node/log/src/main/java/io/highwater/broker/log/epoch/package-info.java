@@ -1,4 +1,4 @@
-/// Which leader epoch wrote which part of the log, and the file that remembers it.
+/// The leader epoch cache, which maps leader epochs to offset ranges, and its checkpoint file.
 @NullMarked
 package io.highwater.broker.log.epoch;
 

@@ -1,12 +1,11 @@
 package io.highwater.broker.log.index;
 
-/// A transaction whose records no reader of committed data may see.
+/// An aborted transaction, whose records `read_committed` consumers must not see.
 ///
-/// @param producerId       whose transaction it was
-/// @param firstOffset      offset of its first record
-/// @param lastOffset       offset of the marker that aborted it
-/// @param lastStableOffset where the oldest transaction began that was still open at the marker, or one past the
-///     marker if there was none: a reader up to here can ignore later entries
+/// @param firstOffset the offset of the transaction's first record
+/// @param lastOffset the offset of the abort marker
+/// @param lastStableOffset the first offset of the oldest transaction still open at the marker, or the offset after the
+///     marker if there was none; a read that ends by this offset can ignore later entries
 public record AbortedTransaction(long producerId, long firstOffset, long lastOffset, long lastStableOffset) {
     /// Whether it concerns a reader of the offsets from `from` up to, but not including, `upper`.
     public boolean overlaps(long from, long upper) {

@@ -10,13 +10,13 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A table of entries of one size, and the file that holds it.
+/// A table of fixed-size index entries, and the file that stores it.
 ///
 /// A table of up to one page lives on the heap and is written by [#publish]. Most logs of a node never need more, and
-/// removing a mapping stops all threads of the process for a moment. A larger table is mapped and grows by doubling.
+/// unmapping a file briefly stops all threads of the process. A larger table is memory-mapped and grows by doubling.
 ///
-/// Until [#seal] the file is longer than its content and ends in zeros. By that Kafka's tools recognize an index in
-/// use. A sealed file is exactly as long as its content. After a crash, an index that was not sealed is built anew.
+/// Until [#seal], the file is padded with zeros, by which Kafka's tools recognize an index in use. A sealed file is
+/// exactly as long as its content. After a crash, an index that was not sealed is rebuilt.
 ///
 /// Thread-safety: none.
 final class EntryTable implements AutoCloseable {
@@ -34,7 +34,7 @@ final class EntryTable implements AutoCloseable {
     /// How many entries the file has; the others are in `small` only.
     private int written;
 
-    /// Puts an entry into the bytes of the table.
+    /// Writes one entry at a byte position in the table.
     interface Entry {
         void write(MemorySegment table, long at);
     }

@@ -8,10 +8,10 @@ import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
-/// `.index`: from an offset to the position of a batch at or before it.
+/// The `.index` file, which maps an offset to the position of a batch at or before it.
 ///
-/// An entry is 8 bytes: i32 offset relative to the segment's base offset, i32 position. The offset is the last one
-/// of the batch that begins at the position. Thread-safety: none; owned by the log's shard.
+/// An entry is 8 bytes: i32 offset relative to the segment's base offset, i32 position. The offset is the last one of
+/// the batch that begins at the position. Thread-safety: none; owned by the log's shard.
 public final class OffsetIndex implements AutoCloseable {
     /// Bytes of one entry.
     public static final int ENTRY_SIZE = 8;
@@ -78,7 +78,7 @@ public final class OffsetIndex implements AutoCloseable {
         return slot == table.count() ? Long.MAX_VALUE : baseOffset + relativeOffset(slot);
     }
 
-    /// Where the last batch with an entry begins, at or before `position`; 0 when no entry is that early.
+    /// Returns the position of the last indexed batch at or before `position`, or 0 if there is none.
     public int batchStartBefore(int position) {
         var slot = slotAfter(position) - 1;
         return slot < 0 ? 0 : position(slot);

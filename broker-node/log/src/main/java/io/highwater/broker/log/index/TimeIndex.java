@@ -8,10 +8,10 @@ import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
-/// `.timeindex`: from a timestamp to an offset before which no later timestamp occurs.
+/// The `.timeindex` file, which maps a timestamp to an offset before which no later timestamp occurs.
 ///
-/// An entry is 12 bytes: i64 timestamp, i32 relative offset. (T, O) says: T is the largest timestamp up to offset
-/// O. Both columns rise. Thread-safety: none; owned by the log's shard.
+/// An entry is 12 bytes: i64 timestamp, i32 relative offset. (T, O) means that T is the largest timestamp up to offset
+/// O. Both columns increase. Thread-safety: none; owned by the log's shard.
 public final class TimeIndex implements AutoCloseable {
     /// Bytes of one entry.
     public static final int ENTRY_SIZE = 12;
@@ -57,9 +57,9 @@ public final class TimeIndex implements AutoCloseable {
         table.add(entry(timestamp, offset));
     }
 
-    /// As [#append] for the last entry of a segment, which must name the segment's largest timestamp. If the disk
-    /// is full, it replaces the entry before it: that only makes lookups longer. If there is no entry before it,
-    /// the index stays empty, and the next start builds it anew.
+    /// Calls [#append] for a segment's final entry, which must hold the segment's largest timestamp. If the disk is
+    /// full, the entry replaces the previous one, which only slows lookups. If there is no previous entry, the
+    /// index stays empty, and the next startup rebuilds it.
     public void close(long timestamp, long offset) {
         try {
             append(timestamp, offset);

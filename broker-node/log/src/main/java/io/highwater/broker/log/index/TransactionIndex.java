@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// `.txnindex`: the transactions that were aborted by a marker in this segment, in the order of the markers.
+/// The `.txnindex` file, which lists the transactions that a marker in this segment has aborted, in marker order.
 ///
-/// An entry is 34 bytes: i16 version 0, i64 producer id, i64 first offset, i64 last offset, i64 last stable offset.
-/// There is no file before the first entry. A segment may have millions, so they stay in the file; a reader behind the
-/// last one does not touch it. Thread-safety: none; owned by the log's shard.
+/// An entry is 34 bytes: i16 version 0, i64 producer id, i64 first offset, i64 last offset, i64 last stable offset. The
+/// first entry creates the file. A segment may have millions, so they are read from the file on demand; a read past the
+/// last one does not access it. Thread-safety: none; owned by the log's shard.
 public final class TransactionIndex {
     /// Bytes of one entry.
     public static final int ENTRY_SIZE = 34;
@@ -61,7 +61,6 @@ public final class TransactionIndex {
         return lastOffset + 1;
     }
 
-    /// All entries.
     public List<AbortedTransaction> entries() {
         var all = new ArrayList<AbortedTransaction>();
         visitFrom(baseOffset, all::add);

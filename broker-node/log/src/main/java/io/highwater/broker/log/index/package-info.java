@@ -1,8 +1,8 @@
-/// Kafka's index files, which find an offset or a timestamp in a segment.
+/// Kafka's index files, which locate an offset or a timestamp in a segment.
 ///
-/// Both are sparse (one entry about every `index.interval.bytes`) and carry no checksum: a doubtful one is rebuilt
-/// from the segment. They come into being with their first entry, so an idle partition costs neither file nor
-/// mapping.
+/// The offset and time indexes are sparse (one entry about every `index.interval.bytes`) and have no checksum, so a
+/// suspect one is rebuilt from the segment. Each is created with its first entry, so an idle partition needs neither a
+/// file nor a memory mapping.
 @NullMarked
 package io.highwater.broker.log.index;
 

@@ -13,17 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What one write adds to the journal. A frame begins at a block, so a torn write cannot harm an earlier frame.
+/// The unit of one journal write. A frame starts at a block boundary, so a torn write cannot damage an earlier frame.
 ///
 /// ```
 /// frame: CRC-32C of the rest (4) | length (4) | salt (8) | lap (8) | entries | zeros up to the next block
 /// entry: length of the name (2) | name | position in the segment (8) | length (4) | bytes
 /// ```
 ///
-/// The name is that of a segment, relative to the log directory. An entry with position -1 revokes the earlier ones of
-/// its name.
+/// The name is a segment's path relative to the log directory. An entry with position -1 revokes the earlier entries
+/// with that name.
 ///
-/// Thread-safety: none. One instance is the buffer for one frame after the other.
+/// Thread-safety: none. One instance is reused as the buffer for successive frames.
 final class Frame {
     static final int MAX_BYTES = 1024 * 1024;
     static final int HEADER_BYTES = 24;
@@ -37,14 +37,14 @@ final class Frame {
     private final ByteBuf buffer = Unpooled.wrappedBuffer(
             ByteBuffer.allocateDirect(MAX_BYTES + Disk.BLOCK_BYTES).alignedSlice(Disk.BLOCK_BYTES));
 
-    /// @param bytes valid until the frame is used again
+    /// @param bytes the entry's data, valid until the frame is reused
     record Entry(String name, long position, ByteBuf bytes) {
         boolean revokes() {
             return position == REVOKED;
         }
     }
 
-    /// Tells the frames of one pass through a file from what earlier passes have left there.
+    /// Distinguishes the frames of one pass through a journal file from stale frames of earlier passes.
     record Stamp(long salt, long lap) {}
 
     static int entryBytes(byte[] name, int length) {
@@ -103,7 +103,7 @@ final class Frame {
                 : Optional.of(stamp());
     }
 
-    /// As [#read], for a frame of which one bit has flipped.
+    /// Like [#read], but corrects a single flipped bit in the frame.
     Optional<Stamp> readRepaired(LogFile file, long position) {
         if (claim(file, position).isEmpty()) {
             return Optional.empty();

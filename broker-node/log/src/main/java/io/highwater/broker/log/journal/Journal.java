@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A write-ahead journal for the segments of one log directory.
 ///
-/// [#commit] copies the tails of segments into one frame. Two files take turns: when one is full, a *checkpoint* forces
-/// the segments that it names and erases it, while frames go to the other. A journal that cannot take a frame says so,
-/// and the caller forces each segment itself.
+/// [#commit] copies the tails of segments into one frame. Two files alternate: when one is full, a *checkpoint* fsyncs
+/// the segments that it refers to and erases it, while frames go to the other. If the journal cannot accept a frame, it
+/// reports that, and the caller fsyncs each segment itself.
 ///
-/// After the first fault of the disk it takes and erases nothing, so the next start finds all that was committed.
+/// After the first disk failure it accepts and erases nothing, so the next startup finds all committed data.
 ///
-/// Thread-safety: any thread. Methods block, and write one at a time.
+/// Thread-safety: any thread. Methods block, and writes are serialized.
 public final class Journal implements AutoCloseable {
     /// The most that the [Tail#bytes] of one commit may add up to.
     public static final int MAX_COMMIT_BYTES = Frame.MAX_BYTES - Frame.HEADER_BYTES;
@@ -61,7 +61,8 @@ public final class Journal implements AutoCloseable {
         return open(disk, directory, settings, OptionalLong.empty());
     }
 
-    /// As above, but a journal with this salt is set aside: another program has used the directory since.
+    /// Opens the journal, but does not replay one with `outdatedSalt`: another program has used the directory
+    /// since.
     public static Journal open(Disk disk, Path directory, JournalSettings settings, OptionalLong outdatedSalt) {
         var hasLosses = Replay.run(disk, directory, settings.forces(), outdatedSalt);
         var fits = disk.usableBytes(directory) / MIN_ROOM_IN_JOURNALS >= settings.bytes();
@@ -73,7 +74,7 @@ public final class Journal implements AutoCloseable {
         return hasLosses;
     }
 
-    /// Tells its frames from those of other journals.
+    /// Returns the salt, which distinguishes this journal's frames from those of other journals.
     public long salt() {
         return settings.salt();
     }

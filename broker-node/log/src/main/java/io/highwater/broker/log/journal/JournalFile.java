@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// One of the two files of a journal. It is written from its beginning again and again, and each pass is a *lap*. A
-/// write into blocks that exist changes no metadata, which makes its fsync cheap.
+/// One of the two files of a journal. It is repeatedly overwritten from the start, and each pass is called a *lap*.
+/// Overwriting allocated blocks changes no file metadata, which makes the fsync cheap.
 ///
 /// Thread-safety: none; guarded by its [Journal].
 final class JournalFile implements AutoCloseable {

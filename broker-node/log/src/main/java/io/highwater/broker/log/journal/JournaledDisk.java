@@ -6,8 +6,8 @@ import io.highwater.broker.log.store.ForwardingDisk;
 import io.highwater.broker.log.store.LogFile;
 import java.nio.file.Path;
 
-/// A disk on which no segment is cut, renamed or deleted while the journal has entries for it. A replay would write
-/// them into whatever has that name and position by then.
+/// A [Disk] that revokes a segment's journal entries before it truncates, renames or deletes the segment. A replay
+/// would otherwise write those entries into whichever file has that name by then.
 final class JournaledDisk extends ForwardingDisk {
     private final Journal journal;
 

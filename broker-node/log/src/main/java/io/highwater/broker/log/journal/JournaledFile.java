@@ -6,10 +6,10 @@ import io.highwater.broker.log.store.LogFile;
 import io.netty.buffer.ByteBuf;
 import java.util.Optional;
 
-/// An open segment that knows how much of it is durable. It is only appended to and cut, and not appended to after it
-/// was renamed.
+/// An open segment file that tracks how much of it is durable. It is only appended to and truncated, and never appended
+/// to after a rename.
 ///
-/// Thread-safety: as [LogFile].
+/// Thread-safety: same as [LogFile].
 final class JournaledFile extends ForwardingLogFile {
     private static final long UNKNOWN = -1;
 
@@ -19,7 +19,7 @@ final class JournaledFile extends ForwardingLogFile {
     private long durable = UNKNOWN;
     private long cuts;
 
-    /// A position, which means nothing after the next cut.
+    /// A position in the file, which the next truncation invalidates.
     record Mark(long position, long cuts) {}
 
     JournaledFile(Journal journal, LogFile file, byte[] name) {
@@ -84,7 +84,7 @@ final class JournaledFile extends ForwardingLogFile {
         return journal;
     }
 
-    /// As the journal's entries have it; not to be changed.
+    /// Returns the file's name as encoded in journal entries. The array must not be modified.
     byte[] name() {
         return name;
     }

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// The segments that a journal has entries for. It has a lock of its own, so that a rename of any other file does not
-/// wait for the disk.
+/// The set of segments that a journal has entries for. It has its own lock, so that renaming any other file does not
+/// wait for the journal's disk I/O.
 ///
 /// Thread-safety: any thread.
 final class JournaledNames {

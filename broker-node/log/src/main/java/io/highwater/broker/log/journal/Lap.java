@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The frames that one file of a journal has left, and whether some are missing.
+/// The frames found in one journal file at startup, and whether any are missing.
 ///
-/// Each frame is durable before the next is written. So only the last one can be torn, and a frame of the same lap
-/// behind one that is not whole shows damage.
+/// Each frame is durable before the next is written, so only the last one can be torn. A frame of the same lap after an
+/// incomplete one therefore indicates corruption.
 ///
-/// @param positions of its frames, without the missing ones
-/// @param repaired  how many of them have a flipped bit
-/// @param hasGaps   whether frames are missing
+/// @param positions the file positions of the readable frames
+/// @param repaired the number of frames with a flipped bit that was corrected
+/// @param hasGaps whether frames are missing
 record Lap(LogFile file, Frame.Stamp stamp, List<Long> positions, int repaired, boolean hasGaps) {
     private static final Frame.Stamp BLANK = new Frame.Stamp(0, 0);
 

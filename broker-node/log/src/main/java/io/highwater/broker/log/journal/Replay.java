@@ -20,11 +20,11 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 
-/// Copies what a journal has left back into the segments, and removes the journal. After a crash in between, the next
-/// start does it again.
+/// Copies the entries of a leftover journal back into the segments, and deletes the journal. If a crash interrupts the
+/// replay, the next startup repeats it.
 ///
-/// A journal that cannot be restored whole is reported, and its files are kept under another name. All that does not
-/// lie behind a gap of its own segment is restored.
+/// A journal that cannot be restored completely is reported, and its files are kept under another name. Each segment is
+/// restored up to its first gap.
 ///
 /// Blocking. One instance runs once.
 final class Replay implements AutoCloseable {
@@ -39,7 +39,7 @@ final class Replay implements AutoCloseable {
     private final List<LogFile> files = new ArrayList<>();
     private final List<Lap> laps = new ArrayList<>();
 
-    /// By name, the number of the last entry that revokes it.
+    /// The sequence number of the last revoking entry, by segment name.
     private final Map<String, Long> revoked = new HashMap<>();
 
     private final Map<String, Optional<LogFile>> segments = new LinkedHashMap<>();

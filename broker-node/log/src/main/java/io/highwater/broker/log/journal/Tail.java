@@ -3,7 +3,7 @@ package io.highwater.broker.log.journal;
 import io.highwater.broker.log.store.LogFile;
 import java.util.Optional;
 
-/// The end of a segment that is not durable yet. Taken on the log's thread, and given to [Journal#commit] on any.
+/// The unflushed end of a segment. Captured on the log's thread, and passed to [Journal#commit] on any thread.
 public final class Tail {
     /// A longer tail is not worth being written twice.
     static final int MAX_BYTES = 256 * 1024;
@@ -32,7 +32,7 @@ public final class Tail {
         return file.journal();
     }
 
-    /// Its share of [Journal#MAX_COMMIT_BYTES].
+    /// Returns the number of bytes that this tail counts against [Journal#MAX_COMMIT_BYTES].
     public int bytes() {
         return Frame.entryBytes(file.name(), length);
     }

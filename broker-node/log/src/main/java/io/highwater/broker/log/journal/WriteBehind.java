@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 
-/// Hands the journaled bytes of segments to the disk in small steps. Commits queue behind what the disk was given, and
-/// a whole lap would hold them up for tens of milliseconds.
+/// Schedules the fsync of journaled segment data in small steps. Journal commits queue behind pending disk writes, and
+/// flushing a whole lap at once would delay them by tens of milliseconds.
 ///
-/// It only orders the work: a checkpoint forces every segment, whatever was forced before.
+/// This class only orders the work: a checkpoint fsyncs every segment, regardless of earlier steps.
 ///
 /// Thread-safety: none; guarded by its [Journal].
 final class WriteBehind {
-    /// With half as much, the additional forces cost what the shorter waits gain.
+    /// The size of one step. At half this size, the extra fsyncs cost as much as the shorter waits gain.
     private static final int STEP_BYTES = 1024 * 1024;
 
     private final Map<Path, Long> unforcedBytes = new HashMap<>();

@@ -1,7 +1,7 @@
-/// The journal of a log directory: makes small appends to many logs durable with one write and one fsync.
+/// The journal of a log directory, which makes small appends to many logs durable with one write and one fsync.
 ///
-/// Logs work on [Journal#disk] and know little of it: a segment and the journal together hold what was flushed, and a
-/// start copies it back before any log is opened.
+/// Logs use it mostly transparently through [Journal#disk]: a segment and the journal together hold the flushed data,
+/// and startup replays the journal into the segments before any log is opened.
 @NullMarked
 package io.highwater.broker.log.journal;
 

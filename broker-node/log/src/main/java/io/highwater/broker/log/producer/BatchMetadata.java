@@ -1,8 +1,6 @@
 package io.highwater.broker.log.producer;
 
-/// A batch that is in the log already.
+/// The offsets and timestamp of a batch that is already in the log.
 ///
-/// @param baseOffset offset of its first record
-/// @param lastOffset offset of its last record
-/// @param timestampMs its largest timestamp
+/// @param timestampMs the batch's largest timestamp
 public record BatchMetadata(long baseOffset, long lastOffset, long timestampMs) {}

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The open transactions of a log, and the ended ones whose marker is not settled yet. The oldest of all these is where
-/// the stable part of the log ends. For readers, a marker is settled when the high watermark has passed it; for
-/// compaction, when it is on the disk. Thread-safety: none.
+/// The open transactions of a log, and the completed ones whose marker is not yet *settled*. The oldest of these
+/// determines the first unstable offset. For readers, a marker is settled when the high watermark has passed it; for
+/// compaction, when it is flushed. Thread-safety: none.
 final class OpenTransactions {
     /// Producer by first offset.
     private final TreeMap<Long, Long> open = new TreeMap<>();
@@ -15,11 +15,12 @@ final class OpenTransactions {
     private final Ended forReaders = new Ended();
     private final Ended forCompaction = new Ended();
 
-    /// A transaction that was ended.
+    /// The offset range of a completed transaction.
     private record Extent(long firstOffset, long markerOffset) {}
 
-    /// Those whose marker is not settled. A log that is not read or not compacted never settles any, so old ones are
-    /// joined: they then settle together with the last of them, which is late but never early.
+    /// The completed transactions whose marker is not settled. A log that is not read or not compacted never
+    /// settles any, so old ones are merged. They then settle with the last of them, which may be late but is never
+    /// early.
     private static final class Ended {
         private static final int MOST = 64;
         private static final int JOINED = MOST / 2;
@@ -27,7 +28,8 @@ final class OpenTransactions {
         /// The older half is joined to this many, or twice as many.
         private static final int RANGES = 8;
 
-        /// Both offsets rise: a transaction that lies within a later one adds nothing.
+        /// The ranges, ascending in both offsets. A transaction that lies within a later one is redundant and
+        /// dropped.
         private final ArrayDeque<Extent> byMarker = new ArrayDeque<>(0);
 
         private void add(Extent ended) {

@@ -4,9 +4,9 @@ import io.highwater.broker.log.segment.LogSegments;
 import io.highwater.broker.protocol.record.RecordBatch;
 import java.util.Optional;
 
-/// Brings the state of producers up to date from batches that are in the log.
+/// Updates the producer state from batches that are already in the log.
 public record ProducerReplay(ProducerStateManager producers) {
-    /// Hears of transactions that end.
+    /// A callback for each transaction that a replayed marker completes.
     @FunctionalInterface
     public interface Listener {
         /// A listener that ignores everything.

@@ -4,15 +4,12 @@ import io.highwater.broker.log.segment.CorruptBatchException;
 import io.highwater.broker.log.segment.LogSegments;
 import java.util.Optional;
 
-/// Restores the state of a log's producers from the newest snapshot, from the batches after it, and from those batches
-/// before it that a client may still send again.
+/// Restores a log's producer state from the latest snapshot, the batches after it, and the batches before it that a
+/// client may still retry.
 ///
-/// A snapshot has Kafka's format and names only the last batch of each producer. But a client without an answer may
-/// repeat any of its last five. So the part of the log before the snapshot is read as well. That part grows until it
+/// A snapshot has Kafka's format and holds only the last batch of each producer, but a client that got no response may
+/// retry any of its last five. The log before the snapshot is therefore scanned too. The scanned range grows until it
 /// holds five batches of each producer that occurs in it, or [#FARTHEST] bytes.
-///
-/// @param snapshots of this log
-/// @param segments  of this log
 public record ProducerRestoration(ProducerSnapshots snapshots, LogSegments segments) {
     /// How many bytes to look back at first. Enough for most logs: five batches of 16 KiB, with batches of other
     /// producers between them.
@@ -23,9 +20,9 @@ public record ProducerRestoration(ProducerSnapshots snapshots, LogSegments segme
 
     private static final int GROWTH = 8;
 
-    /// What was found.
+    /// The restored producer state.
     ///
-    /// @param fromOffset offset of the snapshot, or where the walk began without one
+    /// @param fromOffset the offset of the snapshot, or the start of the scan if there was none
     public record Restored(long fromOffset, ProducerStateManager producers) {}
 
     /// The producers as of `end`.
@@ -33,7 +30,7 @@ public record ProducerRestoration(ProducerSnapshots snapshots, LogSegments segme
         return upTo(end, logStartOffset, end, ProducerReplay.Listener.NONE);
     }
 
-    /// As [#upTo(long, long)], for a caller that has to know every transaction that ended after `heardOf`.
+    /// Like [#upTo(long, long)], but reports to the listener every transaction that completed after `heardOf`.
     public Restored upTo(long end, long logStartOffset, long heardOf, ProducerReplay.Listener listener) {
         snapshots.deleteAfter(end);
         var snapshot = snapshots.newestUpTo(Math.min(end, heardOf));

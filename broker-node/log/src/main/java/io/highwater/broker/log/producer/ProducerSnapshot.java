@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/// The file `<offset>.snapshot`: every producer as it was when the log ended at that offset.
+/// The file `<offset>.snapshot`, which holds the state of every producer as of that log end offset.
 ///
-/// Kafka's version 1: i16 version, u32 CRC-32C of everything behind it, i32 count, and for each producer i64 id,
-/// i16 epoch, i32 last sequence, i64 last offset, i32 offset delta, i64 timestamp, i32 coordinator epoch, i64 first
-/// offset of the open transaction. Only the newest of the five batches is kept.
+/// The format is Kafka's version 1: i16 version, u32 CRC-32C of the rest, i32 count, and for each producer i64 id, i16
+/// epoch, i32 last sequence, i64 last offset, i32 offset delta, i64 timestamp, i32 coordinator epoch, i64 first offset
+/// of the open transaction. Only the newest of a producer's five batches is stored.
 public final class ProducerSnapshot {
     /// Ending of the file name.
     public static final String SUFFIX = ".snapshot";

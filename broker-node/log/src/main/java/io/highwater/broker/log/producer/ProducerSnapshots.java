@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The producer snapshots in the directory of one log. Only the newest ones are kept, because only a crash or a
-/// truncation needs one, and both concern the end of the log.
+/// The producer snapshots in the directory of one log. Only the newest are kept, because only crash recovery and
+/// truncation need one, and both affect the end of the log.
 ///
 /// Thread-safety: none; owned by the log's shard.
 public final class ProducerSnapshots {
@@ -50,7 +50,7 @@ public final class ProducerSnapshots {
         return Collections.unmodifiableSortedSet(offsets);
     }
 
-    /// A state of the producers and the offset it belongs to.
+    /// The producer state as of an offset.
     public record Restored(long offset, ProducerStateManager producers) {}
 
     /// The newest readable snapshot at or before `offset`; no producers at offset 0 when there is none. Unreadable
@@ -70,7 +70,7 @@ public final class ProducerSnapshots {
         return new Restored(0, new ProducerStateManager());
     }
 
-    /// Of a log whose first segment begins at `offset`.
+    /// Reads the auxiliary state of a log whose first local segment starts at `offset`.
     Optional<RemoteLogAuxState> auxState(long offset) {
         return RemoteLogAuxState.read(disk, directory, offset);
     }

@@ -3,9 +3,9 @@ package io.highwater.broker.log.producer;
 import io.netty.buffer.ByteBuf;
 import java.util.Optional;
 
-/// One idempotent producer as this log has seen it: its epoch, and its last five batches in a ring.
+/// The state of one idempotent producer in this log: its epoch, and its last five batches in a ring buffer.
 ///
-/// Five, because a client keeps at most five requests in flight and a retry can be any of them. Thread-safety: none.
+/// A client has at most five requests in flight, and may retry any of them. Thread-safety: none.
 public final class ProducerState {
     /// Batches remembered.
     public static final int BATCHES = 5;
@@ -26,7 +26,7 @@ public final class ProducerState {
     private int count;
     private long lastTimestampMs = -1;
 
-    /// Of its last marker, while no batch has followed it.
+    /// The timestamp of the producer's last transaction marker, or -1 once a batch has followed it.
     private long markerTimestampMs = -1;
 
     private int coordinatorEpoch = -1;
@@ -202,12 +202,11 @@ public final class ProducerState {
         return (next + BATCHES - 1) % BATCHES;
     }
 
-    /// Its id.
     public long producerId() {
         return producerId;
     }
 
-    /// Its newest epoch.
+    /// Returns the producer's latest epoch.
     public short epoch() {
         return epoch;
     }

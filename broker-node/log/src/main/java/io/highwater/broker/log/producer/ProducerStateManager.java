@@ -11,11 +11,11 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/// All idempotent producers of one log. Pure: [ProducerSnapshot] knows the file.
+/// The state of all idempotent producers of one log. Does no I/O; [ProducerSnapshot] handles the file.
 ///
 /// An unknown producer is accepted with any sequence number, because retention may have deleted its earlier batches. At
-/// most [#LIMIT] producers are remembered. Beyond that, those that were inactive longest are forgotten, as if they had
-/// expired. Thread-safety: none; owned by the log's shard. Source: KIP-98, KIP-360.
+/// most [#LIMIT] producers are kept. Beyond that, the least recently active ones are evicted, as if they had expired.
+/// Thread-safety: none; owned by the log's shard. Source: KIP-98, KIP-360.
 public final class ProducerStateManager {
     /// Producer id of a batch without one.
     public static final long NO_PRODUCER_ID = -1;
@@ -127,7 +127,7 @@ public final class ProducerStateManager {
         producers.values().forEach(state -> state.write(buffer));
     }
 
-    /// As [#write], for a reader that learns the rest from the batches from `end` on.
+    /// Like [#write], but writes only the state before `end`. The reader replays the batches from `end` on.
     void writeBefore(long end, ByteBuf buffer) {
         var earlier = producers.values().stream()
                 .flatMap(state -> state.before(end).stream())
@@ -219,7 +219,7 @@ public final class ProducerStateManager {
         return producers.values().stream().allMatch(ProducerState::isFullyKnown);
     }
 
-    /// What is remembered of a producer; null for nothing.
+    /// Returns the state of a producer, or null if it is unknown.
     public @Nullable ProducerState find(long producerId) {
         return producers.get(producerId);
     }

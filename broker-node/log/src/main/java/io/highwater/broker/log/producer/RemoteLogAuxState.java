@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// What a log must know of the records before an offset when they are only in the object store: their leader epochs
-/// and their producers. Transactions that began there are decided, so none counts as open.
+/// The leader epochs and producer state of the records before an offset, which a log needs when those records are only
+/// in the object store. Transactions that began there are completed, so none counts as open.
 ///
-/// As the file `<offset>.prehistory` it is durable before the segments go. Together with a segment of that offset it
-/// tells recovery where the local log begins, whichever other changes a crash has undone.
+/// The state is written durably to `<offset>.prehistory` before the local segments are deleted. Together with a segment
+/// of that offset, it shows recovery where the local log starts, whichever other changes a crash has undone.
 ///
-/// Format: u32 CRC-32C of the rest, i16 version, i64 offset, i32 count, for each epoch i32 epoch and i64 start
-/// offset, then [ProducerStateManager#write], then an optional i64 [#manifestRevision]. Thread-safety: immutable.
+/// Format: u32 CRC-32C of the rest, i16 version, i64 offset, i32 count, for each epoch i32 epoch and i64 start offset,
+/// then [ProducerStateManager#write], then an optional i64 [#manifestRevision]. Thread-safety: immutable.
 public final class RemoteLogAuxState {
     /// Ending of the file name.
     public static final String SUFFIX = ".prehistory";
@@ -35,7 +35,7 @@ public final class RemoteLogAuxState {
         this.content = content;
     }
 
-    /// From what a log knows at its end.
+    /// Derives the state before `offset` from the log's current epochs and producers.
     ///
     /// @param offset at most the last stable offset
     public static RemoteLogAuxState before(long offset, LeaderEpochCache epochs, ProducerStateManager producers) {
@@ -53,14 +53,14 @@ public final class RemoteLogAuxState {
         return sealed(buffer);
     }
 
-    /// With a [#manifestRevision].
+    /// Returns a copy with the given [#manifestRevision].
     public RemoteLogAuxState inManifest(long revision) {
         return sealed(Unpooled.buffer()
                 .writeBytes(content, 0, afterProducers().readerIndex())
                 .writeLong(revision));
     }
 
-    /// With nothing but the epochs.
+    /// Returns a copy that has only the leader epochs.
     public RemoteLogAuxState withoutProducers() {
         var epochs = new LeaderEpochCache();
         restore(epochs);
@@ -108,7 +108,7 @@ public final class RemoteLogAuxState {
         return (int) Crc32C.compute(buffer, VERSION_POSITION, buffer.writerIndex() - VERSION_POSITION);
     }
 
-    /// Where the local log begins.
+    /// Returns the local log start offset.
     public long offset() {
         return Unpooled.wrappedBuffer(content).getLong(OFFSET_POSITION);
     }

@@ -1,6 +1,6 @@
 package io.highwater.broker.log.producer;
 
-/// What the sequence numbers of a batch say about it.
+/// The result of validating a batch's producer epoch and sequence numbers.
 public enum SequenceCheck {
     /// The next batch of its producer, or the first one.
     NEXT,

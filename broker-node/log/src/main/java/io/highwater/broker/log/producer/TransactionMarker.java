@@ -11,10 +11,10 @@ import io.netty.buffer.ByteBufUtil;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/// What the record of a control batch says about its producer's transaction.
+/// The commit or abort marker in the record of a control batch.
 ///
-/// @param commits          whether the transaction is committed
-/// @param coordinatorEpoch epoch of the coordinator that wrote it, -1 when it does not say
+/// @param commits whether the transaction is committed
+/// @param coordinatorEpoch the epoch of the coordinator that wrote the marker, -1 if the record has none
 public record TransactionMarker(boolean commits, int coordinatorEpoch) {
     private static final short VERSION = 0;
     private static final int VALUE_SIZE = Short.BYTES + Integer.BYTES;

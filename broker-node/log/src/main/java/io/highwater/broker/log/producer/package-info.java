@@ -1,4 +1,4 @@
-/// What the log knows of its idempotent producers, and the snapshot files that remember it.
+/// The state of a log's idempotent producers, and the snapshot files that store it.
 @NullMarked
 package io.highwater.broker.log.producer;
 

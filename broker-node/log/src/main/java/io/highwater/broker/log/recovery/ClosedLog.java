@@ -19,10 +19,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// Everything a log knew when it was closed, as bytes: opening it again needs none of its files before the first
-/// read or write. That is how a node with thousands of partitions starts at once.
+/// The serialized state of a log when it was closed. Reopening the log from it accesses no file before the first read
+/// or write, so a node with thousands of partitions starts immediately.
 ///
-/// It describes exactly the files of that moment. With [#UNKNOWN], [LogRecovery] reads the files.
+/// The state is valid only for the files as they were at the close. With [#UNKNOWN], [LogRecovery] reads the files.
 public final class ClosedLog {
     /// Nothing is known: the files must tell.
     public static final ClosedLog UNKNOWN = new ClosedLog(new byte[0]);
@@ -123,12 +123,12 @@ public final class ClosedLog {
                 buffer.readInt());
     }
 
-    /// What [#of(byte[])] takes back.
+    /// Returns the bytes that [#of(byte[])] accepts.
     public byte[] toBytes() {
         return content.clone();
     }
 
-    /// From bytes that are known to be whole.
+    /// Restores the state from bytes that the caller has verified as intact.
     public static ClosedLog of(byte[] content) {
         return content.length == 0 ? UNKNOWN : new ClosedLog(content.clone());
     }

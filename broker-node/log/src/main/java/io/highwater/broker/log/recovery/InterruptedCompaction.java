@@ -16,8 +16,8 @@ import java.util.OptionalLong;
 /// Completes or undoes a compaction that a crash interrupted.
 ///
 /// Compaction writes `.cleaned` files, renames them to `.swap` from the highest offset down, deletes the segments they
-/// replace and renames them once more. So if a `.swap` has the offset of a `.cleaned` file or a higher one, the first
-/// rename was not finished, and all originals still exist. Any other `.swap` replaces the segments it covers.
+/// replace, and drops the suffix. If a `.swap` file's offset is at or above that of a `.cleaned` file, the first rename
+/// was unfinished, and all originals still exist. Any other `.swap` file replaces the segments it covers.
 final class InterruptedCompaction {
     private final Disk disk;
     private final Path directory;

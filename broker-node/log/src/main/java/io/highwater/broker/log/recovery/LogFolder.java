@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// The directory of a partition: removes what interrupted work has left, and finds the segments.
+/// Scans a partition's directory: cleans up after interrupted operations, and finds the segments.
 final class LogFolder {
     private static final String TEMPORARY = ".tmp";
 
@@ -32,11 +32,12 @@ final class LogFolder {
         this.listener = listener;
     }
 
-    /// The content, from a single listing: a node opens thousands of directories at its start.
+    /// The directory's contents, read with a single listing because a node opens thousands of directories at
+    /// startup.
     ///
-    /// @param segments  by offset, none of them opened yet
-    /// @param snapshots of the producers
-    /// @param hasEpochs whether there is a checkpoint of the leader epochs
+    /// @param segments the segments in offset order, none of them opened yet
+    /// @param snapshots the producer snapshots
+    /// @param hasEpochs whether a leader epoch checkpoint file exists
     record Content(List<LogSegment> segments, ProducerSnapshots snapshots, boolean hasEpochs) {}
 
     /// Removes left-over files and returns the rest.

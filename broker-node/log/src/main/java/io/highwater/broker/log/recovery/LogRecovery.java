@@ -14,11 +14,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Opens the log in a directory.
+/// Opens the log in a directory, and recovers it if necessary.
 ///
-/// After a clean stop it reads only the end of the active segment. After a crash it reads every segment that reaches
-/// beyond the recovery point, and verifies the checksums of everything that may not have been flushed. It cuts the log
-/// at the first byte that is not part of a whole batch. The result is a prefix that contains everything flushed.
+/// After a clean shutdown it reads only the end of the active segment. After a crash it reads every segment that
+/// extends beyond the recovery point, and verifies the checksums of all possibly unflushed data. It truncates the log
+/// at the first byte that is not part of a whole batch. The result is a prefix that contains all flushed records.
 ///
 /// Blocking; runs on any thread. One instance opens one log.
 public final class LogRecovery {

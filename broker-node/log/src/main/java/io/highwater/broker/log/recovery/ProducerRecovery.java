@@ -7,8 +7,8 @@ import io.highwater.broker.log.producer.ProducerStateManager;
 import io.highwater.broker.log.segment.LogSegments;
 import java.nio.file.Path;
 
-/// Restores the state of the producers, and completes the indexes of aborted transactions: their entries for markers
-/// beyond the recovery point may never have reached the disk.
+/// Restores the producer state and completes the transaction indexes, whose entries for markers beyond the recovery
+/// point may never have reached the disk.
 final class ProducerRecovery {
     private final Path directory;
     private final ProducerSnapshots snapshots;

@@ -5,16 +5,16 @@ import io.highwater.broker.log.producer.ProducerSnapshots;
 import io.highwater.broker.log.producer.ProducerStateManager;
 import io.highwater.broker.log.segment.LogSegments;
 
-/// A log that is ready for use.
+/// A recovered log that is ready for use.
 ///
-/// @param segments       at least one; the last is active
-/// @param logStartOffset first offset that readers may ask for
-/// @param nextOffset     offset of the next record
-/// @param recoveryPoint  everything before is known to be durable
-/// @param producers      as of `nextOffset`
-/// @param snapshots      of the producers, as they lie on the disk
-/// @param epochs         as of `nextOffset`
-/// @param epochsVersionOnDisk version of the epochs that their file holds; an older one when recovery found more
+/// @param segments at least one segment; the last is the active one
+/// @param logStartOffset the first offset that can be fetched
+/// @param nextOffset the log end offset
+/// @param recoveryPoint the offset before which all records are known to be durable
+/// @param producers the producer state as of `nextOffset`
+/// @param snapshots the producer snapshots on disk
+/// @param epochs the leader epochs as of `nextOffset`
+/// @param epochsVersionOnDisk the version of the epochs in the checkpoint file; outdated if recovery found more
 public record RecoveredLog(
         LogSegments segments,
         long logStartOffset,

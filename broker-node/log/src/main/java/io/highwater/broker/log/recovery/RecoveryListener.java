@@ -1,11 +1,11 @@
 package io.highwater.broker.log.recovery;
 
-/// Hears what recovery finds, on the thread that recovers.
+/// Receives the events of a log's recovery, on the recovering thread.
 @FunctionalInterface
 public interface RecoveryListener {
     /// A listener that ignores everything.
     RecoveryListener NONE = _ -> {};
 
-    /// One event, in the order things happened.
+    /// Called for each event, in order of occurrence.
     void on(RecoveryEvent event);
 }

@@ -1,8 +1,8 @@
 package io.highwater.broker.log.segment;
 
-/// Decides for each batch of a walk whether it belongs where it lies.
+/// Checks whether each batch of a scan is valid at its position.
 @FunctionalInterface
 public interface BatchCheck {
-    /// What is wrong with the current batch of the walk; empty if it is good.
+    /// Returns why the scanner's current batch is invalid, or an empty string if it is valid.
     String faultOf(BatchScanner walk);
 }

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The log file of a segment: whole batches, one after the other. It is opened at its first use.
+/// The `.log` file of a segment, which is a sequence of whole batches. It is opened on first use.
 ///
-/// Thread-safety: none; owned by the log's shard. The [SegmentFile] and the [FileRecords] it hands out may travel.
+/// Thread-safety: none; owned by the log's shard. Other threads may use the [SegmentFile] and [FileRecords] it returns.
 public final class BatchFile {
     private final Disk disk;
     private final Path path;
@@ -133,7 +133,7 @@ public final class BatchFile {
         return size;
     }
 
-    /// Its name when the segment was opened.
+    /// Returns the path that the file had when the segment was opened.
     public Path path() {
         return path;
     }

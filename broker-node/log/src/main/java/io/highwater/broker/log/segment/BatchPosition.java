@@ -1,8 +1,8 @@
 package io.highwater.broker.log.segment;
 
-/// Where a batch lies in its segment.
+/// The location of a batch in its segment.
 ///
-/// @param position   its first byte
-/// @param size       all its bytes
-/// @param baseOffset offset of its first record
+/// @param position the file position of the batch's first byte
+/// @param size the batch's total size in bytes
+/// @param baseOffset the offset of the batch's first record
 public record BatchPosition(int position, int size, long baseOffset) {}

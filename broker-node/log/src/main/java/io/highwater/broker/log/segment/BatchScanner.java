@@ -9,10 +9,10 @@ import io.netty.buffer.Unpooled;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/// Walks through the batches of a file by their headers, reading ahead in windows.
+/// Scans the batches of a file by their headers, with a read-ahead window.
 ///
-/// Trusts no length: a batch must fit into the file. The checksum is verified only on request, in window-sized pieces,
-/// so a wrong length costs no memory.
+/// Every length is validated: a batch must fit into the file. The checksum is verified only on request, one window at a
+/// time, so a corrupt length causes no large allocation.
 public final class BatchScanner implements AutoCloseable {
     /// Read-ahead for long walks, such as recovery.
     public static final int LONG_WALK = 256 * 1024;
@@ -30,7 +30,7 @@ public final class BatchScanner implements AutoCloseable {
     private long position;
     private long next;
     private RecordBatch batch;
-    /// What is wrong at the position; empty while nothing is.
+    /// The description of the corruption at the current position; empty if there is none.
     private String fault = "";
 
     /// A walk from `position`, where a batch must begin, to `end`, exclusive.
@@ -47,7 +47,7 @@ public final class BatchScanner implements AutoCloseable {
         this.windowStart = position;
     }
 
-    /// The result of a step.
+    /// The result of advancing the scanner.
     public enum Step {
         /// A batch: see [#batch].
         BATCH,
@@ -57,10 +57,10 @@ public final class BatchScanner implements AutoCloseable {
         DAMAGED
     }
 
-    /// Where and why a walk found bytes that are no batch.
+    /// The position and the cause of corruption that a scan has found.
     ///
-    /// @param position first byte that is not part of a good batch
-    /// @param reason   what is wrong there, for the operator
+    /// @param position the first byte that is not part of a valid batch
+    /// @param reason a description of the corruption, for the operator
     public record Damage(int position, String reason) {}
 
     /// Goes to the next batch.
@@ -158,17 +158,17 @@ public final class BatchScanner implements AutoCloseable {
         return batch;
     }
 
-    /// Where the current batch begins.
+    /// Returns the file position of the current batch.
     public int position() {
         return (int) position;
     }
 
-    /// Where the batch after the current one begins.
+    /// Returns the file position of the next batch.
     public int nextPosition() {
         return (int) next;
     }
 
-    /// What ended the walk; empty unless [#advance] has returned [Step#DAMAGED].
+    /// Returns the corruption that ended the scan; empty unless [#advance] has returned [Step#DAMAGED].
     public Optional<Damage> damage() {
         return fault.isEmpty() ? Optional.empty() : Optional.of(new Damage(position(), fault));
     }

@@ -1,9 +1,9 @@
 package io.highwater.broker.log.segment;
 
-/// Bytes of a segment that are not what was written.
+/// A corrupt byte range in a segment.
 ///
-/// @param position first byte
-/// @param end      one past the last byte that is lost with it
-/// @param offset   first offset that is lost, as far as it can be told
-/// @param reason   what is wrong, for people
+/// @param position the position of the first corrupt byte
+/// @param end the position after the last byte that is lost as a result
+/// @param offset the first lost offset, as far as it can be determined
+/// @param reason a human-readable description of the corruption
 public record DamagedRange(int position, int end, long offset, String reason) {}

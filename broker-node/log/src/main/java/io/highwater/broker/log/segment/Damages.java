@@ -3,11 +3,10 @@ package io.highwater.broker.log.segment;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The damage that a scrub has found in a segment. Damaged batches are not served, and a read that needs one gets an
-/// error.
+/// The corrupt ranges that a scrub has found in a segment. Corrupt batches are not served; a read that needs one fails.
 ///
-/// @param file   the log file
-/// @param ranges by position
+/// @param file the segment's log file
+/// @param ranges the corrupt ranges, ordered by position
 record Damages(Path file, List<DamagedRange> ranges) {
     Damages {
         ranges = List.copyOf(ranges);
@@ -26,9 +25,9 @@ record Damages(Path file, List<DamagedRange> ranges) {
         }
     }
 
-    /// How many of `bytes` from `position` on can be served.
+    /// Returns how many of the `bytes` from `position` on precede any corruption and can be served.
     ///
-    /// @throws CorruptBatchException when the damage begins there
+    /// @throws CorruptBatchException if `position` is in a corrupt range
     int goodBytes(int position, int bytes) {
         var good = bytes;
         for (var range : ranges) {

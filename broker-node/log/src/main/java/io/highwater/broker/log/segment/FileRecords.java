@@ -6,10 +6,10 @@ import io.netty.buffer.ByteBuf;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
 
-/// Record batches in a segment file, for zero-copy: which file, from where, how many bytes.
+/// A slice of a segment file that holds record batches, for zero-copy transfer.
 ///
-/// Comes with one share of the file's count, which the receiver must give back by [#release]. May be handed to
-/// another thread. The last batch may be cut off, as Kafka's protocol allows.
+/// The slice retains the file, so the receiver must call [#release]. It may be handed to another thread. The last batch
+/// may be incomplete, as Kafka's protocol allows.
 public final class FileRecords implements Records {
     private final SegmentFile file;
     private final long position;
@@ -46,7 +46,7 @@ public final class FileRecords implements Records {
         return hasMore;
     }
 
-    /// These records with [#hasMore]. The result takes over their share.
+    /// Returns a copy with [#hasMore] set, which takes over this instance's reference to the file.
     public FileRecords withMore() {
         return new FileRecords(file, position, size, true);
     }

@@ -4,7 +4,7 @@ import io.highwater.broker.log.store.LogFile;
 import io.netty.buffer.Unpooled;
 import java.io.InputStream;
 
-/// A range of a file as a stream. It leaves the file open.
+/// An input stream over a range of a file. Closing the stream leaves the file open.
 final class FileStream extends InputStream {
     private final LogFile file;
     private final long end;

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// A stretch of the log: a file of batches, and the indexes that find a batch in it.
+/// One segment of a log: a file of batches and its indexes.
 ///
-/// The active segment takes appends; all others are sealed, their indexes cut to size. Files are opened and indexes
-/// read at their first use, so a sealed segment without readers costs nothing.
+/// Only the active segment accepts appends; all others are sealed, with their indexes trimmed to size. Files are opened
+/// and indexes are read on first use, so a sealed segment without readers holds no resources.
 ///
-/// A map of this file: creation, append, lookup, recovery, life cycle, plain facts.
+/// Sections: creation, append, lookup, recovery, lifecycle, accessors.
 ///
-/// Thread-safety: none; owned by the log's shard. [FileRecords] it hands out may travel.
+/// Thread-safety: none; owned by the log's shard. Other threads may use the [FileRecords] that it returns.
 public final class LogSegment implements AutoCloseable {
     private final Disk disk;
     private final SegmentPaths paths;
@@ -77,7 +77,7 @@ public final class LogSegment implements AutoCloseable {
         return segment;
     }
 
-    /// What [#closed] needs to know; valid once the segment is sealed.
+    /// Returns the summary from which [#closed] reopens the segment. Valid once the segment is sealed.
     public SegmentSummary summary() {
         return indexes.summary(firstTimestamp, lastAppendMs);
     }
@@ -144,7 +144,7 @@ public final class LogSegment implements AutoCloseable {
         }
     }
 
-    /// Where a read of everything before `offset` ends: at the batch that holds it, or at bytes that are no batch.
+    /// Returns the file position of the batch that contains `offset`, or of the first corrupt bytes before it.
     public int endBefore(long offset) {
         try (var walk = batches.scan(indexes.positionBefore(offset), BatchScanner.SHORT_WALK)) {
             var step = walk.advance();
@@ -288,7 +288,7 @@ public final class LogSegment implements AutoCloseable {
         return transactionIndex;
     }
 
-    /// What a listing of the directory says once the segment is sealed.
+    /// Returns the file sizes and time that a directory listing will show once the segment is sealed.
     public SegmentFiles files() {
         return indexes.files(lastAppendMs);
     }

@@ -79,7 +79,7 @@ public final class LogSegments {
         return Math.max(0, low - 1);
     }
 
-    /// One past the last offset that the segment in slot `i` can hold, which is where the next one begins.
+    /// Returns the exclusive end offset of the segment at index `i`, which is the next segment's base offset.
     public long endOf(int i, long nextOffset) {
         return i + 1 < segments.size() ? segments.get(i + 1).baseOffset() : nextOffset;
     }
@@ -117,8 +117,8 @@ public final class LogSegments {
         return Optional.empty();
     }
 
-    /// A batch in one of the segments.
+    /// The location of a batch in the log.
     ///
-    /// @param slot number of the segment, oldest first
+    /// @param slot the segment's index, oldest first
     public record Location(LogSegment segment, int slot, BatchPosition batch) {}
 }

@@ -4,8 +4,8 @@ import io.highwater.broker.log.store.LogFile;
 import io.netty.util.AbstractReferenceCounted;
 import io.netty.util.ReferenceCounted;
 
-/// The open file of a segment, counted: it closes when the segment and every [FileRecords] have released it. So reads
-/// that began before a deletion can finish.
+/// The reference-counted open file of a segment. It closes when the segment and every [FileRecords] have released it,
+/// so reads that began before a deletion can finish.
 public final class SegmentFile extends AbstractReferenceCounted {
     private final LogFile file;
 

@@ -3,12 +3,12 @@ package io.highwater.broker.log.segment;
 import io.highwater.broker.log.index.OffsetIndex;
 import io.highwater.broker.log.index.TimeIndex;
 
-/// What a directory listing tells of a segment on disk.
+/// The sizes and modification time of a segment's files, as a directory listing shows them.
 ///
-/// @param baseOffset     offset in its name
-/// @param logSize        bytes of its log file
-/// @param indexSize      bytes of its offset index, [#MISSING] if there is none
-/// @param timeIndexSize  bytes of its time index, [#MISSING] if there is none
+/// @param baseOffset the offset in the file names
+/// @param logSize the size of the log file in bytes
+/// @param indexSize the size of the offset index in bytes, [#MISSING] if there is none
+/// @param timeIndexSize the size of the time index in bytes, [#MISSING] if there is none
 /// @param lastModifiedMs when the log file was last written
 public record SegmentFiles(long baseOffset, long logSize, long indexSize, long timeIndexSize, long lastModifiedMs) {
     /// Size of a file that is not there.
@@ -25,7 +25,7 @@ public record SegmentFiles(long baseOffset, long logSize, long indexSize, long t
                 || timeIndexSize % TimeIndex.ENTRY_SIZE > 0;
     }
 
-    /// The same with another time.
+    /// Returns a copy with another modification time.
     public SegmentFiles lastModified(long timeMs) {
         return new SegmentFiles(baseOffset, logSize, indexSize, timeIndexSize, timeMs);
     }

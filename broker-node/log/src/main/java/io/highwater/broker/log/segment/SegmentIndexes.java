@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 
 /// The offset index and the time index of one segment, which always change together.
 ///
-/// Both are sparse: an entry follows every `index.interval.bytes` of records. Indexes from the disk are checked before
-/// their first use, and built anew from the log file if they cannot be true.
+/// Both are sparse, with an entry for every `index.interval.bytes` of records. Indexes from disk are sanity-checked
+/// before their first use, and rebuilt from the log file if the check fails.
 ///
 /// Thread-safety: none; owned by the log's shard.
 final class SegmentIndexes implements AutoCloseable {
@@ -237,13 +237,13 @@ final class SegmentIndexes implements AutoCloseable {
         return offsets.offsetBefore(position);
     }
 
-    /// As [OffsetIndex#batchStartBefore].
+    /// See [OffsetIndex#batchStartBefore].
     int batchStartBefore(int position) {
         trust();
         return offsets.batchStartBefore(position);
     }
 
-    /// As [OffsetIndex#offsetAfter].
+    /// See [OffsetIndex#offsetAfter].
     long offsetAfter(int position) {
         trust();
         return offsets.offsetAfter(position);
@@ -275,7 +275,7 @@ final class SegmentIndexes implements AutoCloseable {
         return List.of(offsets.stored(), times.stored());
     }
 
-    /// What a listing of the directory says once the segment is sealed. Doubtful indexes count as missing.
+    /// Returns what a directory listing will show once the segment is sealed. Suspect indexes count as missing.
     SegmentFiles files(long lastModifiedMs) {
         var isDoubtful = doubtful && !trusted;
         return new SegmentFiles(
@@ -286,9 +286,9 @@ final class SegmentIndexes implements AutoCloseable {
                 lastModifiedMs);
     }
 
-    /// What [#restore] takes back.
+    /// Returns the summary that [#restore] accepts.
     ///
-    /// @param firstTimestamp of the first batch, -1 when it has none or is not known
+    /// @param firstTimestamp the first batch's timestamp, -1 if it has none or it is unknown
     SegmentSummary summary(long firstTimestamp, long lastModifiedMs) {
         return new SegmentSummary(
                 files(lastModifiedMs), firstTimestamp, maxTimestamp, offsetOfMaxTimestamp, bytesSinceEntry);

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// Names of the files of a segment: the base offset in 20 digits and an ending.
+/// The file names of a segment: the base offset in 20 digits, and a suffix.
 public final class SegmentNames {
     /// Record batches.
     public static final String LOG = ".log";
@@ -14,7 +14,7 @@ public final class SegmentNames {
     public static final String TIME_INDEX = ".timeindex";
     /// Index of aborted transactions.
     public static final String TXN_INDEX = ".txnindex";
-    /// All files of a segment.
+    /// The suffixes of all files of a segment.
     public static final List<String> SUFFIXES = List.of(LOG, INDEX, TIME_INDEX, TXN_INDEX);
     /// Added to a name when the file only waits for its deletion.
     public static final String DELETED = ".deleted";

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Where the files of one segment lie. They share a base offset and a state.
+/// The paths of one segment's files, which share a base offset and a state suffix.
 ///
-/// @param state what the names end in: nothing for files in use, else [SegmentNames#CLEANED], [SegmentNames#SWAP] or
+/// @param state the extra suffix: empty for files in use, else [SegmentNames#CLEANED], [SegmentNames#SWAP] or
 ///     [SegmentNames#DELETED]
 public record SegmentPaths(Path directory, long baseOffset, String state) {
     /// The files of a segment that is part of the log.

@@ -1,12 +1,12 @@
 package io.highwater.broker.log.segment;
 
-/// The state of a segment that a start would otherwise read from its files.
+/// The state of a segment that startup would otherwise have to read from its files.
 ///
-/// @param files                 sizes and time of its files
-/// @param firstTimestamp        of its first batch, -1 when it has none
-/// @param maxTimestamp          of all its records, -1 when none has one
-/// @param offsetOfMaxTimestamp  where that is
-/// @param bytesSinceIndexEntry  how much was appended since the last entry of its offset index
+/// @param files the sizes and modification time of the files
+/// @param firstTimestamp the first batch's timestamp, -1 if it has none
+/// @param maxTimestamp the largest record timestamp, -1 if no record has one
+/// @param offsetOfMaxTimestamp the offset that belongs to `maxTimestamp`
+/// @param bytesSinceIndexEntry the bytes appended since the last entry of the offset index
 public record SegmentSummary(
         SegmentFiles files,
         long firstTimestamp,

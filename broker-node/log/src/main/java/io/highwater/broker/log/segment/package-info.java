@@ -1,4 +1,4 @@
-/// One segment: a file of record batches, its two indexes, and slices of it on their way to a socket.
+/// Log segments: the file of record batches, its two indexes, and the file slices that are sent to sockets.
 @NullMarked
 package io.highwater.broker.log.segment;
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Apache Kafka's form of a checkpoint: a line with the version 0, a line with the count, and a line for each entry.
-/// One with entries has a [TextChecksum].
+/// Apache Kafka's checkpoint file format: a line with the version 0, a line with the count, and a line for each entry.
+/// A file with entries also has a [TextChecksum].
 public final class CheckpointFile {
     private CheckpointFile() {}
 

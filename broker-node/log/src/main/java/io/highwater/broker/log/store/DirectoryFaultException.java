@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
-/// The disk failed: a file of a log directory could not be read, written or forced.
+/// Signals a disk failure: a file in a log directory could not be read, written or fsynced.
 ///
-/// The owner of the directory takes it offline. Nothing may be acknowledged by a log that threw this once, because
-/// after a failed write or fsync the page cache does not show what is on the disk.
+/// The directory's owner takes it offline. A log that has thrown this exception must not acknowledge anything more,
+/// because after a failed write or fsync the page cache may differ from the disk.
 public class DirectoryFaultException extends RuntimeException {
     /// Stands for "no position": the fault concerns the file as a whole.
     public static final long WHOLE_FILE = -1;

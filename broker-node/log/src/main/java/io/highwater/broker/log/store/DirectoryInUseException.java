@@ -2,7 +2,7 @@ package io.highwater.broker.log.store;
 
 import java.nio.file.Path;
 
-/// Another process works in this log directory.
+/// Signals that another process has locked the log directory.
 public final class DirectoryInUseException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

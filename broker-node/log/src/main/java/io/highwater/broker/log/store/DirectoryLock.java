@@ -1,6 +1,6 @@
 package io.highwater.broker.log.store;
 
-/// The exclusive right to use a log directory, until closed or until the process ends.
+/// An exclusive lock on a log directory, held until it is closed or the process exits.
 public interface DirectoryLock extends AutoCloseable {
     @Override
     void close();

@@ -3,10 +3,10 @@ package io.highwater.broker.log.store;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What the log asks of a file system. Every method may throw [DirectoryFaultException].
+/// The file system operations that the log uses. Every method may throw [DirectoryFaultException].
 ///
-/// Nothing is durable before it is forced: the content of a file by [LogFile#force] or [#force], its name by
-/// [#forceDirectory]. Thread-safety: yes, all methods may be called from any thread.
+/// Nothing is durable until it is forced (fsynced): a file's content by [LogFile#force] or [#force], and its name by
+/// [#forceDirectory]. Thread-safety: all methods may be called from any thread.
 public interface Disk {
     /// The unit of [#openDirect].
     int BLOCK_BYTES = 4096;
@@ -97,6 +97,6 @@ public interface Disk {
         }
     }
 
-    /// Tells the operator that a file does not hold what was written, and what was done about it. Any thread.
+    /// Reports a corrupt file and the action taken to the operator. May be called from any thread.
     default void reportDamage(Path file, String finding) {}
 }

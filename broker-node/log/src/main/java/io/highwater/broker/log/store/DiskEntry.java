@@ -1,9 +1,8 @@
 package io.highwater.broker.log.store;
 
-/// One name in a directory.
+/// One entry of a directory listing.
 ///
-/// @param name           without the directory
-/// @param size           in bytes; of no meaning for a directory
-/// @param lastModifiedMs when the content last changed, milliseconds since the epoch
-/// @param isDirectory    whether it is a directory
+/// @param name the file name without the directory
+/// @param size the size in bytes; undefined for a directory
+/// @param lastModifiedMs when the content last changed, in epoch milliseconds
 public record DiskEntry(String name, long size, long lastModifiedMs, boolean isDirectory) {}

@@ -3,8 +3,8 @@ package io.highwater.broker.log.store;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// The disk is full. Unlike every other fault, this one is temporary: the caller removes what it wrote in part and
-/// refuses the append. The append may be repeated once there is room.
+/// Signals that the disk is full. Unlike other disk failures, this one is temporary: the caller removes its partial
+/// write and rejects the append, which may be retried once space is available.
 public final class DiskFullException extends DirectoryFaultException {
     private static final long serialVersionUID = 1;
 
@@ -18,7 +18,7 @@ public final class DiskFullException extends DirectoryFaultException {
         this(action, path, WHOLE_FILE, new IOException(reason));
     }
 
-    /// For a force of `path`, which cannot be repeated: the data may be gone from the page cache.
+    /// Converts this to a permanent failure. An fsync cannot be retried: the page cache may have dropped the data.
     public DirectoryFaultException asFaultOfForce(Path path) {
         return new DirectoryFaultException("force", path, WHOLE_FILE, new IOException(getMessage(), this));
     }

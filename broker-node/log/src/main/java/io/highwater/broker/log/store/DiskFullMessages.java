@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Recognises a full disk. The JDK has no exception for ENOSPC and EDQUOT, and gives only the C library's text.
-/// On Linux that is in the user's language.
+/// Recognizes a full disk by its error message. The JDK has no exception for ENOSPC and EDQUOT, and provides only the C
+/// library's message, which on Linux is in the user's language.
 final class DiskFullMessages {
     private static final List<String> ENGLISH = List.of("no space left", "quota exceeded", "not enough space");
     private static final int LINUX_ENOSPC = 28;
@@ -31,7 +31,8 @@ final class DiskFullMessages {
         return Stream.of(LINUX_ENOSPC, LINUX_EDQUOT).flatMap(error -> strerror(error).stream());
     }
 
-    /// For a locale in UTF-8. Empty if this JVM cannot call the C library.
+    /// Returns the C library's message for an errno, assuming a UTF-8 locale, or empty if native calls are
+    /// unavailable.
     @SuppressWarnings("restricted")
     private static Optional<String> strerror(int error) {
         try {

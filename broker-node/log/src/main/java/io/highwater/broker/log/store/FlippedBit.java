@@ -3,7 +3,7 @@ package io.highwater.broker.log.store;
 import io.highwater.broker.protocol.record.Crc32C;
 import io.netty.buffer.ByteBuf;
 
-/// Repairs bytes of which one bit has flipped. A CRC-32C says which bit it is, in anything up to 256 MiB.
+/// Corrects a single flipped bit. A CRC-32C identifies the bit in data of up to 256 MiB.
 public final class FlippedBit {
     private static final int POLYNOMIAL = 0x82F63B78;
 

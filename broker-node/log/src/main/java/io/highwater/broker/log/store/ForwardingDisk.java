@@ -3,10 +3,10 @@ package io.highwater.broker.log.store;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Passes every call on to another disk, so that a subclass overrides only what it changes. [#openDirect] and
-/// [#replace] are made of the other methods, and so see those changes.
+/// A [Disk] that delegates every call, so that a subclass overrides only what it changes. [#openDirect] and [#replace]
+/// are built on the other methods, and so use the overrides.
 ///
-/// Thread-safety: as the other disk.
+/// Thread-safety: same as the delegate.
 public abstract class ForwardingDisk implements Disk {
     private final Disk disk;
 

@@ -4,9 +4,9 @@ import io.netty.buffer.ByteBuf;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
-/// Passes every call on to another file, so that a subclass overrides only what it changes.
+/// A [LogFile] that delegates every call, so that a subclass overrides only what it changes.
 ///
-/// Thread-safety: as the other file.
+/// Thread-safety: same as the delegate.
 public abstract class ForwardingLogFile implements LogFile {
     private final LogFile file;
 

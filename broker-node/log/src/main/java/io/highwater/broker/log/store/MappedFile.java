@@ -2,8 +2,8 @@ package io.highwater.broker.log.store;
 
 import java.lang.foreign.MemorySegment;
 
-/// A file in memory. Closing takes the mapping away at once instead of waiting for a garbage collection, so the
-/// number of mappings of the process stays bounded.
+/// A memory-mapped file. Closing unmaps it immediately instead of at a garbage collection, so the process's number of
+/// mappings stays bounded.
 public interface MappedFile extends AutoCloseable {
     /// The bytes; not to be touched after [#close].
     MemorySegment bytes();

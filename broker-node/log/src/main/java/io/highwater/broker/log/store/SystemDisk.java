@@ -20,9 +20,9 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The operating system's file system.
+/// A [Disk] on the operating system's file system.
 ///
-/// Threads that work here must not be interrupted: the JDK closes a file channel under an interrupted thread.
+/// Calling threads must not be interrupted, because the JDK then closes the file channel that they are using.
 public final class SystemDisk implements Disk {
     private static final int ZEROS = 64 * 1024;
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
@@ -214,7 +214,7 @@ public final class SystemDisk implements Disk {
         return directory.toFile().getTotalSpace();
     }
 
-    /// Only Linux tells.
+    /// Returns the kernel's boot id on Linux, and an empty string elsewhere.
     @Override
     public String bootId() {
         try {
@@ -255,12 +255,12 @@ public final class SystemDisk implements Disk {
                 : new DirectoryFaultException(action, file, position, cause);
     }
 
-    /// File work that may fail.
+    /// A file operation that may throw an `IOException`.
     private interface Attempt<T> {
         T run() throws IOException;
     }
 
-    /// A mapping with an arena of its own, so that it can be closed from whichever thread owns the log by then.
+    /// A mapping with its own arena, so that whichever thread owns the log at that time can close it.
     private record SystemMapping(Arena arena, MemorySegment bytes) implements MappedFile {
         @Override
         public void close() {
@@ -268,7 +268,7 @@ public final class SystemDisk implements Disk {
         }
     }
 
-    /// A lock lives as long as the channel it was taken on.
+    /// A file lock, which is held until its channel is closed.
     private record SystemLock(Path file, FileChannel channel) implements DirectoryLock {
         @Override
         public void close() {

@@ -7,9 +7,9 @@ import io.netty.buffer.Unpooled;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// A checksum for the text files that have none in Apache Kafka's formats. It is white space before the last line
-/// break, which Apache Kafka reads over: a space, then a space or a tab for each bit of the text's CRC-32C. So it is
-/// replaced together with its text, and a file that Apache Kafka has written is simply one without a seal.
+/// A checksum for the text files that have none in Apache Kafka's formats. It is encoded as whitespace before the last
+/// line break, which Apache Kafka ignores: a space, then a space or a tab for each bit of the text's CRC-32C. It is
+/// therefore replaced together with the text, and a file that Apache Kafka has written simply has no checksum.
 public final class TextChecksum {
     private static final int BYTES = 1 + Integer.SIZE + 1;
 
