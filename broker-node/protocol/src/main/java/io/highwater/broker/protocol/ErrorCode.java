@@ -1,6 +1,6 @@
 package io.highwater.broker.protocol;
 
-/// The result of a request, or of a part of it. Codes and names are Kafka's; the texts are this broker's own.
+/// The error code of a response, or of a part of it. Codes and names are Kafka's; the messages are Highwater's.
 public enum ErrorCode {
     UNKNOWN_SERVER_ERROR(-1, false, "Something went wrong inside the broker; its log tells what."),
     NONE(0, false, "No error."),
@@ -176,7 +176,7 @@ public enum ErrorCode {
         return retriable;
     }
 
-    /// One sentence for people, for responses that can carry a text.
+    /// Returns a human-readable sentence, for responses that have an error message field.
     public String message() {
         return message;
     }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// One partition of one topic, by name.
+/// A partition, identified by topic name and index.
 ///
-/// @param partition number of the partition, from 0
+/// @param partition the partition index, starting at 0
 public record TopicPartition(String topic, int partition) {
     /// The numbers of the partitions of each topic, as messages list them. The order is kept.
     public static Map<String, List<Integer>> byTopic(Collection<TopicPartition> partitions) {

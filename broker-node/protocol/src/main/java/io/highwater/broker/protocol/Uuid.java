@@ -5,8 +5,8 @@ import java.util.Base64;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Sixteen bytes that name a topic, a directory or a replica. Written for people as unpadded URL-safe base64, as in
-/// Kafka's files and tools.
+/// A 16-byte id of a topic, a directory or a replica. Its string form is unpadded URL-safe base64, as in Kafka's files
+/// and tools.
 ///
 /// @param msb the first eight bytes, big-endian
 /// @param lsb the last eight bytes, big-endian

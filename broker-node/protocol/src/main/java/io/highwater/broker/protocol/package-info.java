@@ -1,4 +1,4 @@
-/// The basic types of the Kafka protocol: error codes, ids, API keys. The subpackages turn them into bytes: `wire`
+/// The basic types of the Kafka protocol: error codes, ids and API keys. The subpackages handle serialization: `wire`
 /// (primitives), `message`, `metadata` and `coordinator` (generated from the published specifications) and `record`
 /// (record batches).
 @NullMarked

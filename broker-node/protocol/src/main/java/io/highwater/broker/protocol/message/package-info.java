@@ -1,4 +1,4 @@
-/// Requests, responses, headers and the data that clients put into them. Generated, one class per specification.
+/// Requests, responses, headers and the data that clients embed in them. Generated, one class per specification.
 @NullMarked
 package io.highwater.broker.protocol.message;
 

@@ -11,20 +11,20 @@ import java.io.IOException;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
-/// Converts a produced batch to another codec. The records are converted and checked piece by piece. So memory never
+/// Recompresses a produced batch with another codec. The records are converted and validated in chunks, so memory never
 /// holds all decompressed records, nor a result larger than allowed.
 ///
-/// Only the codec, the length and the checksum of the header change: offsets, timestamps, headers, producer and
-/// sequence are those of the batch that was sent.
+/// Only the codec, the length and the checksum in the header change. Offsets, timestamps, record headers, producer and
+/// sequence remain those of the original batch.
 public final class BatchConverter {
     private BatchConverter() {}
 
-    /// As [BatchValidator#validate], but what is valid is a new batch in a direct buffer that the caller
-    /// releases.
+    /// Validates like [BatchValidator#validate], but a valid result is a new batch in a direct buffer that the
+    /// caller must release.
     ///
     /// Takes milliseconds for large batches, so it must not run on a shard.
     ///
-    /// @param maxSize largest result, in bytes; a batch that would be larger is refused
+    /// @param maxSize the maximum size of the converted batch, in bytes; a larger one is rejected
     public static BatchValidation convert(
             ByteBuf produced, BatchRules rules, TargetCompression target, int maxSize, ByteBufAllocator allocator) {
         var invalid = BatchValidator.checkOutside(produced);
@@ -74,7 +74,7 @@ public final class BatchConverter {
         }
     }
 
-    /// Takes everything and keeps it as long as there is room.
+    /// An output stream that discards all further writes once one would exceed the maximum size.
     private static final class Sink extends OutputStream {
         private final ByteBufOutputStream out;
         private final int maxSize;

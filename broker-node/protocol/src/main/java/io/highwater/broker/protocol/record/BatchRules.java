@@ -1,17 +1,16 @@
 package io.highwater.broker.protocol.record;
 
-/// What a topic demands of the records that producers send to it, beyond being well-formed.
+/// A topic's requirements for produced records, beyond being well-formed.
 ///
-/// @param keysRequired      whether each record needs a key, as on compacted topics
+/// @param keysRequired whether each record needs a key, as on compacted topics
 /// @param earliestTimestamp the smallest record timestamp that is accepted, in milliseconds
-/// @param latestTimestamp   the largest record timestamp that is accepted, in milliseconds
-/// @param maxDecompressed   how many bytes the records may become when they are decompressed
+/// @param latestTimestamp the largest record timestamp that is accepted, in milliseconds
+/// @param maxDecompressed the maximum size of the decompressed records, in bytes
 public record BatchRules(boolean keysRequired, long earliestTimestamp, long latestTimestamp, long maxDecompressed) {
     /// No demands but a bound on decompression.
     public static final BatchRules NONE =
             new BatchRules(false, Long.MIN_VALUE, Long.MAX_VALUE, Compression.DEFAULT_MAX_DECOMPRESSED);
 
-    /// The same demands with another bound on decompression.
     public BatchRules withMaxDecompressed(long size) {
         return new BatchRules(keysRequired, earliestTimestamp, latestTimestamp, size);
     }

@@ -3,15 +3,15 @@ package io.highwater.broker.protocol.record;
 import io.highwater.broker.protocol.ErrorCode;
 import java.util.List;
 
-/// The result of the check of a produced batch.
+/// The result of validating a produced batch.
 public sealed interface BatchValidation {
     /// The batch may be appended as it is.
     record Valid(RecordBatch batch) implements BatchValidation {}
 
-    /// The batch is refused.
+    /// The batch is rejected.
     ///
-    /// @param message what is wrong, for the producer's owner
-    /// @param records the wrong records; empty if the batch as a whole is wrong
+    /// @param message the error message for the producer
+    /// @param records the invalid records; empty if the batch as a whole is invalid
     record Invalid(ErrorCode error, String message, List<RecordError> records) implements BatchValidation {
         public Invalid {
             records = List.copyOf(records);
@@ -23,8 +23,8 @@ public sealed interface BatchValidation {
         }
     }
 
-    /// The check was stopped: the decompressed records are larger than the rules allow.
+    /// Validation was aborted, because the decompressed records are larger than the rules allow.
     ///
-    /// @param limit how many bytes were allowed
+    /// @param limit the allowed size, in bytes
     record TooLarge(long limit) implements BatchValidation {}
 }

@@ -8,14 +8,12 @@ import io.netty.buffer.ByteBuf;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether the records of a produce request may be appended. They must be exactly one batch of format 2
-/// (what produce version 3 and later demand), with a valid checksum, consecutive offsets from 0 and a count
-/// that fits.
+/// Validates the records of a produce request. They must be exactly one batch of format version 2 (as Produce version 3
+/// and later require), with a valid checksum, consecutive offsets from 0 and a matching record count.
 ///
-/// Works on the buffer itself: uncompressed records are walked in place, compressed ones are decompressed piece
-/// by piece and looked at, because an unreadable batch would stop every consumer permanently. One
-/// correction is made on the way: a wrong maximum timestamp in the header is replaced by the right one, because
-/// time indexes and retention depend on it.
+/// Uncompressed records are validated in place, and compressed ones are decompressed in chunks and validated too,
+/// because an unreadable batch would block every consumer permanently. A wrong maximum timestamp in the header is
+/// corrected, because time indexes and retention depend on it.
 public final class BatchValidator {
     private BatchValidator() {}
 

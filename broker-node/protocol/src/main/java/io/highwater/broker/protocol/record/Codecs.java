@@ -19,8 +19,8 @@ import net.jpountz.lz4.LZ4FrameOutputStream.FLG;
 import net.jpountz.xxhash.XXHashFactory;
 import org.xerial.snappy.SnappyOutputStream;
 
-/// The framings that clients expect of each codec. Each is touched only by its own branch, so that no library
-/// is loaded before its first use.
+/// The stream framing that clients expect for each codec. Each compression library is referenced only in its own
+/// branch, so that none is loaded before its first use.
 final class Codecs {
     private static final int BUFFER = 8 * 1024;
     private static final long UNKNOWN_SIZE = -1;
@@ -53,7 +53,7 @@ final class Codecs {
                 FLG.Bits.BLOCK_INDEPENDENCE);
     }
 
-    /// The stream of the JDK with a choice of effort.
+    /// The JDK's gzip stream with a configurable compression level.
     private static final class LeveledGzip extends GZIPOutputStream {
         LeveledGzip(OutputStream out, int level) throws IOException {
             super(out, BUFFER);

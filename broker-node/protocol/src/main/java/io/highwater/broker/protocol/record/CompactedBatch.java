@@ -9,13 +9,13 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 
-/// Writes a batch again with fewer records, as compaction leaves it.
+/// Rewrites a batch with only the records that compaction retains.
 ///
-/// Base offset, last offset, producer, sequence and leader epoch stay those of the original, so that neither offsets
-/// nor sequence numbers shift; the count and the largest timestamp are those of what is left. Records are first marked,
-/// and then copied from the original as a stream.
+/// Base offset, last offset, producer, sequence and leader epoch remain those of the original, so that neither offsets
+/// nor sequence numbers shift. The count and the largest timestamp are those of the retained records. Records are first
+/// marked, and then streamed from the original.
 ///
-/// Thread-safety: none; one instance is used for one batch after the other.
+/// Thread-safety: none; one instance is reused for successive batches.
 public final class CompactedBatch {
     private static final int BEFORE_TIMESTAMP = 1;
 

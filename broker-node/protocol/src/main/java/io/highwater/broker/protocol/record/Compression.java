@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// How the records of a batch are compressed. The libraries behind it are loaded when the first batch needs
-/// them, since a broker that only passes batches on needs none.
+/// The compression codec of a record batch. Each codec's library is loaded when the first batch needs it, because a
+/// broker that only forwards batches needs none.
 public enum Compression {
     NONE(0, "none", 0),
     GZIP(1, "gzip", -1),

@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Optional;
 
-/// What a record of a control batch says. Its key is a version and this type, two bytes each.
+/// The type of a control record. The record's key consists of a version and this type, two bytes each.
 public enum ControlRecordType {
     ABORT(0),
     COMMIT(1),

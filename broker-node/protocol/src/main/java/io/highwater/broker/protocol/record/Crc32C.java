@@ -3,7 +3,7 @@ package io.highwater.broker.protocol.record;
 import io.netty.buffer.ByteBuf;
 import java.util.zip.CRC32C;
 
-/// The checksum of record batches, computed where the bytes lie.
+/// Computes the CRC-32C of record batches directly on their buffer.
 public final class Crc32C {
     private Crc32C() {}
 

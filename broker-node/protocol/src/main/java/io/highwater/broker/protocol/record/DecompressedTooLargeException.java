@@ -1,6 +1,6 @@
 package io.highwater.broker.protocol.record;
 
-/// Decompressing was stopped because it yields more than was allowed; the full size is unknown.
+/// Signals that decompression was aborted because the output exceeds the limit. The full size is unknown.
 public final class DecompressedTooLargeException extends MalformedRecordException {
     private static final long serialVersionUID = 1L;
 

@@ -3,7 +3,7 @@ package io.highwater.broker.protocol.record;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/// A header of a record.
+/// A record header.
 ///
-/// @param value null is a value of its own, different from empty
+/// @param value the header's value; null is distinct from empty
 public record Header(String key, @Nullable ByteBuf value) {}

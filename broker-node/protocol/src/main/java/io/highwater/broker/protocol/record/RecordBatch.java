@@ -10,8 +10,8 @@ import io.netty.buffer.ByteBuf;
 ///          12 partitionLeaderEpoch i32   not covered by the checksum
 ///          16 magic                i8    2
 ///          17 crc                  u32   CRC-32C of everything from attributes on
-///          21 attributes           i16   0-2 codec, 3 timestamp type, 4 transactional, 5 control, 6 delete
-///          horizon 23 lastOffsetDelta      i32
+///          21 attributes           i16   0-2 codec, 3 timestamp type, 4 transactional, 5 control, 6 delete horizon
+///          23 lastOffsetDelta      i32
 ///          27 baseTimestamp        i64   the delete horizon, if attribute 6 is set
 ///          35 maxTimestamp         i64
 ///          43 producerId           i64   -1 for none
@@ -21,10 +21,10 @@ import io.netty.buffer.ByteBuf;
 ///          61 records, compressed together
 /// ```
 ///
-/// Because the checksum leaves out base offset and leader epoch, a broker sets both in place and the producer's
-/// bytes go to the disk and to consumers as they are.
+/// The checksum excludes the base offset and the leader epoch, so a broker sets both in place, and the producer's bytes
+/// otherwise reach the disk and consumers unchanged.
 ///
-/// The caller makes sure that the whole batch lies in the buffer; [RecordBatches] and [BatchValidator] do.
+/// The caller must ensure that the whole batch is in the buffer, as [RecordBatches] and [BatchValidator] do.
 ///
 /// Thread-safety: none. Does not retain the buffer.
 public final class RecordBatch {
@@ -75,7 +75,7 @@ public final class RecordBatch {
         return buffer;
     }
 
-    /// Where the batch begins in the buffer, absolute.
+    /// Returns the absolute index of the batch's first byte in the buffer.
     public int position() {
         return position;
     }
@@ -119,7 +119,7 @@ public final class RecordBatch {
         return lastOffset() + 1;
     }
 
-    /// What the timestamps of the records are relative to.
+    /// Returns the timestamp to which the records' timestamp deltas are relative.
     public long baseTimestamp() {
         return buffer.getLong(position + BASE_TIMESTAMP);
     }
@@ -198,7 +198,7 @@ public final class RecordBatch {
         return RecordIterator.of(this);
     }
 
-    /// The same batch as bytes: a slice that shares the buffer and is not retained.
+    /// Returns the batch's bytes, as an unretained slice of the buffer.
     public ByteBuf slice() {
         return buffer.slice(position, sizeInBytes());
     }
@@ -237,7 +237,6 @@ public final class RecordBatch {
         return buffer.slice(position + HEADER_SIZE, sizeInBytes() - HEADER_SIZE);
     }
 
-    /// One readable line about the batch.
     @Override
     public String toString() {
         return "RecordBatch[offsets %s to %s, epoch %s, %s bytes, %s records, producer %s/%s, sequence %s, attributes %s]"

@@ -4,10 +4,10 @@ import io.netty.buffer.ByteBuf;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/// The batches of a buffer, from its reader index to its writer index, in order. A batch that is cut off at the
-/// end, as a fetch by bytes may leave it, is not part of the sequence; [#validBytes()] tells where it begins.
+/// Iterates over the batches between a buffer's reader index and writer index. An incomplete last batch, which a
+/// size-limited fetch may leave, is skipped; [#validBytes()] returns where it begins.
 ///
-/// Looks at lengths only: neither checksums nor records are verified.
+/// Only the lengths are read: neither checksums nor records are verified.
 public final class RecordBatches implements Iterable<RecordBatch> {
     private final ByteBuf buffer;
 
@@ -34,9 +34,9 @@ public final class RecordBatches implements Iterable<RecordBatch> {
         return new BatchIterator(buffer);
     }
 
-    /// Walks from batch to batch; allocates one view per batch.
+    /// Iterates over the batches, allocating one view per batch.
     ///
-    /// Throws [MalformedRecordException] at a batch whose length is smaller than a header.
+    /// Throws [MalformedRecordException] for a batch whose length is smaller than a header.
     public static final class BatchIterator implements Iterator<RecordBatch> {
         private final ByteBuf buffer;
         private int position;

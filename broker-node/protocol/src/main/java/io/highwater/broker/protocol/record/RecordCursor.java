@@ -9,12 +9,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Steps over records and checks their shape without making objects of them. Each produced record passes here,
-/// so this reads an NIO view of a buffer: its accesses compile to plain loads, which a buffer of Netty's does
-/// not reach.
+/// Iterates over records and checks their structure without allocating objects for them. Every produced record passes
+/// through here, so the cursor reads an NIO view of the buffer: its accesses compile to plain loads, unlike those of a
+/// Netty buffer.
 ///
-/// Uncompressed records are one window on the bytes that were sent; compressed ones are read through a window that
-/// moves over a stream, so their size does not matter.
+/// Uncompressed records are read in place. Compressed records are read through a window that slides over the
+/// decompressed stream, so their size does not matter.
 ///
 /// Thread-safety: none.
 public final class RecordCursor implements AutoCloseable {
@@ -29,7 +29,7 @@ public final class RecordCursor implements AutoCloseable {
 
     private int position;
     private int limit;
-    /// Where the current record ends, counted from the first record; nothing inside it may reach further.
+    /// The end of the current record, relative to the first record. No field of the record may extend beyond it.
     private long recordEnd;
 
     private long timestampDelta;
@@ -43,7 +43,7 @@ public final class RecordCursor implements AutoCloseable {
     private int keySize;
     private @Nullable ByteBuffer keyCopy;
 
-    /// Takes bytes that are valid only during the call.
+    /// Receives bytes that are valid only during the call.
     interface Sink {
         void accept(ByteBuffer bytes, int position, int size);
     }
@@ -171,7 +171,7 @@ public final class RecordCursor implements AutoCloseable {
         return start;
     }
 
-    /// One past the last byte of the current record; as [#start].
+    /// Returns the position after the current record's last byte. The restriction of [#start] applies.
     public int end() {
         return position;
     }

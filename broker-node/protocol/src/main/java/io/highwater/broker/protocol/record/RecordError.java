@@ -1,7 +1,7 @@
 package io.highwater.broker.protocol.record;
 
-/// One record that is a reason for the refusal of its batch.
+/// An invalid record that caused its batch to be rejected.
 ///
-/// @param index   place in the batch, from 0
-/// @param message what is wrong with it, for the producer's owner
+/// @param index the record's index in the batch, starting at 0
+/// @param message the error message for the producer
 public record RecordError(int index, String message) {}

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/// The records of one batch, in order. Throws [MalformedRecordException] where the bytes make no sense, at the latest
-/// when fewer or more bytes are there than the count in the header says.
+/// Iterates over the records of one batch. Throws [MalformedRecordException] on malformed bytes, at the latest when the
+/// batch has fewer or more bytes than its header's record count implies.
 public final class RecordIterator implements Iterator<Record> {
     private final ByteBuf in;
     private final long baseOffset;
@@ -35,9 +35,9 @@ public final class RecordIterator implements Iterator<Record> {
         return of(batch, Compression.DEFAULT_MAX_DECOMPRESSED);
     }
 
-    /// As [#of(RecordBatch)].
+    /// Like [#of(RecordBatch)], with a custom decompression limit.
     ///
-    /// @param maxDecompressed the largest size that the decompressed records may have, in bytes
+    /// @param maxDecompressed the maximum size of the decompressed records, in bytes
     public static RecordIterator of(RecordBatch batch, int maxDecompressed) {
         var payload = batch.buffer()
                 .slice(batch.position() + RecordBatch.HEADER_SIZE, batch.sizeInBytes() - RecordBatch.HEADER_SIZE);

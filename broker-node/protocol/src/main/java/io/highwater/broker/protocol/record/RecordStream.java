@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.zip.ZipException;
 
-/// The records of a batch, decompressed piece by piece. Only one piece is in memory at a time, whatever the total size.
-/// What is read can be written somewhere else on the way.
+/// Decompresses the records of a batch in chunks. Only one chunk is in memory at a time, whatever the total size. The
+/// bytes that are read can also be copied to an output stream.
 ///
 /// Thread-safety: none.
 final class RecordStream implements AutoCloseable {

@@ -5,8 +5,8 @@ import io.highwater.broker.protocol.record.BatchValidation.Invalid;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects the records of a batch that a topic does not take, to name all of them at once: a producer can then
-/// send the others again.
+/// Collects the records of a batch that a topic rejects, so that one response lists them all and the producer can
+/// resend the others.
 ///
 /// Thread-safety: none.
 final class RefusedRecords {
@@ -37,7 +37,7 @@ final class RefusedRecords {
         }
     }
 
-    /// As with Apache Kafka, one wrong timestamp makes it a matter of timestamps.
+    /// Returns the batch's error. As in Apache Kafka, any invalid timestamp makes it `INVALID_TIMESTAMP`.
     Invalid verdict() {
         return new Invalid(
                 anyOutOfTime ? ErrorCode.INVALID_TIMESTAMP : ErrorCode.INVALID_RECORD,

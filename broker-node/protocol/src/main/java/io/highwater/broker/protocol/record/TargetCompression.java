@@ -2,17 +2,17 @@ package io.highwater.broker.protocol.record;
 
 import java.util.Optional;
 
-/// How a topic wants its records compressed; `compression.type` and the level that goes with it.
+/// A topic's compression setting: `compression.type` and the codec's level.
 ///
-/// @param codec  what every batch is stored with
-/// @param level  effort of gzip (1 to 9, -1 for its own default), lz4 (1 to 17) or zstd (-131072 to 22); the
-///               others have none
-/// @param keepsProducers whether the producer's choice stands, whatever the rest says
+/// @param codec the codec with which every batch is stored
+/// @param level the level of gzip (1 to 9, -1 for its default), lz4 (1 to 17) or zstd (-131072 to 22); the other codecs
+///     have none
+/// @param keepsProducers whether the producer's codec is kept, in which case `codec` and `level` are ignored
 public record TargetCompression(Compression codec, int level, boolean keepsProducers) {
     /// Batches are stored as they were sent.
     public static final TargetCompression PRODUCER = new TargetCompression(Compression.NONE, 0, true);
 
-    /// One codec for everything, at its own default level.
+    /// Returns the setting that stores every batch with this codec, at its default level.
     public static TargetCompression of(Compression codec) {
         return new TargetCompression(codec, codec.defaultLevel(), false);
     }

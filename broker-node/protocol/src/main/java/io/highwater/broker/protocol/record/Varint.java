@@ -2,7 +2,7 @@ package io.highwater.broker.protocol.record;
 
 import io.netty.buffer.ByteBuf;
 
-/// The zigzag varints of records, at most 5 (int) or 10 (long) bytes.
+/// The zigzag varint encoding used in records, with at most 5 bytes for an int and 10 for a long.
 public final class Varint {
     private Varint() {}
 

@@ -1,5 +1,5 @@
-/// Record batches, format version 2: the unit that producers send, logs store and consumers fetch. The broker works on
-/// the batch in the buffer it came in; single records are read only where that is necessary.
+/// Record batches of format version 2: the unit that producers send, logs store and consumers fetch. The broker works
+/// on a batch in the buffer in which it arrived, and reads individual records only where necessary.
 @NullMarked
 package io.highwater.broker.protocol.record;
 

@@ -1,5 +1,5 @@
-/// Keys and values of the records in `__transaction_state`. Generated, one class per specification. A key is
-/// preceded by its number and a value by its version, two bytes each, which the caller writes.
+/// Keys and values of the records in `__transaction_state`. Generated, one class per specification. The caller writes
+/// the two-byte record type before a key, and the two-byte version before a value.
 @NullMarked
 package io.highwater.broker.protocol.transaction;
 

@@ -1,6 +1,6 @@
 package io.highwater.broker.protocol.wire;
 
-/// Received bytes are not a valid message. The connection that sent them must be closed.
+/// Signals that received bytes are not a valid message. The connection that sent them must be closed.
 public final class MalformedMessageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

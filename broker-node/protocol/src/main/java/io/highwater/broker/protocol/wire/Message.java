@@ -1,7 +1,7 @@
 package io.highwater.broker.protocol.wire;
 
-/// Something with a specification: a request, a response, a header, a metadata or coordinator record. Implementations
-/// are generated; each also has a `static read(MessageReader, short)`.
+/// A Kafka protocol message: a request, a response, a header, or a metadata or coordinator record. Implementations are
+/// generated from specifications; each also has a `static read(MessageReader, short)`.
 public interface Message {
     /// Appends the body in the given version.
     ///

@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Reads primitives from a buffer that the caller owns, from its reader index on. Trusts nothing: each announced
-/// length is compared with what is left before anything is allocated.
+/// Reads primitives from a buffer that the caller owns, starting at its reader index. The input is untrusted: each
+/// declared length is checked against the remaining bytes before anything is allocated.
 ///
-/// `compact` chooses between the two encodings of lengths: fixed-width, or unsigned varints of length + 1 (from the
-/// first flexible version of a message on).
+/// `compact` selects the encoding of lengths: fixed-width, or unsigned varints of length + 1 (from the first flexible
+/// version of a message on).
 ///
-/// A few bytes on the wire can take much memory once they are read, so the reader weighs what it is about to make.
+/// A few bytes on the wire can need much memory once parsed, so the reader reports its allocations in advance.
 ///
 /// Thread-safety: none.
 public final class MessageReader {
@@ -35,7 +35,7 @@ public final class MessageReader {
     private final Namespace namespace;
     private long unreported;
 
-    /// For bytes whose weight does not matter.
+    /// Creates a reader without memory accounting.
     public MessageReader(ByteBuf in) {
         this(in, _ -> {});
     }
@@ -45,7 +45,7 @@ public final class MessageReader {
         this(in, scale, Namespace.ROOT);
     }
 
-    /// As above, for a client whose names are stored in a namespace.
+    /// Creates a reader with memory accounting that qualifies a client's names with its namespace's prefix.
     public MessageReader(ByteBuf in, LongConsumer scale, Namespace namespace) {
         this.in = in;
         this.start = in.readerIndex();
@@ -131,7 +131,7 @@ public final class MessageReader {
         return length < 0 ? null : decode(length);
     }
 
-    /// In its stored form.
+    /// Reads a topic name and returns its stored form, which includes the namespace's prefix.
     public String readTopicName(boolean compact) {
         return namespace.qualifyTopic(readString(compact));
     }
@@ -201,7 +201,7 @@ public final class MessageReader {
         return length;
     }
 
-    /// As [#readArrayLength(boolean)], -1 for null.
+    /// Like [#readArrayLength(boolean)], but returns -1 for a null array.
     public int readNullableArrayLength(boolean compact) {
         var length = readLength("array", compact, false);
         if (length > in.readableBytes()) {

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Appends primitives to a growing buffer. Record batches are not copied: they are remembered with the position where
-/// they belong, and [#parts()] tells the order in which everything has to go out.
+/// Appends primitives to a growing buffer. Record batches are not copied: the writer keeps a reference and the position
+/// at which they belong, and [#parts()] returns all parts in the order in which they must be sent.
 ///
-/// The writer owns the buffer until `parts()` hands it over or [#release()] gives it up.
+/// The writer owns the buffer until `parts()` hands it over or [#release()] releases it.
 ///
 /// Thread-safety: none.
 public final class MessageWriter {
@@ -23,14 +23,14 @@ public final class MessageWriter {
     private final List<Cut> cuts = new ArrayList<>(0);
     private int recordBytes;
 
-    /// Records that go out when the buffer has been sent up to `position`.
+    /// Records to send after the buffer has been sent up to `position`.
     private record Cut(int position, Records records) {}
 
     public MessageWriter(ByteBuf out) {
         this(out, Namespace.ROOT);
     }
 
-    /// For a client whose names are stored in a namespace.
+    /// Creates a writer that removes the namespace's prefix from the names that it writes.
     public MessageWriter(ByteBuf out, Namespace namespace) {
         this.out = out;
         this.start = out.writerIndex();
@@ -49,7 +49,7 @@ public final class MessageWriter {
         return out.writerIndex() - start + recordBytes;
     }
 
-    /// What was written without the records. Still owned by the writer.
+    /// Returns the written bytes, excluding record batches. The writer still owns the buffer.
     public ByteBuf buffer() {
         return out;
     }

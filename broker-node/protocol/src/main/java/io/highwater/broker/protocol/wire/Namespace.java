@@ -1,6 +1,6 @@
 package io.highwater.broker.protocol.wire;
 
-/// Topics, groups and transactional ids whose stored names begin with one prefix, which their clients do not see.
+/// A prefix on the stored names of topics, groups and transactional ids, which is hidden from their clients.
 public record Namespace(String prefix) {
     /// Contains every name, and changes none.
     public static final Namespace ROOT = new Namespace("");
@@ -10,7 +10,7 @@ public record Namespace(String prefix) {
         return prefix.isEmpty() ? name : prefix + name;
     }
 
-    /// As [#qualify]. A name that only the prefix would make valid stays as it is.
+    /// Like [#qualify], but returns a topic name unchanged if only the prefix would make it valid.
     public String qualifyTopic(String name) {
         return isNeverATopic(name) ? name : qualify(name);
     }

@@ -1,6 +1,6 @@
 package io.highwater.broker.protocol.wire;
 
-/// Record batches as they travel inside a message: bytes in memory or a slice of a file. Its creator owns it.
+/// The record batches in a message: bytes in memory or a slice of a file. The creator owns the instance.
 public interface Records {
     /// How many bytes will go out.
     int sizeInBytes();

@@ -1,6 +1,6 @@
 package io.highwater.broker.protocol.wire;
 
-/// A response that can tell a client to slow down.
+/// A response with a throttle time, which signals the client to slow down.
 public interface Throttleable extends Message {
     /// How long the client has to wait before its next request is looked at, in milliseconds; 0 when it need not.
     int throttleTimeMs();

@@ -1,7 +1,7 @@
 package io.highwater.broker.protocol.wire;
 
-/// A message was to be written in a version that cannot carry a field that is set. This is a defect of this program,
-/// not of the peer.
+/// Signals an attempt to write a message in a version that cannot carry a field that is set. This is a bug in the
+/// broker, not in the peer.
 public final class UnsupportedFieldException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

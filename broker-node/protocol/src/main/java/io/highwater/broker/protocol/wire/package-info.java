@@ -1,4 +1,4 @@
-/// The primitives that every message is made of, read from and written to Netty buffers.
+/// Reads and writes the primitive types of the wire protocol on Netty buffers.
 @NullMarked
 package io.highwater.broker.protocol.wire;
 
