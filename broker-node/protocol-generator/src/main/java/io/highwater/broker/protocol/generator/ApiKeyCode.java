@@ -3,7 +3,7 @@ package io.highwater.broker.protocol.generator;
 import java.util.Comparator;
 import java.util.List;
 
-/// Writes the enum of all APIs.
+/// Generates the enum of all API keys.
 final class ApiKeyCode {
     private final List<MessageSpec> requests;
 

@@ -1,6 +1,6 @@
 package io.highwater.broker.protocol.generator;
 
-/// A Java expression over the variable `version`, folded as far as the known versions of a message allow.
+/// A boolean Java expression over the variable `version`, simplified using the valid versions of the message.
 record Condition(String expression) {
     static final Condition ALWAYS = new Condition("true");
     static final Condition NEVER = new Condition("false");

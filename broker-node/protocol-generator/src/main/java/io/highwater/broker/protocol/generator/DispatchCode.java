@@ -3,7 +3,7 @@ package io.highwater.broker.protocol.generator;
 import java.util.Comparator;
 import java.util.List;
 
-/// Writes a class that reads any message of one kind by its number.
+/// Generates a class that reads any message of one kind, selected by its API key or record type.
 final class DispatchCode {
     private final String packageName;
     private final String className;

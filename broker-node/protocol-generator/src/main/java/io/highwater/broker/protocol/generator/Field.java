@@ -2,17 +2,17 @@ package io.highwater.broker.protocol.generator;
 
 import java.util.List;
 
-/// A field of a specification.
+/// A field of a message specification.
 ///
-/// @param name             as in the specification, with a capital first letter
-/// @param versions         where the field exists
-/// @param nullableVersions where it may be null
-/// @param taggedVersions   where it is an optional tagged field
-/// @param flexibleVersions where its length is compact, if that differs from the message; otherwise all versions
-/// @param defaultValue     as written, empty for none
-/// @param ignorable        whether it may be dropped silently in versions without it
-/// @param entityType       what the value names, such as `topicName`; empty if the specification does not say
-/// @param fields           of the struct that it defines, empty if it defines none
+/// @param name the name as in the specification, with a capital first letter
+/// @param versions the versions that have the field
+/// @param nullableVersions the versions in which the field may be null
+/// @param taggedVersions the versions in which the field is an optional tagged field
+/// @param flexibleVersions the versions with a compact length, if they differ from the message's; otherwise all
+/// @param defaultValue the default as written in the specification, empty for none
+/// @param ignorable whether the value may be dropped silently in versions without the field
+/// @param entityType the kind of entity that the value identifies, such as `topicName`; empty if unspecified
+/// @param fields the fields of the struct that this field defines; empty if it defines none
 record Field(
         String name,
         Type type,

@@ -4,7 +4,7 @@ import io.highwater.broker.protocol.generator.Type.Array;
 import io.highwater.broker.protocol.generator.Type.Simple;
 import io.highwater.broker.protocol.generator.Type.Struct;
 
-/// Writes the statements and expressions that concern one field.
+/// Generates the statements and expressions for one field.
 final class FieldCode {
     private final Field field;
     private final String owner;
@@ -48,7 +48,7 @@ final class FieldCode {
         return field.type() == Simple.BYTES ? "byte @Nullable []" : "@Nullable " + name;
     }
 
-    /// Where the field stands among the others, not in the section of tagged fields.
+    /// Returns the condition under which the field is serialized in declaration order, not as a tagged field.
     Condition presentInOrder() {
         if (field.taggedVersions().contains(field.versions().intersect(known))) {
             return Condition.NEVER;

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Generates all messages: `GenerateProtocol <output> <clients> <metadata> <groups> <transactions> <shares>`. All
-/// arguments are folders; the last five hold the specifications of the Kafka modules of these names.
+/// arguments are directories; the last five hold the specifications of the corresponding Kafka modules.
 public final class GenerateProtocol {
     private static final String ROOT = "io.highwater.broker.protocol";
     private static final String MESSAGES = ROOT + ".message";

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Writes the class of one message, with the structs inside it as nested classes.
+/// Generates the class of one message, with its structs as nested classes.
 final class MessageCode {
     private static final List<String> IMPORTS = List.of(
             "io.highwater.broker.protocol.Uuid",
@@ -107,7 +107,7 @@ final class MessageCode {
         out.line("}");
     }
 
-    /// All structs by name, those that fields define and those that stand apart.
+    /// Returns all structs by name, both those defined inline by fields and the common structs.
     private Map<String, List<Field>> structs() {
         var structs = new LinkedHashMap<String, List<Field>>();
         for (var struct : message.commonStructs()) {

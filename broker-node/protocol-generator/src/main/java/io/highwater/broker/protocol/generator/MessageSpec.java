@@ -3,13 +3,13 @@ package io.highwater.broker.protocol.generator;
 import java.util.List;
 import java.util.OptionalInt;
 
-/// One specification file.
+/// One message specification file.
 ///
-/// @param kind          `request`, `response`, `header`, `data`, `metadata`, `coordinator-key` or `coordinator-value`
-/// @param apiKey        number of the API or record type, empty for messages without
-/// @param listeners     where the API is served, for requests
-/// @param latestStable  whether the highest valid version is a finished one
-/// @param commonStructs structs that several fields use
+/// @param kind `request`, `response`, `header`, `data`, `metadata`, `coordinator-key` or `coordinator-value`
+/// @param apiKey the API key or record type; empty if the message has none
+/// @param listeners the listener types that serve the API; for requests only
+/// @param latestStable whether the highest valid version is stable
+/// @param commonStructs the structs that several fields use
 record MessageSpec(
         String name,
         String kind,
@@ -26,7 +26,7 @@ record MessageSpec(
         commonStructs = List.copyOf(commonStructs);
     }
 
-    /// A struct that is defined apart from the fields that have its type.
+    /// A common struct, which is defined separately from the fields of its type.
     record Struct(String name, List<Field> fields) {
         Struct {
             fields = List.copyOf(fields);

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 
-/// The folder of generated sources. Leaves files alone that have not changed, so that the compiler has nothing to do,
-/// and deletes those that are no longer generated.
+/// The directory of generated sources. Unchanged files are not rewritten, to avoid recompilation, and files that the
+/// generator did not produce in this run are deleted.
 final class Output {
     private final Path root;
     private final Set<Path> written = new HashSet<>();

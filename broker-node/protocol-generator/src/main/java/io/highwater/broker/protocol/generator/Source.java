@@ -1,6 +1,6 @@
 package io.highwater.broker.protocol.generator;
 
-/// Java source text in the making: keeps the indentation right.
+/// A builder for Java source text that tracks the indentation.
 final class Source {
     private static final String INDENT = "    ";
 

@@ -19,7 +19,7 @@ final class SpecReader {
 
     private SpecReader() {}
 
-    /// All specifications of a folder, by name.
+    /// Reads all specifications in a directory, sorted by name.
     static List<MessageSpec> readFolder(Path folder) throws IOException {
         var specs = new ArrayList<MessageSpec>();
         try (var files = Files.newDirectoryStream(folder, "*.json")) {
@@ -31,7 +31,7 @@ final class SpecReader {
         return specs;
     }
 
-    /// With the tagged fields that the resources under `extensions` add.
+    /// Reads a specification, and adds the tagged fields from the resource of the same name under `extensions`.
     private static JsonNode extended(Path file) throws IOException {
         var spec = JSON.readTree(Files.readString(file));
         try (var extension = SpecReader.class.getResourceAsStream("/extensions/" + file.getFileName())) {

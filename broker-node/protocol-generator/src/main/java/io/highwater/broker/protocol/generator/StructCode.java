@@ -3,7 +3,7 @@ package io.highwater.broker.protocol.generator;
 import java.util.Comparator;
 import java.util.List;
 
-/// Writes what messages and the structs inside them have in common: properties, reading, writing, equality.
+/// Generates the code that messages and their structs have in common: properties, reading, writing and equality.
 final class StructCode {
     private final String name;
     private final List<FieldCode> fields;

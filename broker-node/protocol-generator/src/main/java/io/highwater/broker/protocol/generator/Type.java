@@ -2,7 +2,7 @@ package io.highwater.broker.protocol.generator;
 
 /// The type of a field in a specification.
 sealed interface Type {
-    /// Types that the wire format knows by name.
+    /// The built-in types of the wire format.
     enum Simple implements Type {
         BOOL("bool", "boolean", "Boolean", "Boolean"),
         INT8("int8", "byte", "Byte", "Byte"),
@@ -29,7 +29,8 @@ sealed interface Type {
             this.methodSuffix = methodSuffix;
         }
 
-        /// What follows `read` and `write` in the methods of the reader and writer.
+        /// Returns the suffix of the `read…` and `write…` methods for this type in the message reader and
+        /// writer.
         String methodSuffix() {
             return methodSuffix;
         }
@@ -54,7 +55,6 @@ sealed interface Type {
         }
     }
 
-    /// Several elements of one type.
     record Array(Type element) implements Type {
         @Override
         public String javaName() {
@@ -67,7 +67,7 @@ sealed interface Type {
         }
     }
 
-    /// A group of fields with a name.
+    /// A named group of fields.
     record Struct(String name) implements Type {
         @Override
         public String javaName() {
@@ -83,7 +83,7 @@ sealed interface Type {
     /// The type of a Java variable of it.
     String javaName();
 
-    /// The same as a type argument.
+    /// Returns the Java type name for use as a type argument, with primitives boxed.
     String boxedName();
 
     static Type parse(String text) {
