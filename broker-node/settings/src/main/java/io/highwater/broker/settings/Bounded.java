@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.Map;
 
-/// A setting of a group, with the two settings of the broker between which its value must be.
+/// A group setting, together with the two broker settings that define its minimum and maximum.
 public record Bounded(Setting<Integer> setting, Setting<Integer> least, Setting<Integer> most) {
     /// The setting with the range that a broker gives it.
     ///

@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// The node and its place in the cluster: identity, quorum, life signs, leaderships.
+/// Settings for the node's identity, the metadata quorum, broker heartbeats and partition leadership.
 interface ClusterSettings {
     Section NODE = Section.of(Scope.READ_ONLY, "Node and cluster");
 

@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// What compaction cleans, when, and with how much of the machine.
+/// Settings for log compaction: what it removes, when it runs, and its resource limits.
 interface CompactionSettings {
     Section COMPACTED = Section.of(Scope.TOPIC, "Compaction of topics");
 

@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// Groups of the consumer protocol (KIP-848), in which the broker assigns partitions.
+/// Settings for groups of the consumer protocol (KIP-848), in which the broker assigns partitions.
 interface ConsumerGroupSettings {
     Section CONSUMER_GROUPS = Section.of(Scope.GROUP, "Groups of the consumer protocol");
 

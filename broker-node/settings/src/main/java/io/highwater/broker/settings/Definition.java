@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An entry of the table while it is written down.
+/// A builder for one [Setting].
 final class Definition<T> {
     private final Section section;
     private final String name;
@@ -46,7 +46,7 @@ final class Definition<T> {
         return limit(new Limit.Range(least, most, special));
     }
 
-    /// One of these, or for a list some of these.
+    /// Restricts the value, or each element of a list, to these words.
     Definition<T> among(String... words) {
         return limit(new Limit.Choice(List.of(words)));
     }
@@ -56,13 +56,13 @@ final class Definition<T> {
         return this;
     }
 
-    /// It can be changed while brokers run, for one or for all.
+    /// Makes the setting dynamic: it can be changed at runtime, per broker or cluster-wide.
     Definition<T> dynamic() {
         scope = Scope.CLUSTER_WIDE;
         return this;
     }
 
-    /// It can be changed while brokers run and is set in no other way.
+    /// Makes the setting dynamic-only: it can be set at runtime, but not in `server.properties`.
     Definition<T> onlyWhileRunning() {
         scope = Scope.ONLY_WHILE_RUNNING;
         return this;
@@ -74,12 +74,12 @@ final class Definition<T> {
         return broker(key, 1);
     }
 
-    /// The same in minutes.
+    /// Adds a broker-level synonym whose value is in minutes.
     Definition<T> brokerMinutes(String key) {
         return broker(key, Synonym.MINUTE_MS);
     }
 
-    /// The same in hours.
+    /// Adds a broker-level synonym whose value is in hours.
     Definition<T> brokerHours(String key) {
         return broker(key, Synonym.HOUR_MS);
     }
@@ -105,7 +105,7 @@ final class Definition<T> {
         return this;
     }
 
-    /// Only the default is accepted.
+    /// Accepts only the default value.
     ///
     /// @param reason completes "only the default is accepted because …"
     Definition<T> unavailable(String reason) {

@@ -1,11 +1,11 @@
 package io.highwater.broker.settings;
 
-/// What follows from setting a value.
+/// Whether the broker honors a setting, ignores it, or accepts only its default.
 public enum Effect {
     /// The broker does what the setting says.
     FULL,
     /// Every value is accepted and nothing follows: the setting only tunes machinery that this broker does not have.
     NONE,
-    /// Only the default is accepted: without the feature behind it, another value would promise what does not happen.
+    /// Only the default is accepted, because the feature is missing and any other value would be misleading.
     UNAVAILABLE
 }

@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// What groups of all kinds share, groups of the classic protocol, and committed offsets.
+/// Settings for all group types, for classic groups, and for committed offsets.
 interface GroupSettings {
     Section GROUPS = Section.of(Scope.READ_ONLY, "Consumer groups");
 

@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// Streams groups. Their limits are those that a broker of Apache Kafka has by default.
+/// Settings for streams groups, which have no effect. Their limits are the defaults of an Apache Kafka broker.
 interface LaterGroupSettings {
     Section STREAMS_GROUPS = Section.withoutEffect(
             Scope.GROUP, "Streams groups", "the streams group protocol is not part of this version");

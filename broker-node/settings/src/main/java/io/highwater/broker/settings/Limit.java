@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/// Limits the values of a setting beyond their type.
+/// A constraint on a setting's values, in addition to their type.
 sealed interface Limit {
     /// Whether a value may be set; it is of the type and in its canonical form.
     boolean allows(Type type, String value);
@@ -14,7 +14,7 @@ sealed interface Limit {
     /// Completes the sentence "the value must be …".
     String words(Type type);
 
-    /// Everything of the type.
+    /// Allows every value of the type.
     enum None implements Limit {
         NONE;
 
@@ -29,7 +29,7 @@ sealed interface Limit {
         }
     }
 
-    /// Numbers from `least` to `most`, and perhaps one outside.
+    /// Allows numbers from `least` to `most`, and the value `special`, which may lie outside that range.
     record Range(long least, long most, long special) implements Limit {
         @Override
         public boolean allows(Type type, String value) {
@@ -48,7 +48,7 @@ sealed interface Limit {
         }
     }
 
-    /// One of some words, or a list of them.
+    /// Allows one of the given words, or a list of them.
     record Choice(List<String> words) implements Limit {
         @Override
         public boolean allows(Type type, String value) {
@@ -66,7 +66,7 @@ sealed interface Limit {
         }
     }
 
-    /// Texts with a form of their own.
+    /// Allows strings of a specific syntax.
     enum Form implements Limit {
         THROTTLED_REPLICAS("*, or a list of partition:broker pairs such as 0:1,1:2"),
         OFFSET_RESET("latest, earliest, or by_duration: and a duration like PT1H"),

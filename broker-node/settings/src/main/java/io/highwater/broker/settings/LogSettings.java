@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// Where logs live, how long their records stay, in which segments, and what durable means.
+/// Settings for log directories, retention, segments, durability and messages.
 interface LogSettings {
     Section DIRECTORIES = Section.of(Scope.READ_ONLY, "Log directories");
 

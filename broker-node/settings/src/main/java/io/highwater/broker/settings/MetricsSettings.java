@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// Metrics of the node, and of clients.
+/// Settings for the node's metrics and for client metrics.
 interface MetricsSettings {
     Section METRICS = Section.of(Scope.READ_ONLY, "Metrics");
 

@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// Listeners, connections, and what requests may ask for.
+/// Settings for listeners, connections and request limits.
 interface NetworkSettings {
     Section BOUND = Section.of(Scope.READ_ONLY, "Listeners");
 

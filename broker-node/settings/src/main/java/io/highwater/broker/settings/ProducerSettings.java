@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// Idempotent producers, transactions, and the quotas of clients.
+/// Settings for idempotent producers, transactions and client quotas.
 interface ProducerSettings {
     Section PRODUCERS = Section.of(Scope.READ_ONLY, "Producers");
 

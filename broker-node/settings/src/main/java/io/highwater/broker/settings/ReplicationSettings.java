@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// New topics, replicas and how they are copied.
+/// Settings for new topics and for replication.
 interface ReplicationSettings {
     Section TOPICS = Section.of(Scope.READ_ONLY, "New topics");
 

@@ -1,18 +1,18 @@
 package io.highwater.broker.settings;
 
-/// What a setting belongs to, and for brokers whether it can be changed while they run.
+/// The type of resource that a setting applies to and, for a broker setting, whether it is dynamic.
 public enum Scope {
     /// A broker's, read from its `server.properties` when it starts.
     READ_ONLY("read-only"),
     /// A broker's that can be changed while it runs, for one broker or for all.
     CLUSTER_WIDE("cluster-wide"),
-    /// The same, but it has no place in `server.properties`.
+    /// A dynamic broker setting that cannot be set in `server.properties`.
     ONLY_WHILE_RUNNING("cluster-wide, not in the file"),
     /// A topic's.
     TOPIC("topic"),
     /// A consumer, share or streams group's.
     GROUP("group"),
-    /// Of a subscription to the metrics of clients.
+    /// A setting of a client metrics subscription.
     CLIENT_METRICS("client metrics");
 
     private final String words;

@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Settings that belong together. An entry of the table begins with one of the types here, goes on with limits and ends
-/// with [Definition#is], which adds it.
+/// A group of related settings. A definition starts with one of this class's type methods, continues with limits, and
+/// ends with [Definition#is], which adds the setting to the section.
 final class Section {
     private final String title;
     private final Scope scope;
@@ -81,7 +81,7 @@ final class Section {
         return title;
     }
 
-    /// In the order of their definition.
+    /// Returns the settings in definition order.
     List<Setting<?>> settings() {
         return Collections.unmodifiableList(settings);
     }

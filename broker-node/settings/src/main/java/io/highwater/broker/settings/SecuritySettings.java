@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// Encryption, authentication and authorization.
+/// Settings for encryption, authentication and authorization.
 interface SecuritySettings {
     String NO_PLUGINS = "this broker loads no plug-ins";
     String NO_ASSERTIONS = "a node gets its token with client credentials or from a file";

@@ -5,19 +5,18 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// One key and everything that is known about it.
+/// The definition of one config key.
 ///
-/// @param <T>         what its values are read as: a boolean, a number, a string or a list of strings
-/// @param name        Kafka's name where Kafka has the key
-/// @param type        type of its values
-/// @param defaultText the value when nothing is set, as a properties file has it; null when there is none then
-/// @param limit       limits beyond the type
-/// @param scope       what it belongs to and when it can be changed
-/// @param synonyms    the broker's keys that say the same for all topics or groups, the strongest first; of such a key
-///                    itself, too
-/// @param sentence    what it does
-/// @param effect      whether this broker does so
-/// @param because     why not, as the end of a sentence; empty when it does
+/// @param <T> the Java type of the values: a boolean, a number, a string or a list of strings
+/// @param name the key, which is Kafka's if Kafka has the setting
+/// @param defaultText the default as written in a properties file; null if there is none
+/// @param limit the constraint on values, in addition to the type
+/// @param scope the type of resource that the setting applies to, and whether it is dynamic
+/// @param synonyms the broker keys that set the default for all topics or groups, highest precedence first; such a
+///     broker key has the list too
+/// @param sentence the description of the setting
+/// @param effect whether this broker honors the setting
+/// @param because why the setting is not honored, as the end of a sentence; empty if it is
 public record Setting<T>(
         String name,
         Type type,
@@ -57,7 +56,7 @@ public record Setting<T>(
         return Optional.ofNullable(defaultText);
     }
 
-    /// What is allowed when the value is not, as the end of the sentence "the value must be …".
+    /// Returns empty if the value is valid, or else the end of the sentence "the value must be …".
     public Optional<String> violation(String value) {
         return isOfType(value) && isAllowed(type.canonical(value)) ? Optional.empty() : Optional.of(allowed());
     }
@@ -100,7 +99,7 @@ public record Setting<T>(
         return Type.elements(value);
     }
 
-    /// What it does, and why it does nothing where that is so.
+    /// Returns the setting's description, with the reason if the broker does not honor it.
     public String documentation() {
         return switch (effect) {
             case FULL -> sentence;
@@ -118,7 +117,7 @@ public record Setting<T>(
         return scope == Scope.READ_ONLY;
     }
 
-    /// For tests of the program: shown only where it is set.
+    /// Returns whether the setting is meant for testing the broker. Such a setting is listed only if it is set.
     public boolean isInternal() {
         return name.startsWith("internal.");
     }

@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Every setting, as `Settings.NODE_ID`. The entries stand in the files that this class brings together, one for each
-/// subject. A new setting is one more entry there.
+/// Exposes every setting as a constant, such as `Settings.NODE_ID`. The constants are defined in the interfaces that
+/// this class implements, one for each subject. To add a setting, add a constant there.
 ///
-/// Defaults are Kafka's, except where a single node without a configuration file needs another one to be useful at
-/// once.
+/// Defaults are Kafka's, except where a single node needs another value to be useful without a configuration file.
 public final class Settings
         implements ClusterSettings,
                 NetworkSettings,
@@ -109,18 +108,18 @@ public final class Settings
         return OF_TOPICS;
     }
 
-    /// Of single groups. They concern the protocols in which the broker assigns partitions; groups of the classic
-    /// protocol are configured in the client.
+    /// Returns the group-level settings. They apply to the protocols with server-side assignment; classic groups
+    /// are configured in the client.
     public static SettingTable ofGroups() {
         return OF_GROUPS;
     }
 
-    /// Of subscriptions to the metrics of clients (KIP-714).
+    /// Returns the settings of client metrics subscriptions (KIP-714).
     public static SettingTable ofClientMetrics() {
         return OF_CLIENT_METRICS;
     }
 
-    /// In the order in which people read them.
+    /// Returns the sections in documentation order.
     static List<Section> sections() {
         return SECTIONS;
     }

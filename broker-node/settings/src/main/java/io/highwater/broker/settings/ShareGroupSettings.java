@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// Share groups (KIP-932), whose members take records from a topic as from a queue.
+/// Settings for share groups (KIP-932), whose members consume a topic like a queue.
 interface ShareGroupSettings {
     Section SHARE_GROUPS = Section.of(Scope.GROUP, "Share groups");
 

@@ -1,10 +1,10 @@
 package io.highwater.broker.settings;
 
-/// A broker's key that gives a default to all topics or groups, perhaps in another unit.
+/// A broker key that provides the default of a topic or group setting, possibly in another unit.
 ///
-/// @param key    name of the broker's key
-/// @param factor what its value is multiplied with
-/// @param scope  whether it can be changed while the broker runs
+/// @param key the broker key
+/// @param factor the multiplier that converts the broker key's value to the setting's unit
+/// @param scope whether the broker key is dynamic
 public record Synonym(String key, long factor, Scope scope) {
     static final long MINUTE_MS = 60_000;
     static final long HOUR_MS = 60 * MINUTE_MS;
@@ -18,7 +18,7 @@ public record Synonym(String key, long factor, Scope scope) {
         return Long.toString(number < 0 ? -1 : Math.multiplyExact(number, factor));
     }
 
-    /// The other way round; what is smaller than the unit is cut off.
+    /// Converts a value to the broker key's unit, discarding any remainder. The inverse of [#convert].
     String convertBack(String value) {
         return factor == 1 ? value : Long.toString(Long.parseLong(value) / factor);
     }

@@ -2,7 +2,7 @@ package io.highwater.broker.settings;
 
 import java.util.List;
 
-/// Old segments in remote storage.
+/// Settings for tiered storage, which moves old segments to an object store.
 interface TieredStorageSettings {
     Section REMOTE_TOPICS = Section.of(Scope.TOPIC, "Tiered storage of topics");
 

@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 
-/// Types of values, with the numbers that the protocol gives them.
+/// The value types of settings, with their codes in the Kafka protocol.
 public enum Type {
     BOOLEAN(1, "true or false"),
     STRING(2, "a text"),

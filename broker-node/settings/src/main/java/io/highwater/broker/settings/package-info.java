@@ -1,6 +1,6 @@
-/// The table of settings: every key of brokers, topics, groups and client metrics is defined here once. What reads
-/// `server.properties`, answers DescribeConfigs, changes settings while brokers run or writes the page of settings asks
-/// this table. Begin with [Settings].
+/// The settings table, which defines every config key of brokers, topics, groups and client metrics once. Parsing
+/// `server.properties`, DescribeConfigs, dynamic config changes and the generated settings page all use this table.
+/// Start at [Settings].
 @NullMarked
 package io.highwater.broker.settings;
 
