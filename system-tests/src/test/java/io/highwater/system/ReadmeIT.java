@@ -79,7 +79,7 @@ class ReadmeIT {
         var post = POST.matcher(command);
         assertThat(post.matches()).isTrue();
 
-        assertThat(Path.of(System.getProperty("repository.root"), "README.md"))
+        assertThat(Path.of(System.getProperty("repository.root"), "docs/systems.md"))
                 .content()
                 .containsIgnoringWhitespaces(
                         "Invoke-RestMethod http://localhost:8081%s -Method Post -ContentType %s ` -Body '%s'"
