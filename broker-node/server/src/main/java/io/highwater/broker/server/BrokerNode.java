@@ -137,7 +137,7 @@ public final class BrokerNode implements AutoCloseable {
             Peers peers,
             SecureRandom random,
             Optional<ObjectStore> store) {
-        /// Without an object store.
+        /// Creates an environment without an object store.
         public Environment(Shards shards, Background background, Disk disk, Peers peers, SecureRandom random) {
             this(shards, background, disk, peers, random, Optional.empty());
         }
@@ -206,7 +206,7 @@ public final class BrokerNode implements AutoCloseable {
         return open(config, environment, registry, new NodeSecurity(config, environment.disk()));
     }
 
-    /// @param security shared with the sockets; the caller closes it
+    /// @param security the security state shared with the socket server; the caller closes it
     static BrokerNode open(
             BrokerConfig config, Environment environment, MetricRegistry registry, NodeSecurity security) {
         LogManager storage = LogManager.open(
@@ -228,7 +228,7 @@ public final class BrokerNode implements AutoCloseable {
         return node;
     }
 
-    /// Answers requests as soon as the node is [#start]ed.
+    /// Returns the request dispatcher, which rejects client requests until [#start] has put the node in service.
     public Dispatcher dispatcher() {
         return gate;
     }
@@ -242,7 +242,7 @@ public final class BrokerNode implements AutoCloseable {
         return storage;
     }
 
-    /// How many connections may come at a time from one address.
+    /// Creates the limiter for each IP address's connection rate.
     ConnectionRates connectionRates() {
         return new ConnectionRates(
                 node.metadata(),
@@ -252,21 +252,21 @@ public final class BrokerNode implements AutoCloseable {
                 ClientQuotaManager.meterBudget(node.limits(), node.shards()));
     }
 
-    /// This node's part in the quorum; only after [#start].
+    /// Returns this node's view of the metadata quorum. Available only after [#start].
     public Quorum quorum() {
         return quorum.orElseThrow();
     }
 
-    /// The value of a setting that may be changed while the node runs.
+    /// Returns the current value of a dynamic setting.
     <T> T live(Setting<T> setting) {
         return live.get(setting);
     }
 
     /// Joins the cluster, opens the partitions and returns when clients can use the node.
     ///
-    /// @param addresses   where clients are told to connect
-    /// @param controllers where other nodes reach the controller of this one
-    /// @param open        lets others reach the node: a node of a cluster needs them before it is in service itself
+    /// @param addresses the advertised listeners
+    /// @param controllers the endpoints of this node's controller
+    /// @param open starts accepting connections; a cluster node needs its peers before it is in service
     public void start(List<Registration.Address> addresses, List<Registration.Address> controllers, Runnable open) {
         var bootstrap = new ClusterBootstrap(config, environment.shards(), environment.peers(), environment.random());
         var controller = new Controller(settings.controller(), security.firstUsers(), environment.random());
@@ -325,7 +325,7 @@ public final class BrokerNode implements AutoCloseable {
         Optional<RemoteLogManager> tiers = environment.store().map(this::tieredStorage);
         join(host, local, tiers, registration, member, open);
         storage.directories().markRunning(member.brokerEpoch());
-        // Only a broker has waited for the metadata.
+        // A controller-only node has not waited for the metadata, so it cannot identify stray partitions.
         if (config.isBroker()) {
             storage.setStraysAside(id -> node.metadata().isReplica(nodeId, id));
         }
@@ -420,7 +420,7 @@ public final class BrokerNode implements AutoCloseable {
                 new ReplicationMetrics(registry));
     }
 
-    /// Returns when the node is in service. Alone it needs no other node.
+    /// Blocks until the node has joined the cluster. A single node registers with its own controller.
     private void join(
             QuorumController host,
             ReplicaManager local,
@@ -452,7 +452,7 @@ public final class BrokerNode implements AutoCloseable {
         return host.isAlone() && config.isBroker();
     }
 
-    /// Waits, but not for a cluster that this node cannot join any more.
+    /// Waits for a startup step, or throws if the node fails first (see [#ended]).
     private <T> T orEnded(CompletionStage<T> step) {
         var outcome = new CompletableFuture<T>();
         step.whenComplete((value, error) -> {
@@ -466,7 +466,7 @@ public final class BrokerNode implements AutoCloseable {
         return outcome.join();
     }
 
-    /// The voters of the quorum and its leader, as readable text.
+    /// Describes the quorum's voters and leader in human-readable form.
     String describeQuorum() {
         QuorumStatus status =
                 quorum.orElseThrow().status().toCompletableFuture().join();
@@ -482,8 +482,8 @@ public final class BrokerNode implements AutoCloseable {
                                 : "there is no leader");
     }
 
-    /// Lets others lead what this node leads, while it still serves: to be called before [#close], and before the
-    /// sockets are closed.
+    /// Performs a controlled shutdown: hands leadership to other nodes while still serving requests. Call this
+    /// before [#close] and before closing the sockets.
     public void leave() {
         membership.ifPresent(BrokerLifecycleManager::close);
     }
@@ -556,18 +556,18 @@ public final class BrokerNode implements AutoCloseable {
                 environment.random())));
     }
 
-    /// Begins to compact, on threads of its own: a simulation, which is one thread, does without.
+    /// Starts log compaction on dedicated threads. The single-threaded simulation does not call this.
     void compact() {
         logMaintenance.compact();
     }
 
-    /// Completes with the reason when the node cannot go on: its metadata directory or all log directories failed, or
-    /// the cluster wants nothing to do with it.
+    /// Completes with the reason when the node cannot continue: its metadata directory or all log directories
+    /// failed, or the cluster rejected it.
     public CompletionStage<String> ended() {
         return ended.minimalCompletionStage();
     }
 
-    /// Makes logs durable and closes them. Nothing may be dispatched any more.
+    /// Flushes and closes the logs. No request may be dispatched afterwards.
     @Override
     public void close() {
         while (!started.isEmpty()) {

@@ -4,21 +4,18 @@ import io.highwater.broker.protocol.ApiKey;
 import io.highwater.broker.protocol.wire.Message;
 import io.highwater.broker.protocol.wire.MessageReader;
 
-/// An API and the versions of it that are really served, which is what clients are told.
+/// An API and the range of versions that this node serves and advertises.
 ///
-/// @param key        which API
-/// @param minVersion lowest version served
-/// @param maxVersion highest version served
-/// @param reader     reads the request's body
-/// @param <Q>        the request
-/// @param <R>        the response
+/// @param reader parses the request body
+/// @param <Q> the request type
+/// @param <R> the response type
 @SuppressWarnings("UnusedTypeParameter") // ties a handler's response to its API
 public record Api<Q extends Message, R extends Message>(
         ApiKey key, short minVersion, short maxVersion, RequestReader<Q> reader) {
 
     /// The generated `read` method of a request class.
     public interface RequestReader<Q> {
-        /// Reads one body; throws `MalformedMessageException` when it is not one.
+        /// Parses a request body; throws `MalformedMessageException` if it is invalid.
         Q read(MessageReader in, short version);
     }
 

@@ -31,8 +31,8 @@ public final class ApiVersionsHandler implements Handler<ApiVersionsRequest, Api
     private final String clusterId;
     private final int nodeId;
 
-    /// @param handlers            the table that this handler is part of
-    /// @param controllerListeners where nodes and tools ask the controller, not clients a broker
+    /// @param handlers the handler table, which includes this handler
+    /// @param controllerListeners the listeners that serve the controller APIs instead of the broker APIs
     public ApiVersionsHandler(
             Supplier<Handlers> handlers,
             MetadataCache metadata,
@@ -76,7 +76,7 @@ public final class ApiVersionsHandler implements Handler<ApiVersionsRequest, Api
         return CompletableFuture.completedFuture(response);
     }
 
-    /// Whether the client looks for another node or cluster at this address (KIP-1242). Versions below 5 do not say.
+    /// Whether the client expects another node or cluster at this address (KIP-1242, from version 5).
     private boolean isMisrouted(ApiVersionsRequest request) {
         return request.clusterId() != null && !(clusterId.equals(request.clusterId()) && nodeId == request.nodeId());
     }
@@ -94,7 +94,7 @@ public final class ApiVersionsHandler implements Handler<ApiVersionsRequest, Api
             }
         });
         response.finalizedFeaturesEpoch(metadata.committedOffset() - 1);
-        // Clients would use what only Apache Kafka has, such as newer group protocols.
+        // Omit unsupported features, or clients would use them, such as Apache Kafka's newer group protocols.
         image.features().forEach((name, level) -> {
             if (supported.containsKey(name)) {
                 response.finalizedFeatures()
@@ -106,7 +106,7 @@ public final class ApiVersionsHandler implements Handler<ApiVersionsRequest, Api
         });
     }
 
-    /// The answer to a version that we do not know: error 35, and the versions to ask in.
+    /// Returns `UNSUPPORTED_VERSION` (35) with the supported versions of ApiVersions.
     ApiVersionsResponse unsupportedVersion() {
         return new ApiVersionsResponse()
                 .errorCode(ErrorCode.UNSUPPORTED_VERSION.code())

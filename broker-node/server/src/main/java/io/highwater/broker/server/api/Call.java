@@ -33,7 +33,7 @@ public record Call(
         Runnable releaseFrame,
         RequestMemoryEstimator scale) {
 
-    /// The number of an error for the response; counted on its way out.
+    /// Returns the error's code for the response, and counts the error in the metrics.
     public short code(ErrorCode error) {
         if (error != ErrorCode.NONE) {
             metrics.error(api.apiName(), error.name());
@@ -41,7 +41,7 @@ public record Call(
         return error.code();
     }
 
-    /// Whether the client may do this with a resource. A denial is logged.
+    /// Whether the client is authorized for an operation on a resource. A denial is logged.
     public boolean may(AclOperation operation, ResourceType type, String name) {
         return rights.allow(operation, type, name);
     }
@@ -51,12 +51,12 @@ public record Call(
         return rights.namespace();
     }
 
-    /// The image without the topics that do not exist for this client, because they are outside its tenant.
+    /// Returns the image without the topics outside the client's tenant.
     public MetadataImage visible(MetadataImage image) {
         return image.withTopicsOf(namespace());
     }
 
-    /// The name of the [#visible] topic with an id that the client has sent.
+    /// Resolves a topic id from the request; empty unless the topic is [#visible].
     public Optional<String> topicName(MetadataCache metadata, Uuid id) {
         return metadata.topicName(id).filter(namespace()::contains);
     }
@@ -66,22 +66,22 @@ public record Call(
         return rights.tenant().map(Tenant::owner).orElse(connection.user().name());
     }
 
-    /// The caller as quotas know it.
+    /// Returns the client's identity for quotas.
     public ClientQuotaManager.Client client() {
         return new ClientQuotaManager.Client(connection.user().name(), clientId, rights.tenant());
     }
 
-    /// The shard that the response is written on.
+    /// Returns the shard that writes the response.
     public Shard shard() {
         return connection.shard();
     }
 
-    /// The caller as group coordinators want to know it.
+    /// Returns the client's identity for group coordinators.
     public GroupCoordinatorService.Requester requester() {
         return new GroupCoordinatorService.Requester(version, clientId, clientHost(), owner());
     }
 
-    /// The address of the client the way Kafka's tools print it.
+    /// Returns the client's address in the format of Kafka's tools.
     public String clientHost() {
         return "/" + connection.address().getHostAddress();
     }

@@ -38,7 +38,7 @@ public record ClientConnection(
         this(id, shard, listener, address, user, closed, memory, new AtomicBoolean());
     }
 
-    /// A connection that was just accepted.
+    /// Creates a newly accepted, unauthenticated connection.
     public ClientConnection(long id, Shard shard, String listener, InetAddress address) {
         this(
                 id,
@@ -55,7 +55,7 @@ public record ClientConnection(
         return new ClientConnection(id, shard, listener, address, proven, closed, memory, isJavaClient);
     }
 
-    /// The client of another node, whose request has come over this connection.
+    /// Returns a view of this connection for the client of a request that another node has forwarded.
     ClientConnection onBehalfOf(Principal client, InetAddress clientAddress) {
         return new ClientConnection(id, shard, listener, clientAddress, client, closed, memory);
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// A client's regular expression for transactional ids (KIP-1152) or topics (KIP-848). It uses RE2, which matches in
 /// linear time, and must match the whole name.
 public final class ClientPattern {
-    /// Above the longest text of the protocol, so that only repetitions and Unicode classes can exceed it.
+    /// Larger than any protocol string, so that only repetitions and Unicode classes can exceed it.
     private static final int MAX_SIZE = 40_000;
 
     /// Time limit for matching all names of one search.
@@ -27,8 +27,8 @@ public final class ClientPattern {
         }
     }
 
-    /// Empty for an expression that is invalid or too large. Without an expression, every name matches.
-    /// The result serves one search, and may throw [TooComplexException].
+    /// Compiles an expression; empty if it is invalid or too large. A null or empty one matches every name. Use the
+    /// predicate for one search only; it may throw [TooComplexException].
     public static Optional<Predicate<String>> compile(@Nullable String expression) {
         if (expression == null || expression.isEmpty()) {
             return Optional.of(_ -> true);
@@ -36,13 +36,13 @@ public final class ClientPattern {
         return flaw(expression).isPresent() ? Optional.empty() : Optional.of(search(Pattern.compile(expression)));
     }
 
-    /// Why [#compile] refuses an expression.
+    /// Returns the reason why [#compile] rejects an expression, if any.
     public static Optional<String> flaw(String expression) {
         if (expression.length() > MAX_SIZE || PatternSize.of(expression) > MAX_SIZE) {
             return Optional.of("it has more than %s characters with its repetitions written out".formatted(MAX_SIZE));
         }
         try {
-            // Some programs overflow the stack only when they run.
+            // Some patterns compile, and overflow the stack only when matched.
             var _ = Pattern.matches(expression, "");
             return Optional.empty();
         } catch (PatternSyntaxException e) {

@@ -17,7 +17,7 @@ public record DecisionHandler<Q extends Message, R extends Message>(
 
     /// Computes the controller's records and response from the latest metadata image.
     public interface Decision<Q, R> {
-        /// On the controller's shard.
+        /// Computes the metadata records and the response. Runs on the controller's shard.
         ControllerResult<R> decide(MetadataImage image, Call call, Q request);
     }
 

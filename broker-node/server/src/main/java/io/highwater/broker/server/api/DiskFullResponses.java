@@ -29,7 +29,7 @@ public final class DiskFullResponses {
     private DiskFullResponses() {}
 
     public static void createTopics(CreateTopicsResponse response, String why) {
-        // Without the id and the settings of a topic that does not exist.
+        // The topic was not created, so its id and configs are omitted.
         response.topics(response.topics().stream()
                 .map(topic -> topic.errorCode() == NONE
                         ? new CreatableTopicResult()
@@ -110,7 +110,7 @@ public final class DiskFullResponses {
         response.errorCode(ERROR).errorMessage(why).results(List.of());
     }
 
-    // --- between nodes
+    // --- inter-broker APIs
 
     public static void alterPartition(AlterPartitionResponse response, String why) {
         response.errorCode(ERROR).topics(List.of());

@@ -6,10 +6,10 @@ import java.util.concurrent.CompletionStage;
 
 /// The network layer's interface to the rest of the broker: turns request frames into replies.
 public interface Dispatcher {
-    /// Starts to answer one frame, on the shard of the connection. The frame stays valid until the reply is complete;
-    /// the caller releases it then. May complete on any shard.
+    /// Starts handling a frame, on the connection's shard. The frame stays valid until the reply completes; the
+    /// caller then releases it. May complete on any shard.
     ///
-    /// @throws RefusedRequestException when the connection must be closed instead
+    /// @throws RefusedRequestException if the connection must be closed instead
     CompletionStage<Reply> dispatch(ClientConnection connection, ByteBuf frame);
 
     /// Dispatches a frame that may be released early. A request that may wait long and no longer needs its frame
@@ -18,7 +18,7 @@ public interface Dispatcher {
         return dispatch(connection, frame);
     }
 
-    /// While the connection logs in, the size of the largest frame; frames may then be empty and come one at a time.
+    /// Returns the maximum frame size during login, when frames may be empty and are handled one at a time.
     default OptionalInt loginFrameBytes() {
         return OptionalInt.empty();
     }

@@ -9,13 +9,13 @@ import java.util.function.Function;
 public final class Entries {
     private Entries() {}
 
-    /// The first entry for each key. One that is repeated would have its whole answer repeated.
+    /// Keeps the first entry for each key. A duplicate would repeat its whole result in the response.
     public static <T> List<T> once(List<T> entries, Function<T, ?> key) {
         var seen = new HashSet<Object>();
         return entries.stream().filter(entry -> seen.add(key.apply(entry))).toList();
     }
 
-    /// Answers that are made one at a time while they are written, and so are never all in memory.
+    /// Returns a view that computes each result during serialization, so that they are never all in memory.
     public static <T, A> List<A> lazily(List<T> entries, Function<T, A> answer) {
         return new AbstractList<>() {
             @Override

@@ -34,8 +34,8 @@ public final class EnvelopeHandler implements Handler<EnvelopeRequest, EnvelopeR
     private final Dispatcher dispatcher;
     private final Supplier<Handlers> handlers;
 
-    /// @param dispatcher the one that this handler is part of
-    /// @param handlers   the table that it is part of
+    /// @param dispatcher the dispatcher that calls this handler
+    /// @param handlers the handler table, which includes this handler
     public EnvelopeHandler(
             QuorumController host, MetadataCache metadata, Dispatcher dispatcher, Supplier<Handlers> handlers) {
         this.handlers = handlers;
@@ -51,7 +51,7 @@ public final class EnvelopeHandler implements Handler<EnvelopeRequest, EnvelopeR
 
     @Override
     public CompletionStage<EnvelopeResponse> handle(Call call, EnvelopeRequest request) {
-        // Before its metadata is in force, a controller would deny what the ACLs allow.
+        // Until its metadata is loaded, a controller would deny requests that the ACLs allow.
         if (!host.isActive() || metadata.image().features().isEmpty()) {
             return CompletableFuture.completedFuture(failed(ErrorCode.NOT_CONTROLLER));
         }
@@ -65,14 +65,14 @@ public final class EnvelopeHandler implements Handler<EnvelopeRequest, EnvelopeR
         if (!handlers.get().isForwardable(frame)) {
             return CompletableFuture.completedFuture(failed(ErrorCode.INVALID_REQUEST));
         }
-        // What is wrong with a client's request must not close the connection of the node that has passed it on.
+        // An invalid client request must not close the forwarding node's connection.
         return CompletableFuture.completedFuture(call.connection().onBehalfOf(user, address(call, request)))
                 .thenCompose(client -> dispatcher.dispatch(client, frame))
                 .handle((reply, error) ->
                         reply == null ? failed(reason(error)) : new EnvelopeResponse().responseData(bytes(reply)));
     }
 
-    /// A controller that loses the lead meanwhile does not know the result, and the sender asks the next one.
+    /// Maps a failure to an error. After a lost leadership the result is unknown; the sender tries the new leader.
     private ErrorCode reason(Throwable error) {
         Throwable cause = Objects.requireNonNullElse(error.getCause(), error);
         if (cause instanceof RefusedRequestException) {
@@ -97,7 +97,7 @@ public final class EnvelopeHandler implements Handler<EnvelopeRequest, EnvelopeR
         }
     }
 
-    /// The whole answer without its size.
+    /// Returns the serialized response without its size prefix.
     private static byte[] bytes(Reply reply) {
         return ByteBufUtil.getBytes(reply.gather().skipBytes(SIZE_BYTES));
     }

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: any thread.
 final class FirstBatches {
-    /// Producers try again much sooner, and each refusal counts anew. A producer that has given up may go on after this
-    /// time.
+    /// How long a rejection is remembered. Producers retry much sooner, and each rejection restarts the period.
+    /// Afterwards, a producer that has abandoned its first batch may continue.
     private static final long REMEMBERED_MS = 60_000;
 
     private static final int ENTRY_BYTES = 120;
@@ -45,7 +45,7 @@ final class FirstBatches {
         this.budget = budget;
     }
 
-    /// The idempotent producer of some records; null for all others.
+    /// Returns the batch's producer, or null if it is not idempotent.
     static @Nullable Producer producer(
             Namespace namespace, ProduceRequest.TopicProduceData topic, int partition, ByteBuf records, short acks) {
         if (acks != ALL || records.readableBytes() < RecordBatch.HEADER_SIZE) {
@@ -60,7 +60,7 @@ final class FirstBatches {
                 : null;
     }
 
-    /// Whether the records of a [#producer] are the first of its epoch for their partition.
+    /// Whether a [#producer]'s batch is the first of its epoch for the partition.
     static boolean areFirst(ByteBuf records) {
         return new RecordBatch(records, records.readerIndex()).baseSequence() == 0;
     }
@@ -80,14 +80,14 @@ final class FirstBatches {
                         .formatted(producer.id(), partition.id()));
     }
 
-    /// Whether the first batch of the producer was refused lately.
+    /// Whether the producer's first batch was rejected recently.
     boolean awaitsFirst(Producer producer, long nowMs) {
         forgetOld(nowMs);
         Refusal refusal = refused.get(producer);
         return refusal != null && nowMs - refusal.atMs() <= REMEMBERED_MS;
     }
 
-    /// Remembers whether a first batch was refused.
+    /// Records whether a first batch failed with a retriable error.
     CompletionStage<AppendOutcome> note(
             Producer producer, String user, CompletionStage<AppendOutcome> outcome, long nowMs) {
         forgetOld(nowMs);

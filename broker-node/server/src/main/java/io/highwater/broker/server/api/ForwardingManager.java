@@ -25,13 +25,13 @@ public final class ForwardingManager {
         this.host = host;
     }
 
-    /// Whether the active controller is elsewhere.
+    /// Whether requests must be forwarded, because this node is not the active controller.
     boolean isNeeded() {
         return !host.isActive();
     }
 
-    /// Passes a request on; the connection is closed when no controller answers in time. Empty when this node has
-    /// become the active controller meanwhile.
+    /// Forwards a request; the connection is closed if no controller responds in time. The result is empty if this
+    /// node has become the active controller meanwhile.
     CompletionStage<Optional<Reply>> forward(ClientConnection connection, byte[] frame) {
         var envelope = new EnvelopeRequest()
                 .requestData(frame)
@@ -40,7 +40,7 @@ public final class ForwardingManager {
         var request = new PeerRequest<>(ApiKey.ENVELOPE, VERSION, envelope, EnvelopeResponse::read, TIMEOUT_MS);
         return host.elsewhere()
                 .ask(request, answer -> answer.errorCode() != ErrorCode.NOT_CONTROLLER.code())
-                // A client that has created a topic will ask this node for it next.
+                // Catch up first: a client that has created a topic will request its metadata from this node next.
                 .thenCompose(answer -> host.caughtUp().handle((_, _) -> answer.map(ForwardingManager::reply)))
                 .exceptionally(error -> {
                     Throwable cause =

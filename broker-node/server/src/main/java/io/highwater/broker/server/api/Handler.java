@@ -7,29 +7,27 @@ import java.util.concurrent.CompletionStage;
 
 /// Handles the requests of one API. Keeps no state of its own, runs on the connection's shard, and must not block.
 public interface Handler<Q extends Message, R extends Message> {
-    /// The API and versions answered here.
     Api<Q, R> api();
 
-    /// Starts the request; the connection sends responses in the order the requests arrived. May complete on any shard.
+    /// Starts handling a request; may complete on any shard. The connection sends responses in request order.
     CompletionStage<R> handle(Call call, Q request);
 
-    /// Whether only the active controller can answer; the request is passed on when that is another node.
+    /// Whether only the active controller can handle this API. Other nodes forward its requests.
     default boolean isForController() {
         return false;
     }
 
-    /// Whether only the active controller can answer this request, where that depends on it.
+    /// Whether only the active controller can handle this particular request.
     default boolean isForController(Q request) {
         return isForController();
     }
 
-    /// Checks what only this node can check, before the request is passed on to the controller. Completes on the shard
-    /// of the call, with a refusal or empty.
+    /// Runs node-local checks before the request is forwarded to the controller. Completes on the call's shard with
+    /// an error response, or empty if the checks pass.
     default CompletionStage<Optional<R>> screen(Call call, Q request) {
         return CompletableFuture.completedFuture(Optional.empty());
     }
 
-    /// Whether the client waits for a response at all.
     default boolean expectsResponse(Q request) {
         return true;
     }

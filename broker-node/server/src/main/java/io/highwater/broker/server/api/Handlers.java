@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class Handlers {
     private static final int SLOTS = 128;
 
-    /// API key, version and correlation id.
+    /// The size of the API key, version and correlation id.
     private static final int MIN_FRAME_BYTES = 8;
 
     private final @Nullable Handler<?, ?>[] byKey = new Handler<?, ?>[SLOTS];
@@ -20,20 +20,19 @@ public final class Handlers {
         apis = handlers.stream().<Api<?, ?>>map(Handler::api).toList();
     }
 
-    /// The handler of an API key, null when there is none.
     @Nullable
     Handler<?, ?> find(short key) {
         return key >= 0 && key < SLOTS ? byKey[key] : null;
     }
 
-    /// Whether another node may pass on a frame like this one for its client.
+    /// Whether another node may forward this request for its client.
     boolean isForwardable(ByteBuf frame) {
         Handler<?, ?> handler =
                 frame.readableBytes() < MIN_FRAME_BYTES ? null : find(frame.getShort(frame.readerIndex()));
         return handler != null && handler.isForController();
     }
 
-    /// Everything that is served, in no particular order.
+    /// Returns the served APIs, in no particular order.
     List<Api<?, ?>> apis() {
         return apis;
     }

@@ -12,7 +12,7 @@ public record ImageHandler<Q extends Message, R extends Message>(
 
     /// Builds the response from the committed metadata image.
     public interface Reading<Q, R> {
-        /// On the shard of the connection.
+        /// Builds the response. Runs on the connection's shard.
         R read(MetadataImage image, Call call, Q request);
     }
 

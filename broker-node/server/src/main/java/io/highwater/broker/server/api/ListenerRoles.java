@@ -11,7 +11,6 @@ import java.util.List;
 ///
 /// @param controllerListeners empty if the controller shares the broker's listeners, which then serve every API
 public record ListenerRoles(List<String> controllerListeners) {
-    /// Whether the API is served there at all.
     boolean serves(String listener, ApiKey api) {
         return controllerListeners.isEmpty()
                 || api.listeners()

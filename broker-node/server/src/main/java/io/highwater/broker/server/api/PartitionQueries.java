@@ -24,19 +24,19 @@ public final class PartitionQueries<P> {
     /// @param topic the index of the topic in the request
     public record Query<P>(int topic, TopicPartition id, P asked) {}
 
-    /// Begins the questions about a topic.
+    /// Starts the queries for a topic.
     public PartitionQueries<P> topic(String name) {
         topics.add(name);
         return this;
     }
 
-    /// Adds a question about the topic begun last.
+    /// Adds a query for a partition of the most recently started topic.
     public PartitionQueries<P> ask(int partition, P asked) {
         questions.add(new Query<>(topics.size() - 1, new TopicPartition(topics.getLast(), partition), asked));
         return this;
     }
 
-    /// The partitions that are asked about more than once.
+    /// Returns the partitions that are queried more than once.
     public Set<TopicPartition> repeated() {
         var seen = new HashSet<TopicPartition>();
         var repeated = new HashSet<TopicPartition>();
@@ -48,9 +48,9 @@ public final class PartitionQueries<P> {
         return repeated;
     }
 
-    /// Asks all of them; completes on the shard of the call with what `topic` makes of each topic and its answers.
+    /// Runs all queries, and completes on the call's shard with their results, grouped by `topic`.
     ///
-    /// @param answer runs on the shard of the partition
+    /// @param answer computes one result, on the partition's shard
     public <A, T> CompletionStage<List<T>> answers(
             Call call, Node node, BiFunction<TopicPartition, P, A> answer, BiFunction<String, List<A>, T> topic) {
         return laterAnswers(

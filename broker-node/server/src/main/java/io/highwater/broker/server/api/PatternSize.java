@@ -25,13 +25,13 @@ final class PatternSize {
 
     private static final Pattern UNICODE_CLASS = Pattern.compile("\\\\[pP]");
 
-    /// A class such as `\pL` has a table of ranges, which its repetitions share.
+    /// The size charged for a class such as `\pL`, whose range table is shared by its repetitions.
     private static final int UNICODE_CLASS_SIZE = 50;
 
     private PatternSize() {}
 
-    /// The characters, classes and operators of an expression with its repetitions written out. The count stops
-    /// beyond [Integer#MAX_VALUE], and means nothing for an invalid expression.
+    /// Counts the characters, classes and operators of an expression with its repetitions expanded. Counting stops
+    /// beyond [Integer#MAX_VALUE]; the result is meaningless for an invalid expression.
     static long of(String expression) {
         var groupStarts = new ArrayDeque<Long>();
         long size =

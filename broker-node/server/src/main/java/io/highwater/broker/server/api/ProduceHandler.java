@@ -62,7 +62,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
             @Nullable TopicPartition partition,
             int bytes,
             int recordCount) {
-        /// Measures the batch at once: its buffer may be gone when the outcome is known.
+        /// Measures the batch up front, because its buffer may be released before the append completes.
         static Target of(
                 int topicIndex,
                 ProduceRequest.TopicProduceData topic,
@@ -114,7 +114,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
                 : addPartitionsManager.of(transactionalId, spoken, error -> forProducer(version, error));
     }
 
-    /// Producers do not expect the errors of a coordinator here. `NOT_ENOUGH_REPLICAS` makes all of them try again.
+    /// Maps coordinator errors, which producers do not expect here. All of them retry `NOT_ENOUGH_REPLICAS`.
     private static ErrorCode forProducer(short version, ErrorCode error) {
         return switch (error) {
             case PRODUCER_FENCED -> ErrorCode.INVALID_PRODUCER_EPOCH;
@@ -159,8 +159,8 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
         return target.partition() == null ? call.shard() : node.shards().of(target.partition());
     }
 
-    /// Counts the batches that are consumed, and releases the frame after the last. A slow follower may hold up the
-    /// response for long, and must not keep the memory for requests from the producers of other partitions.
+    /// Returns a callback that releases the frame once the last batch is consumed. A slow follower may delay the
+    /// response, and must not tie up request memory that the producers of other partitions need.
     private static Runnable releaseAfter(int batches, Call call) {
         var left = new AtomicInteger(batches);
         return () -> {
@@ -170,7 +170,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
         };
     }
 
-    /// On the shard of the partition.
+    /// Authorizes and appends one batch. Runs on the partition's shard.
     private CompletionStage<AppendOutcome> append(
             Call call,
             ProduceRequest request,
@@ -194,10 +194,10 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
                 call.shard().monotonicMs());
     }
 
-    /// @param id null when the topic id is not known here; it may be that of any topic
+    /// @param id null if this node does not know the topic id, which may then belong to any topic
     private static ErrorCode denial(Call call, @Nullable String transactionalId, @Nullable TopicPartition id) {
         if (call.rights().isLocked()) {
-            // After UNKNOWN_TOPIC_ID, the producer of a deleted tenant would try again until its time is up.
+            // On UNKNOWN_TOPIC_ID, a deleted tenant's producer would retry until it times out.
             return ErrorCode.TOPIC_AUTHORIZATION_FAILED;
         }
         if (id == null) {
@@ -209,7 +209,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
         return call.may(WRITE, TOPIC, id.topic()) ? ErrorCode.NONE : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     }
 
-    /// @param continuing an idempotent producer whose first batch has to be in the log
+    /// @param continuing the idempotent producer, if this batch must follow its first batch; otherwise null
     private CompletionStage<AppendOutcome> store(
             Call call,
             ProduceRequest request,
@@ -237,7 +237,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
                 : refused(refusal, onConsumed);
     }
 
-    /// Null for what may go to the log. Bytes that are no batch are the log's to judge.
+    /// Returns an error, or null if the records may be passed to the log, which rejects malformed batches itself.
     private @Nullable AppendOutcome refuse(
             short version, ProduceRequest request, Partition partition, ByteBuf records) {
         if (!records.isReadable()) {
@@ -274,7 +274,7 @@ public final class ProduceHandler implements Handler<ProduceRequest, ProduceResp
         return CompletableFuture.completedFuture(refusal);
     }
 
-    /// A producer that wants no answers learns of an error by losing its connection, as with Apache Kafka.
+    /// Closes the connection if a request with `acks=0` has failed, as Apache Kafka does.
     private static void closeOnSilentFailure(ProduceRequest request, List<AppendOutcome> outcomes) {
         if (request.acks() == NO_ACKS) {
             outcomes.stream()

@@ -21,10 +21,10 @@ import java.util.List;
 public record Reply(List<Object> parts, int throttleMs, boolean isLast) {
     private static final int INITIAL_BYTES = 256;
 
-    /// Nothing is sent.
+    /// The reply that sends nothing.
     public static final Reply NONE = new Reply(List.of());
 
-    /// An answer after which the client is listened to as before.
+    /// Creates a reply that neither mutes nor closes the connection.
     public Reply(List<Object> parts) {
         this(parts, 0);
     }
@@ -37,7 +37,7 @@ public record Reply(List<Object> parts, int throttleMs, boolean isLast) {
         parts = List.copyOf(parts);
     }
 
-    /// A response with its header and its size.
+    /// Serializes a response with its size prefix and header.
     public static Reply of(ApiKey key, short version, int correlationId, Message response, int throttleMs) {
         return of(key, version, correlationId, response, throttleMs, Integer.MAX_VALUE, Namespace.ROOT);
     }
@@ -91,7 +91,7 @@ public record Reply(List<Object> parts, int throttleMs, boolean isLast) {
         return new Reply(parts, 0, true);
     }
 
-    /// The whole in memory, for callers that send it by other means than a socket. Releases the parts.
+    /// Copies the reply into one buffer, for callers that do not write it to a socket. Releases the parts.
     public ByteBuf gather() {
         ByteBuf all = Unpooled.buffer();
         for (Object part : parts) {
@@ -106,7 +106,7 @@ public record Reply(List<Object> parts, int throttleMs, boolean isLast) {
         return all;
     }
 
-    /// Gives the parts back when nothing is sent.
+    /// Releases the parts of a reply that will not be sent.
     public void release() {
         for (Object part : parts) {
             switch (part) {

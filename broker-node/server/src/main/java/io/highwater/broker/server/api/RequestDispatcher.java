@@ -119,11 +119,11 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
                     .whenComplete((_, _) -> scale.release());
         }
         if (key != ApiKey.PRODUCE) {
-            // Only records stay in the frame. The next read then finds this buffer in the processor's cache.
+            // Only records reference the frame. If released now, it is still in the CPU cache for the next read.
             releaseFrame.run();
         }
         boolean answered = handler.expectsResponse(request);
-        // Not asked later, so that a request that waits is not kept.
+        // Computed now, so that the callback does not keep a waiting request in memory.
         boolean isOfFollower = request instanceof FetchRequest fetch
                 && (fetch.replicaState().replicaId() >= 0 || fetch.replicaId() >= 0);
         var reply = new CompletableFuture<Reply>();
@@ -168,7 +168,7 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
                         }));
     }
 
-    /// @param response null when the client expects none
+    /// @param response null if the client expects no response
     private static void finish(
             CompletableFuture<Reply> reply, Call call, int correlationId, @Nullable Message response, int throttleMs) {
         Reply written;
@@ -198,7 +198,7 @@ public final class RequestDispatcher implements Dispatcher.Releasing {
         }
     }
 
-    /// Clients that are newer than we are ask in a version that we cannot know; they understand version 0.
+    /// Replies to an unknown ApiVersions version in version 0, which newer clients also understand.
     private Reply unsupportedApiVersions(ByteBuf frame) {
         int correlationId = frame.getInt(frame.readerIndex() + CORRELATION_ID_AT);
         return Reply.of(ApiKey.API_VERSIONS, (short) 0, correlationId, apiVersions.unsupportedVersion(), 0);

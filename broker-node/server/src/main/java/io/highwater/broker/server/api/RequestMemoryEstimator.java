@@ -21,9 +21,9 @@ public final class RequestMemoryEstimator implements LongConsumer {
         this.limits = limits;
     }
 
-    /// To be called before the memory is taken.
+    /// Accounts for memory that is about to be allocated.
     ///
-    /// @throws RefusedRequestException when it is too much for one request, or for the connection
+    /// @throws RefusedRequestException if the limit of one request, or of the connection, is exceeded
     @Override
     public synchronized void accept(long bytes) {
         if (weight + bytes > maxBytes()) {
@@ -35,7 +35,7 @@ public final class RequestMemoryEstimator implements LongConsumer {
         }
     }
 
-    /// The most that one request may weigh, and the largest answer without its records.
+    /// Returns the memory limit of one request, which also limits a response, excluding its records.
     int maxBytes() {
         return (int) Math.min(limits.capacity(Limit.MESSAGE_SIZE), Integer.MAX_VALUE);
     }
@@ -46,7 +46,7 @@ public final class RequestMemoryEstimator implements LongConsumer {
                 .formatted(api.apiName(), maxBytes()));
     }
 
-    /// The request holds nothing any more, or what it holds is counted elsewhere.
+    /// Drops the charge, once the request's memory is freed or accounted for elsewhere.
     public synchronized void release() {
         if (weight > 0) {
             connection.memory().add(-weight);

@@ -19,12 +19,11 @@ final class Throttle {
         this.quotas = quotas;
     }
 
-    /// Whether any client has a quota.
     boolean isNeeded() {
         return quotas.areInForce();
     }
 
-    /// On the shard of the connection, and calls `then` there with the time to wait in milliseconds.
+    /// Charges the quotas and calls `then` with the throttle time in ms. Both run on the connection's shard.
     void judge(Call call, int requestBytes, long workedNanos, boolean answered, Message response, IntConsumer then) {
         int already = response instanceof Throttleable throttleable ? throttleable.throttleTimeMs() : 0;
         charge(call, requestBytes, workedNanos, answered)
@@ -37,7 +36,7 @@ final class Throttle {
                 }));
     }
 
-    /// A request without a response is not charged for the time either: its client could not be told to wait.
+    /// Charges the quotas. Time is not charged without a response, which would have to carry the throttle time.
     private CompletionStage<Integer> charge(Call call, int requestBytes, long workedNanos, boolean answered) {
         if (call.api() != ApiKey.PRODUCE) {
             return quotas.worked(call.client(), workedNanos);

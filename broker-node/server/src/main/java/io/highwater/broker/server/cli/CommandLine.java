@@ -54,7 +54,7 @@ public final class CommandLine {
         this.environment = environment;
     }
 
-    /// Returns the exit code, when the node has ended.
+    /// Runs the command and returns the exit code. Blocks until the node has stopped.
     public int run(String... arguments) throws InterruptedException {
         @Nullable Path file = null;
         var overrides = new HashMap<String, String>();

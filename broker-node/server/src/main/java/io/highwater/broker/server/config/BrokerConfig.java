@@ -278,7 +278,7 @@ public final class BrokerConfig {
         return known.isEmpty() ? Settings.CONSUMER_ASSIGNORS.defaultValue() : known;
     }
 
-    /// Whether an acknowledgement waits for an fsync.
+    /// Whether writes are acknowledged only after an fsync.
     public boolean groupCommit() {
         return get(Settings.FLUSH_MODE).equals("group-commit");
     }

@@ -95,7 +95,7 @@ public record GroupGauges(Node node, Peers peers) {
                                 partition.committedOffset())));
     }
 
-    /// High watermarks. Those of a leader that does not answer are left out.
+    /// Returns the partitions' high watermarks, omitting those whose leader does not respond.
     private Map<TopicPartition, Long> ends(List<Commit> commits) {
         var ends = new HashMap<TopicPartition, Long>();
         NodeGauges.await(node.partitions()

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// The gauges of Apache Kafka's replica manager, partitions and logs. Reading blocks on the shards.
 public record KafkaGauges(Node node) {
-    /// Each partition has eight lines and MBeans. Those that lack a replica come first; the sums count all.
+    /// The maximum of partitions with their own eight gauges, under-replicated ones first. The sums count all.
     private static final int MAX_PARTITIONS = 1_000;
 
     /// @param led the leader's replication state; empty on a follower

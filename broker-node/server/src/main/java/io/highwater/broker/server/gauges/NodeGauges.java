@@ -61,7 +61,7 @@ public final class NodeGauges {
                         (double) sizes().stream().mapToLong(Long::longValue).sum())));
     }
 
-    /// Why the node is not well.
+    /// Returns the reason why the node is unhealthy, if it is.
     public Optional<String> problem() {
         var problems = new ArrayList<String>();
         List<String> offline = node.metadata().offline().all().stream()

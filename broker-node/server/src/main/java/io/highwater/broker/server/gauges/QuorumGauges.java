@@ -60,7 +60,7 @@ public record QuorumGauges(QuorumController host, MetadataCache metadata) {
                 .toList();
     }
 
-    /// Dashboards add up the nodes, so only the active controller counts what the cluster has.
+    /// Returns Kafka's controller metrics. Dashboards sum over nodes, so only the active one reports totals.
     private List<KafkaMetric> asKafka() {
         boolean isActive = host.isActive();
         MetadataImage image = isActive ? metadata.image() : MetadataImage.EMPTY;

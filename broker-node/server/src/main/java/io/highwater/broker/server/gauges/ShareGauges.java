@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /// on the shards and on other nodes.
 public record ShareGauges(Node node) {
     private static final int MAX_LINES = 2_000;
-    /// A node that hangs costs the page these lines, and not the others.
+    /// The timeout for reading the lag, so that a hanging node does not block the other metrics.
     private static final long TIMEOUT_MS = 2_500;
 
     public List<Family> read() {

@@ -23,7 +23,7 @@ public record TenantGauges(Node node, QuotaMetrics traffic, TenantStorage storag
     private static final String PARTITIONS = "partitions";
     private static final String STORED_BYTES = "stored_bytes";
 
-    /// The limits of which a tenant has a share.
+    /// The node limits of which each tenant gets a share.
     private static final List<Limit> SHARED = List.of(
             Limit.CONNECTIONS,
             Limit.FETCH_SESSIONS,
@@ -38,7 +38,7 @@ public record TenantGauges(Node node, QuotaMetrics traffic, TenantStorage storag
             Limit.USERS,
             Limit.CONFIGS);
 
-    /// Nothing for a cluster without tenants.
+    /// Returns the tenants' metrics; empty if there are no active tenants.
     public List<Family> read() {
         MetadataImage image = node.metadata().image();
         List<Tenant> tenants = image.tenants().active();

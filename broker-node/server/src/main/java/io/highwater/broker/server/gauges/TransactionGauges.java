@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
 public record TransactionGauges(Node node, long maxTimeoutMs) {
     private static final long TIMEOUT_SECONDS = 5;
 
-    /// Time for the coordinator's check and its markers, as in Apache Kafka.
+    /// Extra time for the coordinator to detect a timeout and write its markers, as in Apache Kafka.
     private static final long GRACE_MS = TimeUnit.MINUTES.toMillis(5);
 
     public void register(MetricRegistry registry) {

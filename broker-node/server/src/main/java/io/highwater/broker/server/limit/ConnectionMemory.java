@@ -35,7 +35,7 @@ public final class ConnectionMemory {
 
     private volatile long used;
 
-    /// @param capacity in bytes. Half as much again may be held while closed connections give their memory back
+    /// @param capacity the budget in bytes; may be exceeded by half while closed connections release their memory
     public ConnectionMemory(long capacity, Usage usage) {
         this.capacity = capacity;
         this.usage = usage;
@@ -78,7 +78,7 @@ public final class ConnectionMemory {
         return sum == 0 ? null : sum;
     }
 
-    /// How far the capacity may be exceeded for a connection. A user that holds much cannot reach the last quarter.
+    /// Returns how far a connection may exceed the capacity. The last quarter is reserved for light users.
     private long overdraft(Account account) {
         if (held.getOrDefault(account.owner, 0L) <= capacity / 4) {
             return capacity / 2;
@@ -114,21 +114,21 @@ public final class ConnectionMemory {
 
     /// The memory that one connection holds. It is charged to a budget after [#join].
     public static final class Account {
-        /// Guarded by this account.
+        /// The budget that is charged. Guarded by this account's lock.
         private @Nullable ConnectionMemory memory;
 
         private long held;
 
-        /// This and the following fields are guarded by the memory.
+        /// The charged bytes. This and the following fields are guarded by the budget's lock.
         private long booked;
 
         private String owner = "";
         private Runnable cutOff = () -> {};
         private boolean isCutOff;
 
-        /// Moves to another memory, or to another owner.
+        /// Moves the account to another budget or owner.
         ///
-        /// @param onCutOff closes the connection, later: any thread calls it, with a lock in hand
+        /// @param onCutOff closes the connection asynchronously; called on any thread, with a lock held
         public synchronized void join(ConnectionMemory other, String user, Runnable onCutOff) {
             if (memory != null) {
                 memory.book(this, 0);
@@ -139,21 +139,21 @@ public final class ConnectionMemory {
             other.book(this, counted());
         }
 
-        /// Counts more bytes, or fewer.
+        /// Charges bytes, or releases them if negative.
         ///
-        /// @return false when the connection is closed for it; what was added must be given back all the same
+        /// @return false if the connection is evicted; the added bytes must still be released
         public synchronized boolean add(long bytes) {
             long before = counted();
             held += bytes;
             return memory == null || counted() == before || memory.book(this, counted());
         }
 
-        /// Whether the connection should finish what it has begun before it begins more.
+        /// Whether the connection should finish its requests in progress before it starts more.
         public synchronized boolean shouldWait() {
             return held > MODEST_BYTES && memory != null && memory.used > memory.capacity / 2;
         }
 
-        /// The connection is closed. What its requests still hold counts until they give it back.
+        /// Closes the account. Memory that its requests still hold stays charged until they release it.
         public synchronized void close() {
             if (memory != null) {
                 memory.leave(this);

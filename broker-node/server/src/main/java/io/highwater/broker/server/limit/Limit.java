@@ -5,7 +5,7 @@ import java.util.Locale;
 /// The node limits that are derived from the heap size. Each is a series of the `highwater_limit_*` metrics.
 public enum Limit {
     CONNECTIONS(16 * 1024, "connections"),
-    /// On each listener.
+    /// The number of unauthenticated connections per listener.
     PENDING_LOGINS(128 * 1024, "connections without a login"),
     CONNECTION_MEMORY(4, "the requests and answers of connections"),
     LOGIN_MEMORY(16, "the messages of connections without a login"),

@@ -33,7 +33,7 @@ public final class Limits {
     private final Supplier<TenantsImage> tenants;
     private volatile Runnable counting = () -> {};
 
-    /// @param configured capacities that do not follow from the heap
+    /// @param configured explicit capacities, which override those derived from the heap size
     public Limits(
             long heapBytes, Map<Limit, Long> configured, Supplier<TenantsImage> tenants, MetricRegistry registry) {
         this.tenants = tenants;
@@ -93,7 +93,7 @@ public final class Limits {
         return watch(limit).usedByOwner.getOrDefault(tenant.owner(), 0L);
     }
 
-    /// How often a limit has refused a tenant.
+    /// Returns how often a tenant has been rejected by a limit.
     public long refusals(Limit limit, Tenant tenant) {
         return watch(limit).refusalsByTenant.getOrDefault(tenant.name(), 0L);
     }

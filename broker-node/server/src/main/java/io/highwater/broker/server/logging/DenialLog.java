@@ -30,8 +30,8 @@ public final class DenialLog implements AutoCloseable {
     private long second;
     private long denials;
 
-    /// @param path empty for the logger; files get the endings `.0`, the newest, to `.4`
-    /// @throws UncheckedIOException when the file cannot be written
+    /// @param path the file, or empty to use the logger; files get the suffixes `.0` (newest) to `.4`
+    /// @throws UncheckedIOException if the file cannot be written
     public DenialLog(String path) {
         this.file = path.isEmpty() ? null : open(path);
     }

@@ -25,7 +25,7 @@ final class LineLogger extends LegacyAbstractLogger {
     private final String shortName;
     private volatile LogLevel current;
 
-    /// @param source what counts for this logger; asked now and by [#refresh]
+    /// @param source supplies the logger's effective level; read now and by [#refresh]
     LineLogger(String name, Supplier<LogLevel> source, PrintStream out) {
         this.name = name;
         String last = name.substring(name.lastIndexOf('.') + 1);
@@ -69,8 +69,8 @@ final class LineLogger extends LegacyAbstractLogger {
         return current.includes(level);
     }
 
-    /// Names that clients choose are part of messages. Their line breaks and escape codes must not forge a line or
-    /// reach a terminal.
+    /// Escapes control characters. Messages contain client-chosen names, which must not forge log lines or send
+    /// escape codes to a terminal.
     static String onOneLine(String text) {
         if (text.chars().noneMatch(Character::isISOControl)) {
             return text;

@@ -13,14 +13,14 @@ import org.slf4j.Logger;
 ///
 /// Thread-safety: any thread may create loggers and change levels.
 public final class LineLoggers implements ILoggerFactory {
-    /// Stands for all loggers, as in Kafka's tools.
+    /// The name of the root logger, as in Kafka's tools.
     public static final String ROOT = "root";
 
     private final Map<String, LineLogger> loggers = new ConcurrentHashMap<>();
     private final PrintStream out;
     private volatile Map<String, LogLevel> levels;
 
-    /// @param levels by logger or package; one for [#ROOT] at least
+    /// @param levels the levels by logger or package name; must include [#ROOT]
     LineLoggers(Map<String, LogLevel> levels, PrintStream out) {
         this.levels = Map.copyOf(levels);
         this.out = out;
@@ -31,14 +31,14 @@ public final class LineLoggers implements ILoggerFactory {
         return loggers.computeIfAbsent(name, _ -> new LineLogger(name, () -> effective(name), out));
     }
 
-    /// Every logger and every package with a level of its own, with the level that counts.
+    /// Returns the effective level of every logger and of every package that has its own level.
     public Map<String, LogLevel> levels() {
         var all = new TreeMap<>(levels);
         loggers.keySet().forEach(name -> all.put(name, effective(name)));
         return all;
     }
 
-    /// Whether there is a logger, or a package with loggers, of this name.
+    /// Whether a logger, or a package with loggers, has this name.
     public boolean has(String name) {
         return levels.containsKey(name)
                 || loggers.keySet().stream().anyMatch(logger -> logger.equals(name) || logger.startsWith(name + "."));

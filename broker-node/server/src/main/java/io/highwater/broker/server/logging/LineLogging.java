@@ -21,7 +21,7 @@ public final class LineLogging implements SLF4JServiceProvider {
     private final IMarkerFactory markers = new BasicMarkerFactory();
     private final MDCAdapter mdc = new NOPMDCAdapter();
 
-    /// Makes this the log of the process; `-Dslf4j.provider` on the command line has precedence.
+    /// Installs this SLF4J provider, unless `-Dslf4j.provider` is set.
     public static void install() {
         if (System.getProperty(PROVIDER) == null) {
             System.setProperty(PROVIDER, LineLogging.class.getName());
@@ -57,6 +57,6 @@ public final class LineLogging implements SLF4JServiceProvider {
 
     @Override
     public void initialize() {
-        // Everything is there already.
+        // Nothing to initialize.
     }
 }

@@ -20,7 +20,7 @@ public enum LogLevel {
         this.threshold = threshold;
     }
 
-    /// The level of this name, written exactly so.
+    /// Returns the level with exactly this name, case-sensitively.
     public static Optional<LogLevel> named(String name) {
         return Stream.of(values()).filter(level -> level.name().equals(name)).findFirst();
     }

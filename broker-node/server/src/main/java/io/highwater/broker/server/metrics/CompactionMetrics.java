@@ -13,9 +13,9 @@ public final class CompactionMetrics {
     private final LongAdder reclaimedBytes;
     private final LongAdder readRecords;
     private final LongAdder droppedRecords;
-    /// Why a log is left alone, by partition.
+    /// The reason why a log cannot be compacted, by partition.
     private final Map<String, String> uncleanable = new ConcurrentHashMap<>();
-    /// How far compactions under way have come, from 0 to 1, by partition.
+    /// The progress of running compactions, from 0 to 1, by partition.
     private final Map<String, Double> underWay = new ConcurrentHashMap<>();
 
     private volatile double dirtiest;
@@ -70,17 +70,17 @@ public final class CompactionMetrics {
         writtenBytes.add(bytes);
     }
 
-    /// A compaction has come so far.
+    /// Records a compaction's progress, from 0 to 1.
     public void progressed(String partition, double share) {
         underWay.put(partition, share);
     }
 
-    /// A compaction ended, well or not.
+    /// Records the end of a compaction, successful or not.
     public void ended(String partition) {
         underWay.remove(partition);
     }
 
-    /// A compaction came to its end.
+    /// Records a successful compaction.
     public void compacted(long nanos, long reclaimed, long records, long dropped) {
         runs.record(nanos);
         reclaimedBytes.add(reclaimed);
@@ -88,7 +88,7 @@ public final class CompactionMetrics {
         droppedRecords.add(dropped);
     }
 
-    /// A log is left alone from now on.
+    /// Marks a log as uncleanable.
     public void gaveUp(String partition, String reason) {
         uncleanable.put(partition, reason);
     }

@@ -22,7 +22,6 @@ public final class Histogram {
         }
     }
 
-    /// Counts one occurrence.
     public void record(long nanos) {
         totalNanos.add(nanos);
         double seconds = nanos / NANOS;
@@ -46,7 +45,7 @@ public final class Histogram {
         return samples;
     }
 
-    /// A histogram is three metrics under one name; what follows the name tells them apart.
+    /// Appends the suffix that distinguishes a histogram's three series: `_sum`, `_count` or `_bucket`.
     static void appendSuffix(StringBuilder page, Sample sample) {
         switch (sample.labels()) {
             case SUM -> page.append("_sum");

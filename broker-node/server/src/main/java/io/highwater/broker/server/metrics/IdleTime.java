@@ -16,7 +16,7 @@ public final class IdleTime {
     private long idleNanos;
     private double recent = 1;
 
-    /// @param startNs when the threads started
+    /// @param startNs the `System.nanoTime()` at which the threads started
     public IdleTime(Supplier<List<Long>> threadIds, long startNs) {
         this.threadIds = threadIds;
         this.readNs = startNs;

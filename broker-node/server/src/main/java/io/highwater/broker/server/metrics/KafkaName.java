@@ -13,14 +13,14 @@ public record KafkaName(String domain, String type, String name, List<Map.Entry<
         this(domain, type, name, List.of());
     }
 
-    /// @param value without characters that JMX would need quoted, as names of topics and APIs are
+    /// @param value must need no JMX quoting, which holds for topic and API names
     public KafkaName tag(String key, Object value) {
         var more = new ArrayList<>(tags);
         more.add(Map.entry(key, value.toString()));
         return new KafkaName(domain, type, name, more);
     }
 
-    /// Without the tags.
+    /// Returns the object name without its tags.
     String stem() {
         return domain + ":type=" + type + ",name=" + name;
     }

@@ -21,10 +21,10 @@ import org.slf4j.LoggerFactory;
 public final class MBeans implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MBeans.class);
 
-    /// Readers get values that are at most this old.
+    /// The maximum age of the values that JMX clients read.
     private static final Duration FRESH = Duration.ofSeconds(1);
 
-    /// Without readers: for the moving averages, and for topics that come and go.
+    /// The refresh interval without readers, which updates the moving averages and the set of topics.
     private static final Duration TICK = Duration.ofSeconds(5);
 
     private final MetricRegistry registry;
@@ -39,10 +39,10 @@ public final class MBeans implements AutoCloseable {
         this.staleNs = startNs;
     }
 
-    /// @param startNs when the node began to count
+    /// @param startNs the `System.nanoTime()` at which the node's counters started
     public static MBeans show(MetricRegistry registry, long startNs) {
         var beans = new MBeans(registry, startNs);
-        // A virtual thread would wake two others for each look, which shows on an idle node.
+        // A virtual thread would wake two other threads on each poll, which is measurable on an idle node.
         Thread.ofPlatform().daemon().name("mbeans").start(beans::watch);
         return beans;
     }

@@ -20,12 +20,12 @@ final class MetricBean implements DynamicMBean {
     private Rates rates = Rates.NONE;
     private volatile Map<String, Object> attributes = Map.of();
 
-    /// @param refresh calls [#update] unless it has just done so
+    /// @param refresh calls [#update] unless the values are fresh
     MetricBean(Runnable refresh) {
         this.refresh = refresh;
     }
 
-    /// @param nowSeconds since the start of the node
+    /// @param nowSeconds the time since the node started
     void update(KafkaMetric metric, double nowSeconds) {
         attributes = switch (metric) {
             case KafkaMetric.Gauge gauge -> Map.of("Value", gauge.value());

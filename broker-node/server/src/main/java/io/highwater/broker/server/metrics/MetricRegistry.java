@@ -13,42 +13,41 @@ public final class MetricRegistry {
     private final List<Supplier<List<Family>>> families = new CopyOnWriteArrayList<>();
     private final List<Supplier<List<KafkaMetric>>> kafka = new CopyOnWriteArrayList<>();
 
-    /// A number that only grows.
     public LongAdder counter(String name, String help) {
         var counter = new LongAdder();
         register(name, "counter", help, () -> List.of(Sample.of((double) counter.sum())));
         return counter;
     }
 
-    /// A family of numbers that only grow.
+    /// Registers a counter with labelled samples.
     public void counters(String name, String help, Supplier<List<Sample>> samples) {
         register(name, "counter", help, samples);
     }
 
-    /// Numbers that go up and down, read when the page is asked for. The supplier is called on the page's thread and
-    /// must only read what any thread may read.
+    /// Registers a gauge. The supplier is called for each scrape on the HTTP request's thread, so it must be
+    /// thread-safe.
     public void gauge(String name, String help, Supplier<List<Sample>> samples) {
         register(name, "gauge", help, samples);
     }
 
-    /// How long something took.
+    /// Registers a histogram of durations.
     public Histogram histogram(String name, String help) {
         var histogram = new Histogram();
         register(name, "histogram", help, histogram::samples);
         return histogram;
     }
 
-    /// Several metrics that come from one reading.
+    /// Registers several metrics that are read together.
     public void families(Supplier<List<Family>> reading) {
         families.add(reading);
     }
 
-    /// Metrics under the names of Apache Kafka, for the page and for [MBeans].
+    /// Registers metrics with Apache Kafka's names, for Prometheus and for [MBeans].
     public void kafka(Supplier<List<KafkaMetric>> reading) {
         kafka.add(reading);
     }
 
-    /// The page.
+    /// Renders all metrics in the Prometheus text format.
     public String prometheus() {
         var page = new StringBuilder(8192);
         families.forEach(reading -> read(reading).forEach(family -> family.appendTo(page)));

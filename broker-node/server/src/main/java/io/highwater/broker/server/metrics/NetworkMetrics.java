@@ -51,14 +51,14 @@ public final class NetworkMetrics {
         sent.add(bytes);
     }
 
-    /// Records that go from the file to the socket.
+    /// Counts record bytes sent directly from the file to the socket.
     public void sentZeroCopy(int bytes) {
         sent.add(bytes);
         sentZeroCopy.add(bytes);
         fetched.add(bytes);
     }
 
-    /// Records that were read into memory first.
+    /// Counts record bytes that were copied into memory before sending.
     public void sentByCopy(int bytes) {
         sent.add(bytes);
         fetched.add(bytes);

@@ -29,10 +29,10 @@ import org.slf4j.LoggerFactory;
 final class PageServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PageServer.class);
 
-    /// Beyond so many the oldest is closed, so a client that asks promptly gets through.
+    /// The connection limit. Beyond it the oldest is closed, so a client that sends its request promptly is served.
     private static final int MAX_CONNECTIONS = 64;
 
-    /// Browsers send all cookies of a host to each of its ports.
+    /// The request size limit. It is generous because browsers send a host's cookies to each of its ports.
     private static final int MAX_REQUEST_BYTES = 32 * 1024;
 
     private static final Pattern REQUEST = Pattern.compile("([A-Z]+) (?:http://[^/ ]*)?(/\\S*) HTTP/1\\.\\d\\r?\\n");
@@ -48,19 +48,19 @@ final class PageServer implements AutoCloseable {
 
     /// Produces the responses; called on a separate thread for each request.
     interface Pages {
-        /// Sends exactly one page.
+        /// Handles a request. Must send exactly one response.
         void answer(String path, Response response) throws IOException, InterruptedException;
     }
 
     interface Response {
-        /// @param status with its reason, such as `200 OK`
+        /// @param status the status code and reason phrase, such as `200 OK`
         void send(String status, String type, String body) throws IOException;
     }
 
-    /// Binds at once.
+    /// Binds the port and starts serving.
     ///
-    /// @param timeout how long a client may take from connecting until it has its answer
-    /// @param onCutOff hears of each connection that is closed because of a limit
+    /// @param timeout how long a client may take from connecting to receiving its response
+    /// @param onCutOff called for each connection that is closed because of a limit
     PageServer(InetSocketAddress address, Pages pages, Duration timeout, Runnable onCutOff) throws IOException {
         this.pages = pages;
         this.timeout = timeout;
@@ -127,7 +127,7 @@ final class PageServer implements AutoCloseable {
         }
     }
 
-    /// Up to the empty line.
+    /// Reads the request line and headers, up to the empty line.
     private String head(InputStream in) throws IOException {
         var head = new StringBuilder();
         int lineLength = 0;
@@ -161,7 +161,7 @@ final class PageServer implements AutoCloseable {
             Thread.sleep(timeout);
             cutOff(client);
         } catch (InterruptedException _) {
-            // The client has its answer.
+            // The request finished before the timeout.
         }
     }
 

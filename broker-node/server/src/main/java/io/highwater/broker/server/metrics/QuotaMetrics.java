@@ -31,7 +31,7 @@ public final class QuotaMetrics {
         return tenants.computeIfAbsent(name, _ -> new TenantTraffic(new LongAdder(), new LongAdder(), new LongAdder()));
     }
 
-    /// A client has to wait because of a quota.
+    /// Records that a quota has throttled a client.
     public void throttled(String quota, long throttleMs) {
         String label = Sample.label("quota", quota);
         requests.computeIfAbsent(label, _ -> new LongAdder()).increment();

@@ -5,11 +5,11 @@ record Rates(double total, double atSeconds, double oneMinute, double fiveMinute
     /// The initial value, at node startup.
     static final Rates NONE = new Rates(0, 0, 0, 0, 0);
 
-    /// @param nowSeconds since the start of the node; later than the reading before
+    /// @param nowSeconds the time since the node started; must be later than the previous reading
     Rates next(double totalNow, double nowSeconds) {
         double seconds = nowSeconds - atSeconds;
         double rate = Math.max(0, totalNow - total) / seconds;
-        // The first reading has no average to go on from.
+        // The first reading has no previous average, so it gets the full weight.
         double minutes = atSeconds == 0 ? Double.POSITIVE_INFINITY : seconds / 60;
         return new Rates(
                 totalNow,

@@ -20,7 +20,7 @@ public final class ReplicationMetrics {
                         new KafkaName("kafka.server", "ReplicaManager", "IsrExpandsPerSec"), expands.sum())));
     }
 
-    /// The in-sync replicas of a partition have changed.
+    /// Records how many replicas left and joined a partition's ISR.
     public void inSyncChanged(int left, int joined) {
         shrinks.add(left);
         expands.add(joined);

@@ -28,7 +28,7 @@ public final class RequestMetrics {
         registry.kafka(this::asKafka);
     }
 
-    /// A request was answered.
+    /// Records a completed request and its duration.
     public void answered(String api, long tookNanos) {
         Timings known = requests.get(api);
         (known != null ? known : requests.computeIfAbsent(api, _ -> new Timings(System.nanoTime()))).record(tookNanos);
@@ -39,7 +39,7 @@ public final class RequestMetrics {
         (isFollower ? followerFetches : consumerFetches).record(tookNanos);
     }
 
-    /// An error went out, for the request as a whole or a part of it.
+    /// Counts an error code in a response, whether top-level or for a single entry.
     public void error(String api, String code) {
         errors.computeIfAbsent(new Failure(api, code), _ -> new LongAdder()).increment();
     }

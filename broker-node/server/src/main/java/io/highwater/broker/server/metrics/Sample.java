@@ -9,12 +9,12 @@ import java.util.List;
 public record Sample(String labels, double value) {
     private static final int MAX_LABEL_LENGTH = 500;
 
-    /// The only line of a metric.
+    /// Creates a sample without labels.
     public static Sample of(double value) {
         return new Sample("", value);
     }
 
-    /// The samples with the largest values: as many lines as groups have partitions are too many for a page.
+    /// Keeps the samples with the largest values. One per group and partition would be too many for a scrape.
     public static List<Sample> largest(List<Sample> samples, int most) {
         return samples.size() <= most
                 ? samples
@@ -24,7 +24,7 @@ public record Sample(String labels, double value) {
                         .toList();
     }
 
-    /// A label with its value made safe. Clients choose some values, so a very long one is cut off.
+    /// Formats a label with its value escaped. Clients choose some values, so a very long one is truncated.
     public static String label(String name, String value) {
         String shown = value.length() <= MAX_LABEL_LENGTH
                 ? value

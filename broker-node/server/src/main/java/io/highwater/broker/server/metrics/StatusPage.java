@@ -18,7 +18,7 @@ public final class StatusPage implements AutoCloseable {
     private static final String JSON = "application/json";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /// Pages with metrics that are in memory at a time; with thousands of partitions one takes megabytes.
+    /// The maximum of concurrent `/metrics` responses. With thousands of partitions, each needs megabytes.
     private static final int PAGES = 4;
 
     private final MetricRegistry registry;
@@ -28,15 +28,15 @@ public final class StatusPage implements AutoCloseable {
     private final PageServer server;
     private volatile Supplier<List<String>> warnings = List::of;
 
-    /// Binds at once.
+    /// Binds the port and starts serving.
     ///
-    /// @param problem why the node is not healthy; empty when it is
+    /// @param problem supplies the reason why the node is unhealthy, if it is
     public StatusPage(InetSocketAddress address, MetricRegistry registry, Supplier<Optional<String>> problem)
             throws IOException {
         this(address, registry, problem, problem);
     }
 
-    /// @param unready why the cluster cannot count on the node; empty when it can
+    /// @param unready supplies the reason why the node is not ready, if any
     public StatusPage(
             InetSocketAddress address,
             MetricRegistry registry,
@@ -46,7 +46,7 @@ public final class StatusPage implements AutoCloseable {
         this(address, registry, problem, unready, TIMEOUT);
     }
 
-    /// @param timeout how long a client may take to ask and to read the answer
+    /// @param timeout how long a client may take to send its request and read the response
     StatusPage(
             InetSocketAddress address,
             MetricRegistry registry,
@@ -65,12 +65,11 @@ public final class StatusPage implements AutoCloseable {
         this.server = new PageServer(address, this::answer, timeout, cutOff::increment);
     }
 
-    /// Lets `/health` name what does not make it fail.
+    /// Sets the warnings that `/health` reports without failing.
     public void warnOf(Supplier<List<String>> current) {
         warnings = current;
     }
 
-    /// The port that was bound.
     public int port() {
         return server.port();
     }

@@ -21,7 +21,7 @@ final class Timings {
     private final AtomicLongArray buckets = new AtomicLongArray(BUCKETS);
     private final LongAdder nanos = new LongAdder();
 
-    /// The counts at the beginnings of the last two windows. Readers move the windows, so recording needs no clock.
+    /// The counts at the start of the last two windows. Readers rotate the windows, so recording needs no clock.
     private long[] older = new long[BUCKETS];
     private long[] newer = older;
     private long windowNs;

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 ///
 /// Thread-safety: any thread may count.
 public final class TopicMetrics {
-    /// Further topics count only in the sums.
+    /// The maximum of topics with their own metrics. Further topics count only in the totals.
     private static final int MAX_TOPICS = 1_000;
 
     private final Map<String, Traffic> topics = new ConcurrentHashMap<>();
@@ -20,7 +20,7 @@ public final class TopicMetrics {
     private final Traffic unlisted = new Traffic();
     private final Predicate<String> exists;
 
-    /// @param exists whether there is a topic of this name; a client can ask for any
+    /// @param exists tests whether a topic exists, since clients can request any name
     public TopicMetrics(MetricRegistry registry, Predicate<String> exists) {
         this.exists = exists;
         registry.kafka(this::read);

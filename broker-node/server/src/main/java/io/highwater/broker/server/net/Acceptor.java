@@ -25,10 +25,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Admits and sets up the new connections of one listener. Until its handshake and login are done, a connection is a
-/// stranger, and takes only what strangers may. Then it gets a slot and the memory of users, or is closed when there is
-/// no slot.
-@SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
+/// Admits and sets up the new connections of one listener. Until its TLS handshake and login complete, a connection
+/// uses only the budgets for unauthenticated clients. It then gets a connection slot and moves to the users' memory
+/// budget, or is closed if no slot is free.
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports failures through the channel pipeline
 final class Acceptor extends ChannelInitializer<Channel> {
     private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
 
@@ -89,7 +89,7 @@ final class Acceptor extends ChannelInitializer<Channel> {
         listenerSecurity.tls().ifPresentOrElse(tls -> handshake(channel, client, tls), () -> serve(channel, client));
     }
 
-    /// Closed at once, a client that is in a hurry would be back at once.
+    /// Closes the connection after a delay, because the client would otherwise reconnect immediately.
     private void refuseLater(Channel channel, long delayMs) {
         node.metrics().rejected();
         channel.config().setAutoRead(false);
@@ -146,7 +146,7 @@ final class Acceptor extends ChannelInitializer<Channel> {
         return session;
     }
 
-    /// Gives the connection a slot, or closes it.
+    /// Acquires a connection slot, or closes the connection and returns false.
     private boolean admit(Channel channel, ClientConnection client) {
         pending.remove(channel);
         String owner = owner(client.user());

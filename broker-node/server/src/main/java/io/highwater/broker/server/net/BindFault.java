@@ -34,7 +34,7 @@ public enum BindFault {
         return address.getPort() < FIRST_UNPRIVILEGED_PORT ? PRIVILEGED_PORT : PORT_IN_USE;
     }
 
-    /// The reason as the end of a sentence. Where it is inferred, the system's words follow.
+    /// Returns the reason as a sentence fragment. An inferred reason is followed by the system's error message.
     public String reason(InetSocketAddress address, Throwable failure) {
         String words = failure.getMessage() == null ? failure.toString() : failure.getMessage();
         return switch (this) {

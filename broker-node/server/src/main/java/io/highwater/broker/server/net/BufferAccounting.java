@@ -28,7 +28,7 @@ final class BufferAccounting {
         moveTo(memory, firstOwner);
     }
 
-    /// The client has logged in.
+    /// Moves the connection to another budget and owner, as after a login.
     void moveTo(Memory other, String owner) {
         memory = other;
         client.memory().join(other.held(), owner, cutOff);
@@ -38,9 +38,9 @@ final class BufferAccounting {
         return memory.largeRequests();
     }
 
-    /// Replaces the last count.
+    /// Replaces the previous charge for requests and buffers.
     ///
-    /// @return whether it is enough to be counted again soon
+    /// @return whether the charge exceeds the free allowance, and should be recomputed soon
     boolean count(int requests, long bufferBytes) {
         long now = (long) REQUEST_BYTES * requests + ConnectionMemory.weightOfBuffers(bufferBytes);
         if (now != counted) {
@@ -50,7 +50,7 @@ final class BufferAccounting {
         return now > ConnectionMemory.FREE_BYTES;
     }
 
-    /// Counts a buffer that any thread may give back, by the negative of its size.
+    /// Charges a buffer, or releases it if the size is negative. May be called on any thread.
     void add(int bufferBytes) {
         client.memory().add(Integer.signum(bufferBytes) * ConnectionMemory.weightOfBuffers(Math.abs(bufferBytes)));
     }

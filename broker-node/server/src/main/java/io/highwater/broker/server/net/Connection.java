@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /// client's memory. It also pauses after a quota violation, and while the requests of all clients use too much memory.
 ///
 /// Thread-safety: none; owned by the event loop of its channel.
-@SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports failures through the channel pipeline
 final class Connection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
     private static final long ROOM_RETRY_MS = 50;
@@ -34,11 +34,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /// Requests to start before yielding to other connections. One read may contain thousands of small requests.
     private static final int REQUESTS_PER_TURN = 16;
 
-    /// How long requests are still served after the client has closed its side. A producer with acks=0 waits for
-    /// nothing before it closes.
+    /// How long requests are still served after the client has closed its side. A producer with acks=0 closes
+    /// without waiting.
     private static final long DRAIN_MS = 5_000;
 
-    /// Nothing tells a connection that its client has taken the answers.
+    /// The interval for recounting unsent bytes, because no event signals that the client has read them.
     private static final long RECOUNT_MS = 500;
 
     private final ClientConnection client;
@@ -51,7 +51,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final ReplyWriter replies;
     private final MemoryReservation reservation;
     private final BufferAccounting accounting;
-    /// The client has exceeded a quota.
+    /// The pause after a quota violation.
     private final Pause throttled;
     /// The pause that yields the event loop to other connections.
     private final Pause givingWay;
@@ -112,7 +112,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             accounting.add(heldBytes);
         }
 
-        /// Any thread; only the first call counts.
+        /// Releases the request's memory. Idempotent; may be called on any thread.
         void releaseRequest() {
             if (isReleased.getAndSet(true)) {
                 return;
@@ -216,7 +216,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         if (!closed) {
             context.channel().config().setAutoRead(mayRead);
-            // Last, because a client that has taken its answers is served and read again from in here.
+            // Flush last: if the channel becomes writable, the flush re-enters serve(), which resumes reading.
             replies.flush(context);
             count(context);
         }
@@ -238,7 +238,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return frames.hasNext();
     }
 
-    /// Whether the rest of the current request may be read. If not, the connection asks again soon.
+    /// Whether there is memory to read the rest of the current request. If not, schedules a retry.
     private boolean hasRoom(ChannelHandlerContext context) throws FrameViolationException {
         boolean isAdmitted = reservation.admits(
                 accounting.largeRequests(),
@@ -302,7 +302,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             serve(context);
             return;
         }
-        // One fsync or one fetch of a follower answers several requests. They share a write.
+        // One fsync or follower fetch completes several requests. Defer the flush, so that they share a write.
         servesSoon = true;
         context.executor().execute(() -> {
             servesSoon = false;
@@ -329,7 +329,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Null while the oldest request has no reply yet.
+    /// Returns the oldest request's reply, or null if it is not ready.
     private @Nullable Reply nextReply() {
         Exchange head = inOrder.peekFirst();
         return head == null ? null : head.reply;
@@ -356,7 +356,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         close(context);
     }
 
-    /// Answers that are already written still go out; everything else is dropped.
+    /// Closes the connection. Responses that are already written are flushed; the rest are dropped.
     private void close(ChannelHandlerContext context) {
         if (!closed) {
             closed = true;

@@ -18,7 +18,7 @@ final class ConnectionQuotas {
         this.maxPerAddress = maxPerAddress;
     }
 
-    /// Counts one more connection, or says no and counts nothing.
+    /// Counts a new connection, or returns false without counting it if a limit is reached.
     boolean tryOpen(InetAddress address) {
         if (open.incrementAndGet() > max.getAsLong()) {
             open.decrementAndGet();

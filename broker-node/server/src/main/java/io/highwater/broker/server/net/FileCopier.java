@@ -13,19 +13,19 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/// Stands in for `sendfile` on a connection with TLS. It reads slices of log files in pieces, and only as fast as the
-/// client takes them, so a fetch costs the memory of the connection's water mark however large it is.
+/// Replaces `sendfile` on a TLS connection. It reads log file slices in chunks, only as fast as the client receives
+/// them, so the write buffer's high water mark bounds the memory of a fetch of any size.
 ///
 /// Thread-safety: none; owned by the event loop of its channel.
-@SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports failures through the channel pipeline
 final class FileCopier extends ChannelDuplexHandler {
-    /// Lower than without TLS, because what waits here is in memory.
+    /// The write buffer limits. They are lower than without TLS, because the queued data is in memory.
     static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(128 * 1024, 256 * 1024);
 
-    /// Eight TLS records: still in the processor's cache when they are encrypted.
+    /// The chunk size: eight TLS records, which are still in the CPU cache when they are encrypted.
     private static final int PIECE_BYTES = 128 * 1024;
 
-    /// Buffers and slices; not empty only while the channel is not writable.
+    /// The buffers and slices to write. Empty while the channel is writable.
     private final ArrayDeque<Object> waiting = new ArrayDeque<>();
     /// Bytes of the first waiting slice that are already sent.
     private int sentBytes;
@@ -37,7 +37,7 @@ final class FileCopier extends ChannelDuplexHandler {
         context.channel().config().setWriteBufferWaterMark(WATER_MARKS);
     }
 
-    /// @param promise must be the void one
+    /// @param promise must be the channel's void promise
     @Override
     public void write(ChannelHandlerContext context, Object part, ChannelPromise promise) {
         waiting.addLast(part);

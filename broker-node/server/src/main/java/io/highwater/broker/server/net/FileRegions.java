@@ -8,8 +8,8 @@ import io.netty.channel.MessageSizeEstimator;
 
 /// Adapts log file slices to Netty file regions, for zero-copy transfer to a socket.
 final class FileRegions {
-    /// Counts a region with its real size, so that the watermarks of a connection see slow readers. Netty's own
-    /// estimator takes a region for nothing.
+    /// Counts a file region with its real size, so that the write buffer's water marks detect slow readers. Netty's
+    /// default estimator ignores a region's size.
     static final MessageSizeEstimator ESTIMATOR = () -> message -> switch (message) {
         case FileRegion region -> (int) Math.min(region.count(), Integer.MAX_VALUE);
         case ByteBuf buffer -> buffer.readableBytes();
@@ -18,7 +18,7 @@ final class FileRegions {
 
     private FileRegions() {}
 
-    /// The region takes over the caller's hold on the slice and lets go of it once it is written or given up.
+    /// Wraps a slice, taking ownership. The region releases it once it is written or discarded.
     static FileRegion of(FileRecords records) {
         return new LogSlice(records);
     }

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 /// Thread-safety: none; owned by the connection.
 final class FrameDecoder {
     private static final int SIZE_BYTES = 4;
-    /// API key, version and correlation id: what every request begins with.
+    /// The size of the API key, version and correlation id, with which every request begins.
     private static final int MIN_FRAME_BYTES = 8;
 
     private static final int GROWTH = 4;
@@ -31,13 +31,13 @@ final class FrameDecoder {
         this.allocator = allocator;
     }
 
-    /// Sets the limits of a login, or those of requests when there is none.
+    /// Sets the frame size limits for a login, or for normal requests if the argument is empty.
     void expect(OptionalInt loginFrameBytes) {
         minFrameBytes = loginFrameBytes.isPresent() ? 0 : MIN_FRAME_BYTES;
         maxFrameBytes = loginFrameBytes.orElse(maxRequestBytes);
     }
 
-    /// Takes over the bytes that were read.
+    /// Appends received bytes, taking ownership of the buffer.
     void add(ByteBuf bytes) {
         if (!pending.isReadable()) {
             pending.release();
@@ -52,7 +52,7 @@ final class FrameDecoder {
         }
     }
 
-    /// Whether a whole frame (or a violation) is waiting.
+    /// Whether a complete frame, or an invalid size prefix, is buffered.
     boolean hasNext() {
         if (pending.readableBytes() < SIZE_BYTES) {
             return false;
@@ -61,7 +61,7 @@ final class FrameDecoder {
         return size < minFrameBytes || size > maxFrameBytes || pending.readableBytes() - SIZE_BYTES >= size;
     }
 
-    /// The next frame without its size; the caller releases it. Only after [#hasNext] said yes.
+    /// Returns the next frame without its size prefix; the caller releases it. Requires [#hasNext].
     ByteBuf next() throws FrameViolationException {
         int size = pending.getInt(pending.readerIndex());
         if (size < minFrameBytes || size > maxFrameBytes) {
@@ -71,23 +71,23 @@ final class FrameDecoder {
         if (pending.readableBytes() > size) {
             return pending.readRetainedSlice(size);
         }
-        // The last frame takes the buffer with it, so an idle connection holds none.
+        // Hand over the whole buffer with the last frame, so that an idle connection holds none.
         ByteBuf last = pending;
         pending = Unpooled.EMPTY_BUFFER;
         return last;
     }
 
-    /// Size of the frame of which more must be read; 0 while that is unknown.
+    /// Returns the size of the incomplete frame, or 0 if there is none or its size is unknown.
     int awaitedBytes() {
         return hasNext() ? 0 : Math.max(announced() - SIZE_BYTES, 0);
     }
 
-    /// How much was read and not handed out.
+    /// Returns the bytes received but not yet returned as frames.
     int pendingBytes() {
         return pending.readableBytes();
     }
 
-    /// The size of the buffer that this takes.
+    /// Returns the capacity of the decoder's buffer.
     int bufferBytes() {
         return pending.capacity();
     }
@@ -134,7 +134,7 @@ final class FrameDecoder {
         return new FrameViolationException("a request cannot have %s bytes".formatted(size));
     }
 
-    /// The size field of a text protocol is four capital letters, or three and a space.
+    /// Whether the size prefix looks like an HTTP method: four capital letters, or three and a space.
     private boolean looksLikeHttp(int start) {
         for (int index = 0; index < SIZE_BYTES; index++) {
             byte character = pending.getByte(start + index);

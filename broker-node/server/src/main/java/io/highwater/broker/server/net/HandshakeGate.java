@@ -31,7 +31,7 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Held back, because the TLS handler would ask for more.
+    /// Suppresses the event, because the TLS handler would request more input.
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {}
 

@@ -14,7 +14,7 @@ final class HandshakeThrottle {
     /// The time that handshakes may use in a burst after an idle period.
     private static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
-    /// A step that took longer has loaded classes or was interrupted.
+    /// The maximum time charged for a step. A longer one has loaded classes or was preempted.
     private static final long LONGEST_STEP_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Shard shard;
@@ -23,7 +23,7 @@ final class HandshakeThrottle {
     private final Pause pause;
     private long freeAtNs;
 
-    /// @param onDelay hears of each step that has to wait
+    /// @param onDelay called for each step that has to wait
     HandshakeThrottle(Shard shard, Runnable onDelay) {
         this.shard = shard;
         this.onDelay = onDelay;
@@ -33,7 +33,7 @@ final class HandshakeThrottle {
 
     /// Runs one step of a handshake, now or later.
     ///
-    /// @param isUnderWay whether the handshake has cost something already; then it goes first
+    /// @param isUnderWay whether the handshake has already run a step, which gives it priority
     void run(Runnable step, boolean isUnderWay) {
         if (isUnderWay) {
             waiting.addFirst(step);

@@ -14,7 +14,7 @@ record Memory(RequestMemoryPool largeRequests, ConnectionMemory held) {
         return of(limits, limits.capacity(Limit.LARGE_REQUESTS), Limit.LARGE_REQUESTS, Limit.CONNECTION_MEMORY);
     }
 
-    /// @param largestBytes the largest message of a login
+    /// @param largestBytes the maximum size of a login message
     static Memory ofStrangers(Limits limits, int largestBytes) {
         long largeBytes = Math.max(largestBytes, limits.capacity(Limit.LOGIN_MEMORY) / 2);
         return of(limits, largeBytes, Limit.LOGIN_MEMORY, Limit.LOGIN_MEMORY);

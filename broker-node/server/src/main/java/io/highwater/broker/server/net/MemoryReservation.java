@@ -15,9 +15,9 @@ final class MemoryReservation {
         this.shard = shard;
     }
 
-    /// Whether the rest of the current request may be read.
+    /// Whether the rest of the current request may be read. Claims memory if the request is large.
     ///
-    /// @param cutOff runs on the shard when the request has held its room for too long
+    /// @param cutOff runs on the shard if the claim is revoked because the request took too long to arrive
     boolean admits(RequestMemoryPool memory, FrameDecoder frames, Runnable cutOff) throws FrameViolationException {
         int bytes = frames.awaitedBytes();
         if (bytes <= RequestMemoryPool.SMALL_BYTES) {
@@ -37,7 +37,7 @@ final class MemoryReservation {
         return claim != null;
     }
 
-    /// The request is whole. The caller releases its claim, which a small request does not have.
+    /// Marks the request as fully read. Returns its claim for the caller to release; null for a small request.
     RequestMemoryPool.@Nullable Claim finish() {
         RequestMemoryPool.Claim finished = claim;
         claim = null;
@@ -47,7 +47,7 @@ final class MemoryReservation {
         return finished;
     }
 
-    /// The request will never be whole.
+    /// Releases the claim of a request that will never be fully read.
     void release() {
         if (claim != null) {
             claim.release();

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 ///
 /// Thread-safety: none; each connection has its own instance.
 public final class PageCachePrefetcher implements Dispatcher.Releasing {
-    /// A smaller reply is of a client at the end of the log, or takes the disk one access.
+    /// Smaller replies are not prefetched: they come from the end of the log, or cost one disk access.
     private static final int LARGE_BYTES = 32 * 1024;
 
     private static final int PAGE_BYTES = 4 * 1024;
@@ -30,7 +30,7 @@ public final class PageCachePrefetcher implements Dispatcher.Releasing {
     private final Dispatcher dispatcher;
     private final Background background;
 
-    /// Sent since the last slow read.
+    /// The bytes sent since the last slow read.
     private long cachedBytes;
 
     private long trustedBytes;
@@ -58,7 +58,7 @@ public final class PageCachePrefetcher implements Dispatcher.Releasing {
         if (trustedBytes >= 0) {
             return CompletableFuture.completedFuture(reply);
         }
-        // A file that cannot be read fails again when it is sent, and is reported there.
+        // Read errors are ignored here: they recur when the file is sent, and are reported then.
         return background.read(shard, () -> load(shard, reply)).handle((tookNs, error) -> {
             cachedBytes = error == null && tookNs < CACHED_NS + bytes ? cachedBytes : 0;
             trustedBytes = Math.min(cachedBytes / 2, MAX_TRUSTED_BYTES);
@@ -74,7 +74,7 @@ public final class PageCachePrefetcher implements Dispatcher.Releasing {
         return bytes;
     }
 
-    /// Returns how long it took, in nanoseconds.
+    /// Touches every page of the reply's file slices, and returns the elapsed nanoseconds.
     private static long load(Shard clock, Reply reply) throws IOException {
         var oneByte = ByteBuffer.allocate(1);
         long beginNs = clock.nanoTime();

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// it and fails all pending requests; the next request opens a new connection.
 ///
 /// Thread-safety: none; owned by the requesting shard.
-@SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports failures through the channel pipeline
 final class PeerConnection extends ChannelInboundHandlerAdapter {
     private static final int SIZE_BYTES = 4;
     private static final int INITIAL_REQUEST_BYTES = 256;
@@ -53,7 +53,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final ArrayDeque<InFlightRequest<?>> unsent = new ArrayDeque<>();
     private final Credentials credentials;
     private boolean isReady;
-    /// Whether it has ever been ready.
+    /// Whether the connection has ever been ready for requests.
     private boolean hasServed;
     private long logInAgainAtMs = Long.MAX_VALUE;
 
@@ -63,7 +63,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
 
     /// Callback for a connection that is no longer usable.
     interface Ending {
-        /// @param broke whether it was established and we did not end it
+        /// @param broke whether the connection was established, and this node did not close it
         void ended(PeerConnection connection, boolean broke);
     }
 
@@ -93,7 +93,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         this.alarm = new Alarm(shard, this::checkDeadlines);
     }
 
-    /// How many requests wait for an answer.
+    /// Returns the number of requests without a response, including unsent ones.
     int unanswered() {
         return unanswered.size() + unsent.size();
     }
@@ -259,7 +259,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
         R body = request.reader().apply(reader, request.version());
         unanswered.removeFirst();
-        // The callbacks run now, while the frame is still there.
+        // The callbacks run synchronously, while the frame is still valid.
         question.answer().complete(body);
     }
 
@@ -277,7 +277,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Ends the connection from this side.
+    /// Closes the connection from this side.
     void fail(String reason) {
         end(reason, false);
     }

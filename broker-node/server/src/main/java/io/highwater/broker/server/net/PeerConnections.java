@@ -37,11 +37,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Connections to other nodes, on the event loops of the shards that ask. Each shard has its own: one to a node for
-/// short questions, and more for those whose answers may take their time.
-@SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
+/// Connections to other nodes, on the event loops of the requesting shards. Each shard has its own: one per node for
+/// quick requests, and more for requests whose response may be delayed.
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports failures through the channel pipeline
 public final class PeerConnections implements Peers, AutoCloseable {
-    /// Beyond so many connections, requests about transactions and share groups wait behind others of their kind.
+    /// The maximum connections per node and API for transaction and share group requests. Further ones queue.
     private static final int MOST_FOR_WRITES = 4;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnections.class);
@@ -61,8 +61,8 @@ public final class PeerConnections implements Peers, AutoCloseable {
         this(loops, clientId, maxAnswerBytes, _ -> Credentials.NONE);
     }
 
-    /// @param clientId       how this node calls itself
-    /// @param maxAnswerBytes largest answer that is taken
+    /// @param clientId the client id in this node's requests
+    /// @param maxAnswerBytes the maximum accepted response size
     public PeerConnections(
             EventLoops loops, String clientId, int maxAnswerBytes, Function<Peer.Role, Credentials> credentials) {
         this.credentials = credentials;
@@ -87,7 +87,7 @@ public final class PeerConnections implements Peers, AutoCloseable {
         listeners.add(listener);
     }
 
-    /// Closes all connections; what waits for answers is told so.
+    /// Closes all connections and fails their pending requests.
     @Override
     public void close() {
         closed = true;
@@ -120,7 +120,7 @@ public final class PeerConnections implements Peers, AutoCloseable {
         }
 
         int maxConnections() {
-            // Batches must keep their order.
+            // Produce requests share one connection, so that batches stay in order.
             if (api == null || api == ApiKey.PRODUCE) {
                 return 1;
             }
@@ -170,11 +170,11 @@ public final class PeerConnections implements Peers, AutoCloseable {
 
         private void forget(Lane lane, PeerConnection connection, boolean broke) {
             connections.computeIfPresent(lane, (_, open) -> open.remove(connection) && open.isEmpty() ? null : open);
-            // After a silent death, each spare connection would cost a time-out of its own.
+            // Close the idle connections too: if the peer died silently, each would cost another timeout.
             List.copyOf(connections.getOrDefault(lane, List.of())).stream()
                     .filter(spare -> spare.unanswered() == 0)
                     .forEach(spare -> spare.fail("has lost another connection"));
-            // A healthy node closes these, too: when they are idle, or while it joins its cluster.
+            // Write connections are not reported: a healthy node closes them when idle, or while joining.
             if (broke && !lane.isForWrites()) {
                 broke(lane.peer());
             }
@@ -185,7 +185,7 @@ public final class PeerConnections implements Peers, AutoCloseable {
                 connect(peer, new InetSocketAddress(peer.host(), peer.port()), connection);
                 return;
             }
-            // Asking for an address may take seconds, which a shard has not.
+            // A DNS lookup may take seconds, and must not block the shard.
             Thread.startVirtualThread(() -> {
                 var address = new InetSocketAddress(peer.host(), peer.port());
                 shard.execute(() -> connect(peer, address, connection));

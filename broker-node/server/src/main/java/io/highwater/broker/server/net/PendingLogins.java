@@ -5,11 +5,11 @@ import io.highwater.broker.server.security.Principal;
 import io.netty.channel.Channel;
 import java.util.LinkedHashSet;
 
-/// The connections of one listener that have not finished their TLS handshake or their first login. Any stranger can
-/// open them. When there are too many, the oldest is closed, so a client that logs in promptly gets through.
+/// The connections of one listener that have not finished their TLS handshake or first login. Anyone can open them, so
+/// when there are too many, the oldest is closed: a client that logs in promptly still succeeds.
 ///
 /// Thread-safety: any thread.
-@SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports failures through the channel pipeline
 final class PendingLogins {
     private final long limit;
     private final Usage usage;

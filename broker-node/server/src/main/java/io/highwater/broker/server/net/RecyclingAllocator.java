@@ -29,7 +29,7 @@ final class RecyclingAllocator extends AbstractByteBufAllocator {
 
     private static final int MAX_KEPT_BYTES = 2 * 1024 * 1024;
 
-    /// This list holds one reference to each. A buffer without another one is free.
+    /// The recycled buffers. The list holds one reference to each, so a reference count of 1 means free.
     private final List<ByteBuf> kept = new ArrayList<>();
 
     private final long budgetBytes;
@@ -47,7 +47,7 @@ final class RecyclingAllocator extends AbstractByteBufAllocator {
         return recycled == null ? ByteBufAllocator.DEFAULT.directBuffer(bytes, maxCapacity) : recycled;
     }
 
-    /// Null when the buffers in use leave no room.
+    /// Returns a recycled or new buffer, or null if the buffers in use exhaust the budget.
     private synchronized @Nullable ByteBuf take(int capacity) {
         long keptBytes = capacity;
         for (ByteBuf buffer : kept) {

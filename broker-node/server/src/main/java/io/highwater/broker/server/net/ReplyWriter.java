@@ -9,10 +9,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.epoll.EpollChannelOption;
 
-/// Hands the replies of one connection to its channel.
+/// Writes the replies of one connection to its channel.
 ///
 /// Thread-safety: none; owned by the event loop of the channel.
-@SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports failures through the channel pipeline
 final class ReplyWriter {
     /// The channel's overhead for each queued reply part, in bytes.
     private static final int PART_BYTES = 300;
@@ -28,7 +28,7 @@ final class ReplyWriter {
         this.metrics = metrics;
     }
 
-    /// Takes over the parts of the reply.
+    /// Writes a reply without flushing, taking ownership of its parts.
     void write(ChannelHandlerContext context, Reply reply) {
         bytesInMemory = unsentBytes(context)
                 + reply.bytesInMemory()
@@ -36,7 +36,7 @@ final class ReplyWriter {
         for (Object part : reply.parts()) {
             context.write(message(context, part), context.voidPromise());
         }
-        // Last, because a part that passes the water mark causes a flush in between.
+        // Set last, because a part that crosses the high water mark triggers a flush during the loop.
         hasUnflushedReply = true;
     }
 
@@ -75,11 +75,11 @@ final class ReplyWriter {
         };
     }
 
-    /// A header, a slice of a file and what follows it are three system calls. Corked, they leave as one segment and
-    /// wake the reader once.
+    /// Flushes the written replies. A header, a file slice and the bytes after it need three system calls; with
+    /// `TCP_CORK` they leave as one segment and wake the reader once.
     void flush(ChannelHandlerContext context) {
         if (!hasUnflushedReply) {
-            // With TLS, even an empty flush takes a buffer and calls the engine.
+            // With TLS, even an empty flush allocates a buffer and calls the SSL engine.
             return;
         }
         hasUnflushedReply = false;

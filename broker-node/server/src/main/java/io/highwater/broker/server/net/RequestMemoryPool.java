@@ -20,7 +20,7 @@ import java.util.Set;
 final class RequestMemoryPool {
     static final int SMALL_BYTES = 64 * 1024;
 
-    /// Time that a request has in any case.
+    /// The minimum time for a request to arrive before its claim can be revoked.
     static final long GRACE_MS = 250;
 
     private static final long SLOW_BYTES_PER_MS = 1_000;
@@ -30,17 +30,17 @@ final class RequestMemoryPool {
     private final Usage usage;
     private long used;
 
-    /// @param limit in bytes
+    /// @param limit the pool size in bytes
     RequestMemoryPool(long limit, Usage usage) {
         this.usage = usage;
         this.limit = limit;
     }
 
-    /// Makes room for a request; empty while there is none, then the caller asks again a little later.
+    /// Reserves memory for a request. Returns empty if there is not enough; the caller retries later.
     ///
-    /// @param bytes  size that the request announces
-    /// @param cutOff closes the connection; called by any thread, at most once, when the claim is lost
-    /// @throws FrameViolationException when the request is larger than the whole memory
+    /// @param bytes the request's declared size
+    /// @param cutOff closes the connection if the claim is revoked; called on any thread, at most once
+    /// @throws FrameViolationException if the request is larger than the whole pool
     synchronized Optional<Claim> claim(int bytes, long nowMs, Runnable cutOff) throws FrameViolationException {
         if (bytes > limit) {
             throw new FrameViolationException(
@@ -60,7 +60,7 @@ final class RequestMemoryPool {
         return Optional.of(claim);
     }
 
-    /// Takes claims back, those with the most missing bytes first, unless that would not be enough.
+    /// Revokes claims, those with the most missing bytes first, but only if that frees enough memory.
     private void makeRoom(int bytes, long nowMs) {
         long missing = used + bytes - limit;
         var leaving = new ArrayList<Claim>();
@@ -81,7 +81,7 @@ final class RequestMemoryPool {
                 .toList();
     }
 
-    /// Bytes that are claimed now.
+    /// Returns the bytes that are currently claimed.
     synchronized long used() {
         return used;
     }
@@ -100,19 +100,19 @@ final class RequestMemoryPool {
             this.cutOff = cutOff;
         }
 
-        /// Notes how much of the request is here.
+        /// Records how many bytes of the request have arrived.
         void received(int bytes) {
             received = bytes;
         }
 
-        /// The request is whole. From now on it is the node that takes its time.
+        /// Marks the request as fully read. Its claim can no longer be revoked.
         void finish() {
             synchronized (RequestMemoryPool.this) {
                 unfinished.remove(this);
             }
         }
 
-        /// Gives the room back; again is allowed and changes nothing.
+        /// Returns the memory to the pool. Idempotent.
         void release() {
             synchronized (RequestMemoryPool.this) {
                 if (!released) {

@@ -21,7 +21,7 @@ record SaslClientAuthenticator(Credentials.Login login, Shard shard, PeerConnect
     private static final short VERSION = 1;
     private static final int TIMEOUT_MS = 10_000;
 
-    /// Completes on the shard with the lifetime of the session in milliseconds, 0 for none.
+    /// Logs in, and completes on the shard with the session lifetime in milliseconds, or 0 if unlimited.
     CompletionStage<Long> run(String host) {
         var handshake = new SaslHandshakeRequest().mechanism(login.mechanism());
         return connection

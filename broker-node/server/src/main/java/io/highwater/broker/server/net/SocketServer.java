@@ -28,11 +28,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// The listening sockets of a node. Accepted connections are dealt to the shards in turn.
-@SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
+/// The listening sockets of a node. Accepted connections are assigned to the shards round-robin.
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports failures through the channel pipeline
 public final class SocketServer implements AutoCloseable {
 
-    /// Above the high mark a connection is not read until its client has taken what is below the low mark.
+    /// Above the high mark, a connection is not read until its write buffer has drained below the low mark.
     private static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(256 * 1024, 1024 * 1024);
 
     /// Reads per connection and event loop iteration: at most a megabyte, in [RecyclingAllocator]'s buffers.
@@ -48,16 +48,16 @@ public final class SocketServer implements AutoCloseable {
     private final Acceptor.Shared shared;
     private final ConnectionQuotas ofClients;
 
-    /// Counted apart, so that clients cannot keep the nodes of a cluster from each other.
+    /// Separate quotas for inter-broker and controller listeners, so that clients cannot lock out other nodes.
     private final ConnectionQuotas ofNodes;
 
     private final List<Channel> listening = new ArrayList<>();
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
-    /// @param dispatchers              makes one for each connection
-    /// @param rates                    how many connections may come at a time from one address
-    /// @param maxConnections           how many connections may be open at a time, asked for each new one
-    /// @param maxConnectionsPerAddress how many of them may come from one address
+    /// @param dispatchers creates a dispatcher for each connection
+    /// @param rates limits the connection rate per IP address
+    /// @param maxConnections supplies the limit of open connections; read for each new one
+    /// @param maxConnectionsPerAddress supplies that limit for one IP address
     public SocketServer(
             BrokerConfig config,
             EventLoops loops,
@@ -90,9 +90,9 @@ public final class SocketServer implements AutoCloseable {
                 new AtomicLong());
     }
 
-    /// Binds one listener and answers where it really is; connections wait until [#open].
+    /// Binds a listener and returns its endpoint with the actual port. Connections wait until [#open].
     ///
-    /// @throws PortUnavailableException when another process has the port or the address is not ours
+    /// @throws PortUnavailableException if the port is in use or the address is not local
     public Endpoint bind(Endpoint endpoint, ListenerSecurity listenerSecurity) {
         InetSocketAddress address = endpoint.host().isEmpty()
                 ? new InetSocketAddress(endpoint.port())
@@ -109,12 +109,11 @@ public final class SocketServer implements AutoCloseable {
                 ((ServerSocketChannel) bound.channel()).localAddress().getPort());
     }
 
-    /// Begins to accept connections.
+    /// Starts accepting connections.
     public void open() {
         listening.forEach(channel -> channel.config().setAutoRead(true));
     }
 
-    /// How many clients are connected.
     public int connectionCount() {
         return connections.size();
     }

@@ -17,8 +17,9 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Waits for the handshake of an accepted connection. Then it leaves the pipeline, or logs one line and closes.
-@SuppressWarnings("FutureReturnValueIgnored") // Netty tells failures of a channel to the channel itself
+/// Waits for the TLS handshake of an accepted connection. On success it removes itself from the pipeline; on failure it
+/// logs one line and closes the connection.
+@SuppressWarnings("FutureReturnValueIgnored") // Netty reports failures through the channel pipeline
 final class TlsHandshake extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(TlsHandshake.class);
 
@@ -28,7 +29,7 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
     private final Consumer<ClientConnection> then;
     private boolean hasFailed;
 
-    /// @param then gets the connection with the user of its certificate
+    /// @param then receives the connection, with the principal of its certificate
     TlsHandshake(Tls tls, ClientConnection client, NetworkMetrics metrics, Consumer<ClientConnection> then) {
         this.tls = tls;
         this.client = client;
@@ -57,7 +58,7 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // Health checks connect and leave.
+        // Plain disconnects are not logged, because health checks cause them.
         boolean hasLeft = cause instanceof IOException && !(cause instanceof SSLException);
         if (!hasFailed && !hasLeft) {
             metrics.loginFailed();
@@ -70,7 +71,7 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
         context.close();
     }
 
-    /// The innermost cause. Bytes that were no TLS are never shown: they may be a password.
+    /// Describes the root cause. Non-TLS input is never shown, because it may contain a password.
     static String reason(Throwable failure) {
         return switch (failure) {
             case NotSslRecordException _ -> "the other side speaks plain text; check its security.protocol";

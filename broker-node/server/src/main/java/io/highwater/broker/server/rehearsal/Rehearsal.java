@@ -18,16 +18,16 @@ public final class Rehearsal {
     private static final int LIVES = 3;
     private static final List<Integer> CLUSTER = List.of(1, 2);
 
-    /// Enough that C2 sees the path of a request. A JVM that knows this compiles it after some hundred
-    /// requests, and without profiling it first.
+    /// Enough rounds for C2 to compile the request path. With the recorded profile, a later JVM compiles it after a
+    /// few hundred requests, without profiling it first.
     private static final int ROUNDS = 2_500;
 
-    /// A slow disk or machine plays fewer rounds.
+    /// The time limit for the rounds, so a slow disk or machine runs fewer.
     private static final long TRAFFIC_NS = TimeUnit.SECONDS.toNanos(6);
 
     private Rehearsal() {}
 
-    /// Leaves nothing behind.
+    /// Runs the training in a temporary directory, and deletes it afterwards.
     public static void run() throws IOException {
         Path folder = Files.createTempDirectory("highwater-rehearsal");
         try {

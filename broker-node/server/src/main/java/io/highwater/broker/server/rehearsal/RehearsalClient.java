@@ -64,7 +64,7 @@ final class RehearsalClient implements AutoCloseable {
                 .topicId();
     }
 
-    /// Asks until the answer has no error: a new topic needs a moment.
+    /// Retries until the response has no error, because a new topic is not available immediately.
     static <R> R retry(Supplier<R> question, ToIntFunction<R> errorCode) {
         for (int waitedMs = 0; ; waitedMs += RETRY_MS) {
             R answer = question.get();

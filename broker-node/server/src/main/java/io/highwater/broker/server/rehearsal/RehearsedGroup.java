@@ -18,7 +18,7 @@ import java.util.List;
 final class RehearsedGroup {
     private static final String GROUP = "rehearsal";
 
-    /// The last version in which a new member needs only one request.
+    /// The last JoinGroup version in which a new member needs only one request.
     private static final int JOIN_VERSION = 3;
 
     private final RehearsalClient client;

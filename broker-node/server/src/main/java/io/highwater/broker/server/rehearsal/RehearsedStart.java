@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /// Rehearses the load right after startup: a client produces to and fetches from many partitions.
 final class RehearsedStart {
-    /// Enough that the code that runs once for each of them passes for hot.
+    /// Enough partitions for the JIT to treat per-partition code as hot.
     private static final int PARTITIONS = 300;
 
     private static final String TOPIC = "rehearsal";

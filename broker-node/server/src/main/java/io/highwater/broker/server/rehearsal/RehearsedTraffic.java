@@ -37,7 +37,7 @@ final class RehearsedTraffic {
     private int sessionId;
     private int sessionEpoch;
 
-    /// @param replicas node ids, that of the client's node first
+    /// @param replicas the replicas' node ids, starting with the node that the client is connected to
     RehearsedTraffic(RehearsalClient client, List<Integer> replicas) {
         this.client = client;
         this.topic = client.create(new CreateTopicsRequest.CreatableTopic()
@@ -69,7 +69,7 @@ final class RehearsedTraffic {
         sessionId = read.join().sessionId();
         if (round % ROUNDS_PER_BURST == ROUNDS_PER_BURST - 1) {
             burst();
-            // A wait that ends without records.
+            // Exercise a fetch that times out without records.
             fetch(1).join();
         }
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 ///
 /// @param bits the prefix length
 public record AddressRange(InetAddress base, int bits) {
-    /// A single address is a range, too. Empty for other texts; names are never looked up.
+    /// Parses a CIDR range or a single IP address; empty for other input. Host names are never resolved.
     public static Optional<AddressRange> parse(String text) {
         int slash = text.indexOf('/');
         try {

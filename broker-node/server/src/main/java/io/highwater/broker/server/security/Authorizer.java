@@ -25,7 +25,7 @@ public final class Authorizer {
     private final Supplier<MetadataImage> image;
     private final DenialLog denials;
 
-    /// @param image the committed metadata; until there is some, only super users have rights
+    /// @param image supplies the committed metadata; until it is loaded, only super users are authorized
     public Authorizer(BrokerConfig config, Supplier<MetadataImage> image, DenialLog denials) {
         this.isEnabled = !config.get(Settings.AUTHORIZER).isEmpty();
         this.superUsers = Arrays.stream(config.get(Settings.SUPER_USERS).split(";", -1))
@@ -40,7 +40,7 @@ public final class Authorizer {
         return isEnabled;
     }
 
-    /// The rights for one request. Later changes of ACLs do not affect them.
+    /// Returns the permissions for one request. Later ACL changes do not affect them.
     public Rights rights(Principal principal, InetAddress address, ApiKey api) {
         MetadataImage now = image.get();
         Optional<Tenant.Member> member = member(now, principal);
@@ -61,7 +61,7 @@ public final class Authorizer {
                 new AclRights(user, address, api, Acls.NONE, false, TenantsImage.EMPTY, denials));
     }
 
-    /// A super user is never in a tenant, so an operator can always undo an assignment.
+    /// Returns the tenant membership. A super user has none, so an operator can always undo an assignment.
     private Optional<Tenant.Member> member(MetadataImage now, Principal principal) {
         return now.tenants().member(principal.name()).filter(_ -> !isSuperUser(principal));
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record Principal(String name, boolean hasToken) {
     public static final String TYPE = "User";
 
-    /// A client that has not proved anything.
+    /// The principal of an unauthenticated client.
     public static final Principal ANONYMOUS = user("ANONYMOUS");
 
     private static final short VERSION = 0;
@@ -24,9 +24,9 @@ public record Principal(String name, boolean hasToken) {
         return new Principal(name, false);
     }
 
-    /// Reads what [#bytes] wrote. Nodes of version 0.1 send no bytes.
+    /// Deserializes the output of [#bytes]. No bytes, as sent by nodes of version 0.1, mean [#ANONYMOUS].
     ///
-    /// @throws MalformedMessageException when the bytes are something else
+    /// @throws MalformedMessageException if the bytes are not a valid principal
     public static Principal read(byte @Nullable [] bytes) {
         if (bytes == null || bytes.length == 0) {
             return ANONYMOUS;

@@ -23,9 +23,9 @@ public final class PrincipalMapper {
 
     private PrincipalMapper() {}
 
-    /// `DEFAULT` or `RULE:pattern/replacement/[LU]`, between commas.
+    /// Parses comma-separated rules, each `DEFAULT` or `RULE:pattern/replacement/[LU]`.
     ///
-    /// @throws IllegalArgumentException when a rule cannot be read
+    /// @throws IllegalArgumentException if a rule is malformed
     public static PrincipalMapper forCertificates(String text) {
         var names = new PrincipalMapper();
         int end = 0;
@@ -45,7 +45,7 @@ public final class PrincipalMapper {
     private static Function<String, Optional<String>> replacing(
             Pattern pattern, String replacement, String letterCase) {
         int groups = pattern.matcher("").groupCount();
-        // A reference to a group that the pattern lacks stays as it is written.
+        // A reference to a group that the pattern lacks is kept as a literal.
         String usable = REFERENCE
                 .matcher(replacement)
                 .replaceAll(reference -> Matcher.quoteReplacement(
@@ -55,9 +55,9 @@ public final class PrincipalMapper {
                 .map(match -> inCase(match.replaceAll(usable), letterCase));
     }
 
-    /// `DEFAULT` or `RULE:[n:format](filter)s/from/to/g/[LU]`, as Kerberos has them in `auth_to_local`.
+    /// Parses Kerberos `auth_to_local` rules, each `DEFAULT` or `RULE:[n:format](filter)s/from/to/g/[LU]`.
     ///
-    /// @throws IllegalArgumentException when a rule cannot be read
+    /// @throws IllegalArgumentException if a rule is malformed
     public static PrincipalMapper forKerberos(List<String> texts, String defaultRealm) {
         var names = new PrincipalMapper();
         for (String text : texts) {
@@ -108,7 +108,7 @@ public final class PrincipalMapper {
         };
     }
 
-    /// Empty when no rule applies.
+    /// Maps a name with the first matching rule; empty if none matches.
     public Optional<Principal> user(String name) {
         return rules.stream()
                 .flatMap(rule -> rule.apply(name).stream())

@@ -12,20 +12,19 @@ public interface Rights {
     /// The permissions of super users, and of every client of a node without an authorizer.
     Rights ALL = (_, _, _) -> true;
 
-    /// Asks without a line in the log: for filtering lists, and for the first of two rights that would do.
+    /// Checks a permission without logging a denial: for filtering lists, or if another permission also suffices.
     boolean has(AclOperation operation, ResourceType type, String name);
 
-    /// Empty for a client outside the tenants.
+    /// Returns the client's tenant, if any.
     default Optional<Tenant> tenant() {
         return Optional.empty();
     }
 
-    /// Whether its tenant was deleted, or has removed it.
+    /// Whether the client's tenant was deleted, or has removed this user.
     default boolean isLocked() {
         return tenant().filter(tenant -> !tenant.isActive()).isPresent();
     }
 
-    /// Whether the client administers its tenant.
     default boolean isTenantAdmin() {
         return false;
     }
@@ -40,17 +39,17 @@ public interface Rights {
         return has(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     }
 
-    /// Whether a right on the cluster stands in for the right on one topic or group. Not logged.
+    /// Whether a cluster permission substitutes for the permission on a topic or group. A denial is not logged.
     default boolean hasByCluster(AclOperation operation, ResourceType type, String name) {
         return has(operation);
     }
 
-    /// Whether the operation is allowed on some resource of a type.
+    /// Whether the operation is allowed on at least one resource of a type.
     default boolean hasOnAny(AclOperation operation, ResourceType type) {
         return has(operation, type, "*");
     }
 
-    /// Asks for what the client has requested by name. A denial is logged.
+    /// Checks a permission on a resource that the client has named. A denial is logged.
     default boolean allow(AclOperation operation, ResourceType type, String name) {
         return has(operation, type, name);
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param inside authorizes the tenant's resources, by their unqualified names
 /// @param outside denies everything, and logs the denial
 record TenantRights(Tenant.Member member, Rights inside, Rights outside) implements Rights {
-    /// Records repeat a group's id for each of its settings and partitions, in logs that all tenants share.
+    /// Limits name lengths, because a group's id is repeated for each config and partition in shared logs.
     private static final int MAX_NAME_LENGTH = 1_000;
 
     @Override

@@ -32,19 +32,19 @@ public final class DirectoryStore implements ObjectStore {
     private static final int LOCK_ATTEMPTS = 1_000;
     private static final long LOCK_PAUSE_NS = 5_000_000;
 
-    /// A file lock belongs to the whole process, which may run several nodes.
+    /// Excludes the nodes within this process from each other, since a file lock is held per process.
     private static final Object IN_THIS_PROCESS = new Object();
 
     private final Path root;
     private final LongUnaryOperator reserve;
 
-    /// @param root is created by the first write
+    /// @param root the store's directory, which the first write creates
     public DirectoryStore(Path root) {
         this(root, _ -> 0);
     }
 
-    /// @param reserve how many bytes [#put] leaves free on a file system of a size, which may be that of
-    /// a log directory
+    /// @param reserve maps the file system's size to the bytes that [#put] leaves free, since a log directory may
+    ///     share it
     public DirectoryStore(Path root, LongUnaryOperator reserve) {
         this.reserve = reserve;
         this.root = root.toAbsolutePath().normalize();
@@ -163,7 +163,7 @@ public final class DirectoryStore implements ObjectStore {
                 }
             }
         } catch (NoSuchFileException _) {
-            // A folder exists only while it has objects.
+            // A folder exists only while it contains objects.
         } catch (IOException e) {
             throw fault(e);
         }
@@ -190,7 +190,7 @@ public final class DirectoryStore implements ObjectStore {
                 Files.deleteIfExists(path);
             }
         } catch (DirectoryNotEmptyException _) {
-            // The first folder that has other objects.
+            // Stop at the first parent folder that still contains objects.
         } catch (IOException e) {
             throw fault(e);
         }

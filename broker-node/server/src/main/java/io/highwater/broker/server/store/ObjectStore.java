@@ -13,10 +13,10 @@ import java.util.function.Supplier;
 /// Every method blocks and may throw [StoreException]. A write that has thrown may still take effect, even later.
 /// Thread-safety: any thread.
 public interface ObjectStore extends AutoCloseable {
-    /// The version of an object that is not there.
+    /// The version of an object that does not exist.
     String ABSENT = "";
 
-    /// @param version differs when the content does
+    /// @param version changes whenever the content does
     @SuppressWarnings("ArrayRecordComponent") // handed over, never compared
     record Stored(byte[] content, String version) {}
 
@@ -30,23 +30,23 @@ public interface ObjectStore extends AutoCloseable {
     /// Receives a download in pieces, on any thread. After a broken connection, earlier positions are written
     /// again.
     interface Sink {
-        /// @param piece    may be overwritten afterwards
-        /// @param position counted from the beginning of the range
+        /// @param piece the bytes; the array may be reused after the call
+        /// @param position the offset from the start of the range
         void write(byte[] piece, long position);
     }
 
-    /// The whole of a small object; empty when there is none.
+    /// Reads a small object completely; empty if it does not exist.
     Optional<Stored> get(String key);
 
     /// @param length at least 1
-    /// @return false when the object is missing or ends before the range does
+    /// @return false if the object is missing or ends before the range does
     boolean read(String key, long position, int length, Sink sink);
 
     void put(String key, Content content);
 
-    /// Writes only if the object has this version. A version that is not [#ABSENT] may also match a missing object.
+    /// Writes only if the object has this version. A version other than [#ABSENT] may also match a missing object.
     ///
-    /// @return the new version; empty when the object has another one, perhaps from an earlier attempt of this call
+    /// @return the new version; empty on a mismatch, which an earlier attempt of this call may have caused
     Optional<String> replace(String key, String version, byte[] content);
 
     /// Lists all keys in and below a folder, in no particular order.
@@ -59,7 +59,7 @@ public interface ObjectStore extends AutoCloseable {
     /// Lists at most `limit` keys that match `wanted`, without keeping the others in memory.
     List<String> list(String folder, int limit, Predicate<String> wanted);
 
-    /// The folders directly inside a folder, as whole paths that end with `/`, in no particular order.
+    /// Lists a folder's direct subfolders, as full paths that end with `/`, in no particular order.
     default List<String> folders(String folder) {
         return list(folder).stream()
                 .map(key -> key.substring(0, key.indexOf('/', folder.length()) + 1))
@@ -71,7 +71,7 @@ public interface ObjectStore extends AutoCloseable {
     /// Deletes an object; does nothing if it does not exist.
     void delete(String key);
 
-    /// Calls that wait for the network fail soon.
+    /// Closes the store. Calls that are blocked on the network fail promptly.
     @Override
     default void close() {}
 }

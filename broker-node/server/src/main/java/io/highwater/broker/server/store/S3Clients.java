@@ -21,11 +21,12 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 final class S3Clients {
     private static final int ATTEMPTS = 3;
 
-    /// Half of it is random. So it is at least the second that Cloudflare R2 demands between two writes to a key.
+    /// The back-off after throttling. With half jitter it is at least 1 s, R2's minimum between writes to a key.
     private static final Duration THROTTLED_PAUSE = Duration.ofSeconds(2);
 
-    /// `HttpURLConnection` gives only the status of a refusal that follows `Expect: 100-continue`, and nothing of one
-    /// that comes while it writes. So only bodies that may not fit into the socket's buffer are announced.
+    /// The body size from which `Expect: 100-continue` is sent: only if it may not fit into the socket buffer.
+    /// `HttpURLConnection` reports only the status of an error after that header, and nothing of one during a
+    /// write.
     private static final long ASK_FIRST_BYTES = 1024 * 1024;
 
     private static final List<String> PROFILE_FILES = List.of("aws.configFile", "aws.sharedCredentialsFile");
@@ -39,19 +40,19 @@ final class S3Clients {
                 .forcePathStyle(bucket.isPathStyle())
                 .credentialsProvider(credentials)
                 .httpClient(new S3HttpClient())
-                // Other stores refuse some of its checksums and encodings. Each body has a Content-MD5 instead.
+                // Other stores reject some SDK checksums and encodings. Each body has a Content-MD5 instead.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(
                         s3 -> s3.chunkedEncodingEnabled(false).expectContinueThresholdInBytes(ASK_FIRST_BYTES));
-        // The SDK refuses these variants of Amazon's hosts together with an endpoint.
+        // The SDK rejects dual-stack and FIPS in combination with an endpoint override.
         bucket.endpoint()
                 .ifPresent(url ->
                         builder.endpointOverride(url).dualstackEnabled(false).fipsEnabled(false));
         if (!credentials.isFixed()) {
             return builder.overrideConfiguration(overrides.build()).build();
         }
-        // What the machine has set up for other programs must not reach this one.
+        // With static keys, ignore the machine's AWS profiles, which are meant for other programs.
         overrides.defaultProfileFile(ProfileFile.aggregator().build());
         builder.defaultsMode(DefaultsMode.STANDARD).overrideConfiguration(overrides.build());
         try {
@@ -61,8 +62,8 @@ final class S3Clients {
         }
     }
 
-    /// The SDK parses the machine's profiles even when it is given others, and fails on some that the AWS CLI takes,
-    /// such as indented lines. Only system properties lead it elsewhere.
+    /// Hides the machine's profile files, which only system properties can do. The SDK parses them even when given
+    /// others, and fails on some that the AWS CLI accepts, such as those with indented lines.
     private static synchronized S3Client buildWithoutProfiles(S3ClientBuilder builder) {
         var before = new HashMap<String, @Nullable String>();
         PROFILE_FILES.forEach(name -> before.put(name, System.setProperty(name, "no-aws-profiles")));
@@ -73,8 +74,8 @@ final class S3Clients {
         }
     }
 
-    /// The client adds its usual conditions. Its circuit breaker would end all retries for a while after an outage,
-    /// just when the waiting uploads meet the store's limits.
+    /// Returns the retry strategy, to which the SDK adds its default conditions. The circuit breaker is off: it
+    /// would suspend retries after an outage, just when the store throttles the backlog of uploads.
     private static RetryStrategy retries() {
         return DefaultRetryStrategy.standardStrategyBuilder()
                 .maxAttempts(ATTEMPTS)

@@ -14,7 +14,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 
 /// The credentials that sign S3 requests. Thread-safety: any thread.
 public final class S3Credentials implements AwsCredentialsProvider, AutoCloseable {
-    /// Matches the failure of a provider that is not configured.
+    /// Matches the error message of a credentials provider that is not configured.
     private static final Pattern UNUSED =
             Pattern.compile("must be specified|must be set|contained no credentials|variables are set");
 
@@ -25,7 +25,7 @@ public final class S3Credentials implements AwsCredentialsProvider, AutoCloseabl
         this.provider = provider;
     }
 
-    /// @param token empty for keys that do not expire
+    /// @param token the session token; empty for long-term keys
     public static S3Credentials fixed(String id, String secret, String token) {
         return new S3Credentials(StaticCredentialsProvider.create(
                 token.isEmpty()
@@ -33,8 +33,8 @@ public final class S3Credentials implements AwsCredentialsProvider, AutoCloseabl
                         : AwsSessionCredentials.create(id, secret, token)));
     }
 
-    /// The SDK's default chain, which renews what expires. It starts from its first provider each time. Otherwise a
-    /// pod whose web identity fails once, at the start, would keep the role of its machine.
+    /// Uses the SDK's default chain, which renews expiring credentials. Each lookup starts at the first provider;
+    /// otherwise a pod whose web identity fails once at startup would keep its machine's role.
     public static S3Credentials defaultChain() {
         return new S3Credentials(DefaultCredentialsProvider.builder()
                 .reuseLastProviderEnabled(false)
@@ -45,7 +45,7 @@ public final class S3Credentials implements AwsCredentialsProvider, AutoCloseabl
         return provider instanceof StaticCredentialsProvider;
     }
 
-    /// @throws StoreException when the chain finds none
+    /// @throws StoreException if the chain finds no credentials
     @Override
     public AwsCredentials resolveCredentials() {
         try {
@@ -60,7 +60,7 @@ public final class S3Credentials implements AwsCredentialsProvider, AutoCloseabl
         }
     }
 
-    /// The chain lists all its providers, and then the failure of each.
+    /// Reduces the chain's message, which lists every provider and its error, to those of configured providers.
     private static String withoutUnusedProviders(String message) {
         return Arrays.stream(message.replaceFirst("(?s).*?\\) : \\[(.*)]", "$1").split(", (?=\\w+Provider\\()"))
                 .filter(failure -> !UNUSED.matcher(failure).find())

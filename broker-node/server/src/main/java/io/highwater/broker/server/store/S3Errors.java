@@ -9,7 +9,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 record S3Errors(S3Bucket bucket, S3Credentials credentials) {
     static final String CHECK_ENDPOINT = "check highwater.remote.s3.endpoint";
 
-    /// @param failure of the SDK, which wraps what it has caught
+    /// @param failure the SDK's exception, which may wrap the actual cause
     StoreException explain(Throwable failure) {
         return switch (failure) {
             case StoreException own -> own;
@@ -36,7 +36,7 @@ record S3Errors(S3Bucket bucket, S3Credentials credentials) {
                 "check the store and highwater.remote.s3.endpoint");
     }
 
-    /// S3's name of the error, or nothing.
+    /// Returns the S3 error code, or an empty string.
     static String code(S3Exception refusal) {
         String code = Objects.toString(refusal.awsErrorDetails().errorCode(), "");
         return code.matches("[\\w.]{1,64}") ? code : "";
@@ -76,7 +76,7 @@ record S3Errors(S3Bucket bucket, S3Credentials credentials) {
         };
     }
 
-    /// The refusal of a large upload may have nothing but its status.
+    /// Returns advice based on the HTTP status, which may be all that a rejected large upload reports.
     private String advice(int status, boolean hasCode) {
         return switch (status) {
             case 401 -> ifFixed("correct highwater.remote.s3.access.key.id and its secret");

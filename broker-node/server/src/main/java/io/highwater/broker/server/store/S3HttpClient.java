@@ -23,7 +23,7 @@ final class S3HttpClient implements SdkHttpClient {
     static final int PARTIAL_CONTENT = 206;
     static final String BROKE_OFF = "the answer broke off";
 
-    /// Several times the largest manifest. Anything larger is not ours, and must not fill the heap.
+    /// The limit for a buffered response, to protect the heap. It is several times the largest manifest.
     private static final int MAX_BODY_BYTES = 24 * 1024 * 1024;
 
     private final SdkHttpClient delegate = UrlConnectionHttpClient.create(S3HttpClient::open);
@@ -69,7 +69,7 @@ final class S3HttpClient implements SdkHttpClient {
             return answer;
         }
         byte[] body = readAll(answer.responseBody().get());
-        // Headers that break off lack the length, and have no body behind them.
+        // A response that is truncated within its headers has neither a Content-Length nor a body.
         int leastBytes = method == SdkHttpMethod.GET && head.isSuccessful() ? 1 : 0;
         if (body.length
                 < head.firstMatchingHeader("Content-Length")

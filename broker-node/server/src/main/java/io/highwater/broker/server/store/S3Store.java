@@ -39,7 +39,7 @@ public final class S3Store implements ObjectStore {
 
     private static final Pattern RANGE = Pattern.compile("bytes (\\d{1,18})-(\\d{1,18})/.+");
 
-    /// Any other 404 is a missing bucket, or comes from a server that is not the store.
+    /// Matches a missing object. Any other 404 means a missing bucket, or a server that is not the store.
     private static final Predicate<S3Exception> MISSING =
             refusal -> S3Errors.code(refusal).equals("NoSuchKey");
 
@@ -50,9 +50,9 @@ public final class S3Store implements ObjectStore {
     private final Set<Transfer> transfers = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    /// Sends nothing yet. It closes the credentials with itself.
+    /// Creates the store without sending a request. Closing it also closes the credentials.
     ///
-    /// @throws StoreException when the SDK cannot use its own variables or files
+    /// @throws StoreException if the SDK cannot use its environment variables or configuration files
     public S3Store(S3Bucket bucket, S3Credentials credentials) {
         this(bucket, credentials, IDLE_LIMIT);
     }
@@ -91,7 +91,7 @@ public final class S3Store implements ObjectStore {
 
     private ResponseTransformer<GetObjectResponse, Boolean> into(Sink sink, long position, int length) {
         return (head, body) -> {
-            // HTTP allows a plain answer to a range that is the whole object.
+            // HTTP allows a 200 instead of a 206 if the range covers the whole object.
             boolean isRange = head.sdkHttpResponse().statusCode() == S3HttpClient.PARTIAL_CONTENT;
             boolean isWhole = (isRange || position == 0) && copy(head, body, length, sink) == length;
             if (!isRange && !isWhole) {
@@ -105,7 +105,7 @@ public final class S3Store implements ObjectStore {
         return GetObjectRequest.builder().bucket(bucket.name()).key(bucket.prefix() + key);
     }
 
-    /// A body that breaks off is asked for again: it must not pass for a damaged object.
+    /// Copies a body to the sink. A truncated one is requested again, so that it is not mistaken for corruption.
     private long copy(GetObjectResponse head, InputStream body, int maxBytes, Sink sink) {
         var piece = new byte[Math.min(maxBytes, Transfer.PIECE_BYTES)];
         long position = 0;
@@ -125,7 +125,7 @@ public final class S3Store implements ObjectStore {
         return position;
     }
 
-    /// An object counts as shorter than the range only if the store says so.
+    /// Returns the length that the store declares. Without one, the whole requested range is expected.
     private static long announcedBytes(GetObjectResponse head, int askedBytes) {
         Matcher range = RANGE.matcher(Objects.toString(head.contentRange(), ""));
         return range.matches()
@@ -143,7 +143,7 @@ public final class S3Store implements ObjectStore {
         var condition = version.equals(ABSENT)
                 ? PutObjectRequest.builder().ifNoneMatch("*")
                 : PutObjectRequest.builder().ifMatch(version);
-        // MinIO closes the connection after a 412 without saying so, and a later write would take it from the pool.
+        // MinIO silently closes the connection after a 412, so it must not be pooled for a later write.
         condition.overrideConfiguration(request -> request.putHeader("Connection", "close"));
         return put(key, Content.of(content), condition, MISSING.or(refusal -> refusal.statusCode() == 412))
                 .map(written -> version(written.eTag()));
@@ -176,7 +176,7 @@ public final class S3Store implements ObjectStore {
         return list(folder, "/", Integer.MAX_VALUE, key -> key.endsWith("/") && !key.equals(folder));
     }
 
-    /// A page may be empty and still have a successor.
+    /// Lists keys page by page. An empty page is not necessarily the last.
     private List<String> list(String folder, @Nullable String delimiter, int limit, Predicate<String> wanted) {
         var request = ListObjectsV2Request.builder()
                 .bucket(bucket.name())
@@ -208,7 +208,7 @@ public final class S3Store implements ObjectStore {
                         request -> request.bucket(bucket.name()).key(bucket.prefix() + key)));
     }
 
-    /// Empty after a refusal that `isExpected`.
+    /// Runs an SDK call; empty if it fails with an error that matches `isExpected`.
     private <T> Optional<T> call(Predicate<S3Exception> isExpected, Function<Transfer, T> work) {
         var transfer = new Transfer();
         transfers.add(transfer);

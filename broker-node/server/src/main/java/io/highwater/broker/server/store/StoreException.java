@@ -22,7 +22,7 @@ public class StoreException extends RuntimeException {
         this.kind = kind;
     }
 
-    /// @param reason in the words of another program; may be empty, long, or have several lines
+    /// @param reason another program's error message; may be empty, long or multi-line
     static StoreException quoting(String failure, String reason, String advice) {
         String line = reason.replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
         String quoted = line.isEmpty() ? "" : " (" + line.substring(0, Math.min(line.length(), MAX_QUOTED)) + ")";
@@ -30,7 +30,7 @@ public class StoreException extends RuntimeException {
                 failure + quoted + "; " + advice, failure + quoted.replaceAll("\\S*\\d\\d\\S*", "") + advice, null);
     }
 
-    /// Equal for failures that differ only in the keys, times or request ids that the store has quoted.
+    /// Returns a string that is equal for failures that differ only in quoted keys, times or request ids.
     public String kind() {
         return kind;
     }

@@ -36,11 +36,11 @@ final class Transfer {
     /// The failure that ended the call from outside the SDK.
     private @Nullable RuntimeException failure;
 
-    /// Once only. No file is touched after it has returned, and the failure of a file is thrown as it is.
+    /// Runs the call; use only once. No file is accessed after it returns, and file errors are thrown unwrapped.
     ///
-    /// @throws TimeoutException   when no byte has moved for `idleLimit`
-    /// @throws ExecutionException when the call has failed
-    /// @throws StoreException     after [#cancel]
+    /// @throws TimeoutException if no byte was transferred for `idleLimit`
+    /// @throws ExecutionException if the call failed
+    /// @throws StoreException after [#cancel]
     <T> T run(Callable<T> call, Duration idleLimit) throws TimeoutException, ExecutionException {
         Future<T> result = start(call);
         try {
@@ -72,23 +72,23 @@ final class Transfer {
         return task;
     }
 
-    /// On the thread of the call.
+    /// Returns the current transfer. Valid only on the call's thread.
     static Transfer current() {
         return CURRENT.get();
     }
 
-    /// A request begins, or a part of its answer has come.
+    /// Resets the idle timeout when a request starts or a part of its response arrives.
     void reportTraffic() {
         hasTraffic = true;
         movedNs = System.nanoTime();
     }
 
-    /// False while the call waits for credentials.
+    /// Whether a request has started. False while the call waits for credentials.
     boolean hasTraffic() {
         return hasTraffic;
     }
 
-    /// Returns why the call has ended.
+    /// Cancels the call, and returns the exception that ended it.
     RuntimeException cancel() {
         return fail(new StoreException("the node stops"));
     }
@@ -132,7 +132,7 @@ final class Transfer {
 
     @SuppressWarnings("ThreadPriorityCheck") // virtual threads have no time slices
     private int move(IntSupplier fileAccess) {
-        // Hashing a segment never blocks, and would keep the other calls from the few carrier threads.
+        // Hashing a segment never blocks, so it would starve other calls of the few carrier threads.
         Thread.yield();
         synchronized (this) {
             requireNoFailure();

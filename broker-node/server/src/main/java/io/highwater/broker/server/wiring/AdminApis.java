@@ -50,10 +50,10 @@ final class AdminApis {
                 new DecisionHandler<>(
                         Api.of(ApiKey.LIST_PARTITION_REASSIGNMENTS, 0, 0, ListPartitionReassignmentsRequest::read),
                         host,
-                        // The client that has just asked for one expects to find it.
+                        // Served by the controller, so that a client finds the reassignment it has just made.
                         (image, _, request) -> new ControllerResult<>(
                                 List.of(), Controller.listPartitionReassignments(image, request)),
-                        // Writes nothing.
+                        // Nothing is written, so there is no disk-full response.
                         (_, _) -> {}),
                 new DecisionHandler<>(
                         Api.of(ApiKey.UNREGISTER_BROKER, 0, 0, UnregisterBrokerRequest::read),

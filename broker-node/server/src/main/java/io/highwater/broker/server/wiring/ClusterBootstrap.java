@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 /// Thread-safety: the same as [BrokerNode]; may block until a node responds.
 public record ClusterBootstrap(BrokerConfig config, Shards shards, Peers peers, SecureRandom random) {
 
-    /// The voters of a new cluster start at the same time and must come to the same id without talking; a node that
-    /// joins later, or comes back with a new disk, can ask.
+    /// Returns the cluster id for an empty disk. A new cluster's voters start together and must derive the same id
+    /// independently; a node that joins later, or returns with a new disk, queries the others.
     public String newClusterId() {
         if (config.isAlone()) {
             return Uuid.random(random).toString();
@@ -36,7 +36,7 @@ public record ClusterBootstrap(BrokerConfig config, Shards shards, Peers peers, 
             return search().clusterId().toCompletableFuture().join();
         }
         String derived = idOfTheVoters();
-        // Only a majority counts: empty voters that took the id of a minority could outvote its log.
+        // Adopt another id only from a majority: empty voters that adopted a minority's id could outvote its log.
         boolean hasOtherId =
                 search().countVotersOutside(derived).toCompletableFuture().join()
                         > config.voters().size() / 2;
@@ -50,11 +50,11 @@ public record ClusterBootstrap(BrokerConfig config, Shards shards, Peers peers, 
         return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
     }
 
-    /// The voters of the metadata log.
+    /// Returns the voters of the metadata quorum.
     ///
-    /// @param controllers where this node's controller is reached
-    /// @param directoryId of this node's metadata log; those of other voters are not known
-    /// @param brokers     known from this node's disk; they are asked if the bootstrap servers are gone
+    /// @param controllers the endpoints of this node's controller
+    /// @param directoryId the id of this node's metadata directory; those of other voters are unknown
+    /// @param brokers the brokers known from this node's disk; queried if the bootstrap servers are unreachable
     public VoterSet voters(List<Registration.Address> controllers, Uuid directoryId, List<Peer> brokers) {
         int nodeId = config.get(Settings.NODE_ID);
         if (config.isAlone()) {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// The maximum capacities of this process, derived from its heap size and open file limit.
 final class MachineLimits {
-    /// A broker with a heap of 128 MB becomes slow at 16,000 replicas and ends at 20,000.
+    /// The heap per replica. With 128 MB, a broker becomes slow at 16,000 replicas and fails at 20,000.
     private static final long HEAP_BYTES_PER_REPLICA = 12 * 1024;
 
     /// Upper bound for tracked producers, so that a scan of all of them takes only milliseconds.
@@ -25,12 +25,12 @@ final class MachineLimits {
         return (int) Math.min(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_REPLICA, openFiles() / 2);
     }
 
-    /// A producer takes about 280 bytes in each partition, so that all together have a seventh of the heap.
+    /// Returns the producer limit. At about 280 bytes per producer and partition, they use a seventh of the heap.
     static long producers() {
         return Math.min(Limit.PRODUCERS.capacity(Runtime.getRuntime().maxMemory()), MAX_PRODUCERS);
     }
 
-    /// Sockets are open files, and must leave enough of them for the logs.
+    /// Returns the connection limit. Sockets use file descriptors, and must leave enough for the logs.
     static long connections() {
         return Math.min(Limit.CONNECTIONS.capacity(Runtime.getRuntime().maxMemory()), openFiles() / 3);
     }

@@ -55,9 +55,9 @@ public final class NodeSecurity implements AutoCloseable {
     private volatile Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
     private @Nullable ScheduledExecutorService watch;
 
-    /// Reads keys and asks identity providers. Blocking.
+    /// Loads keys and contacts identity providers. Blocks.
     ///
-    /// @throws InvalidConfigurationException when a listener could not work
+    /// @throws InvalidConfigurationException if a listener is misconfigured
     public NodeSecurity(BrokerConfig config, Disk disk) {
         this.config = config;
         this.firstUsers = Stream.concat(
@@ -99,7 +99,7 @@ public final class NodeSecurity implements AutoCloseable {
                 listener.protocol().usesSasl() ? Optional.of(login(listener, setting)) : Optional.empty());
     }
 
-    /// A node that is alone needs no credential until another one joins it.
+    /// Returns the inter-broker login. A single node resolves it lazily: it needs none until another node joins.
     private Credentials.Login login(ListenerConfig listener, Setting<String> setting) {
         String mechanism = config.get(setting);
         if (config.isAlone()) {
@@ -114,7 +114,7 @@ public final class NodeSecurity implements AutoCloseable {
         return new Credentials.Login(mechanism, Mechanisms.provers(listener, mechanism));
     }
 
-    /// The controllers of a new cluster log in to each other before there is a metadata log (KAFKA-15513).
+    /// Returns the users. A new cluster's controllers must log in before the metadata log exists (KAFKA-15513).
     private SecurityImage users() {
         MetadataImage known = image.get();
         return known.features().isEmpty() ? ofNewCluster : known.security();
@@ -124,7 +124,7 @@ public final class NodeSecurity implements AutoCloseable {
         return firstUsers;
     }
 
-    /// The first users are made only with the cluster. To be called when the node is in service.
+    /// Warns of missing initial users, which only a new cluster creates. Call once the node is in service.
     public void warnOfUsersThatAreNotThere() {
         var known = users().credentials().keySet();
         List<String> missing = ofNewCluster.credentials().keySet().stream()
@@ -140,7 +140,7 @@ public final class NodeSecurity implements AutoCloseable {
         }
     }
 
-    /// When the certificates of the listeners expire.
+    /// Registers the gauge for the expiry times of the listeners' certificates.
     public void register(MetricRegistry registry) {
         registry.gauge(
                 "highwater_certificate_expiry_timestamp_seconds",
@@ -174,11 +174,11 @@ public final class NodeSecurity implements AutoCloseable {
         return new Authorizer(config, metadata::image, denials);
     }
 
-    /// Takes credentials and dynamic settings from the metadata from now on.
-    @SuppressWarnings("FutureReturnValueIgnored") // it ends with its executor
+    /// Starts reading credentials and dynamic configs from the metadata.
+    @SuppressWarnings("FutureReturnValueIgnored") // the task ends with its executor
     public void follow(MetadataCache metadata) {
         image = metadata::lastKnown;
-        // ACLs alone need no thread, which would keep each node of a simulation in memory.
+        // Only TLS and SASL need the thread, which would keep every simulated node with ACLs in memory.
         if (!tls.isEmpty()
                 || listenerSecurities.values().stream()
                         .anyMatch(listener -> listener.sasl().isPresent())) {
@@ -197,7 +197,7 @@ public final class NodeSecurity implements AutoCloseable {
                 .forEach(mechanisms -> mechanisms.byName().values().forEach(Mechanism::refresh));
     }
 
-    /// Why a listener could not work with these dynamic settings. Blocking.
+    /// Returns the reason why a listener would reject these dynamic configs, if any. Blocks.
     public Optional<String> problem(Map<String, String> dynamic) {
         return tls.values().stream()
                 .flatMap(listener -> listener.problem(dynamic).stream())

@@ -61,14 +61,14 @@ public record NodeSettings(BrokerConfig config) {
         return configured > 0 ? configured : MachineLimits.replicas();
     }
 
-    /// How many idempotent producers the partitions of this node remember together.
+    /// Returns the limit of idempotent producers that this node's partitions track in total.
     private long maxProducers() {
         int configured = config.get(Settings.MAX_PRODUCERS_PER_BROKER);
         return configured > 0 ? configured : MachineLimits.producers();
     }
 
-    /// @param configured  the voters, used only while the metadata log does not name them
-    /// @param controllers where this node's controller is reached
+    /// @param configured the voters, used only until the metadata log contains a voter set
+    /// @param controllers the endpoints of this node's controller
     public QuorumSetup quorum(
             Supplier<VoterSet> configured, List<Registration.Address> controllers, MetadataCache metadata) {
         var raft = new RaftSettings(
@@ -79,7 +79,7 @@ public record NodeSettings(BrokerConfig config) {
                 config.get(Settings.QUORUM_RETRY_BACKOFF_MS),
                 RaftSettings.DEFAULT.disconnectGraceMs());
         int nodeId = config.get(Settings.NODE_ID);
-        // The list of voters knows best how others reach this node, so it has the last word.
+        // The voter list comes last, so that its address for this node takes precedence.
         List<Peer> addresses = Stream.concat(
                         controllers.stream().limit(1).map(self -> new Peer(nodeId, self.host(), self.port())),
                         config.voters().stream().map(voter -> new Peer(voter.id(), voter.host(), voter.port())))
@@ -93,7 +93,7 @@ public record NodeSettings(BrokerConfig config) {
                 config.get(Settings.METADATA_BYTES_BETWEEN_SNAPSHOTS));
     }
 
-    /// Brokers answer for the quorum only where the controller has no listener of its own.
+    /// Returns the nodes to query for the quorum. Brokers qualify only if there is no controller listener.
     private List<Peer> contacts(List<Peer> voters, MetadataCache metadata) {
         var contacts = new ArrayList<>(voters);
         config.bootstrapServers().forEach(server -> contacts.add(new Peer(-1, server.host(), server.port())));
@@ -154,7 +154,7 @@ public record NodeSettings(BrokerConfig config) {
                 registry);
     }
 
-    /// A topic that is created on demand. What this node does not set itself is left to the controller (KIP-1211).
+    /// Describes an auto-created topic. Settings that this node lacks are left to the controller (KIP-1211).
     public CreatableTopic ordinaryTopic(String name) {
         return new CreatableTopic()
                 .name(name)
@@ -170,7 +170,7 @@ public record NodeSettings(BrokerConfig config) {
         long maxBytes = limits.capacity(Limit.TRANSACTIONAL_IDS);
         return new TransactionSetup(
                 config.get(Settings.TRANSACTION_MAX_TIMEOUT_MS),
-                // Shared by all coordinators of the cluster, because one node may get them all.
+                // The limit is divided among all the cluster's coordinators, because one node may host them all.
                 new TransactionSettings(
                         config.get(Settings.TRANSACTIONAL_ID_EXPIRATION_MS),
                         maxBytes / config.get(Settings.TRANSACTIONS_PARTITIONS)),

@@ -38,7 +38,7 @@ public final class ServiceGate implements Dispatcher.Releasing {
             ApiKey.UPDATE_RAFT_VOTER,
             ApiKey.ENVELOPE);
 
-    /// A fetch is read here before it is weighed. A larger one is asked again when the node is in service.
+    /// Limits fetches parsed here, before memory accounting. A larger one is retried once the node is in service.
     private static final int MAX_FETCH_BYTES = 256 * 1024;
 
     private volatile @Nullable Dispatcher handlers;
@@ -48,12 +48,12 @@ public final class ServiceGate implements Dispatcher.Releasing {
         return Arrays.stream(keys).map(ApiKey::id).collect(Collectors.toUnmodifiableSet());
     }
 
-    /// Other nodes are heard from now on.
+    /// Starts serving the requests of other nodes.
     public void hearNodes(Dispatcher ready) {
         handlers = ready;
     }
 
-    /// The node is in service.
+    /// Starts serving clients.
     public void open() {
         isOpen = true;
     }
@@ -73,7 +73,7 @@ public final class ServiceGate implements Dispatcher.Releasing {
                 : BETWEEN_NODES.contains(key);
     }
 
-    /// Consumers fetch with the same request, and one that hears that it has no rights gives up.
+    /// Whether a Fetch is from a node. A consumer's must not pass: it would treat an authorization error as fatal.
     private static boolean isFetchOfANode(ByteBuf frame) {
         short version = frame.getShort(Short.BYTES);
         if (version < FetchRequest.LOWEST_VERSION || version > FetchRequest.HIGHEST_VERSION) {
@@ -91,7 +91,7 @@ public final class ServiceGate implements Dispatcher.Releasing {
         }
     }
 
-    /// Answers what another node passes on for its clients: this one decides for the cluster before it is in service.
+    /// Dispatches a forwarded client request, because a controller may be active before its node is in service.
     public CompletionStage<Reply> passedOn(ClientConnection connection, ByteBuf frame) {
         return handlers().dispatch(connection, frame);
     }

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 
 /// Creates the object store that the configuration specifies, without contacting it.
 public record StoreSettings(BrokerConfig config, Map<String, String> environment) {
-    /// Empty for a node without tiered storage, and for one that is only a controller.
+    /// Opens the object store; empty without tiered storage, and on a controller-only node.
     ///
-    /// @throws InvalidConfigurationException when the settings name no usable store
+    /// @throws InvalidConfigurationException if the settings specify no usable store
     public Optional<ObjectStore> open() {
         if (!config.get(Settings.TIERED_STORAGE) || !config.isBroker()) {
             return Optional.empty();
@@ -47,8 +47,8 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
                 this::keptFree));
     }
 
-    /// The store may share a disk with a log directory. A large reserve of that one must not stop a
-    /// small store elsewhere.
+    /// Returns the bytes to keep free, since the store may share a disk with a log directory. They are capped, so
+    /// that a large configured reserve does not block a small store on another disk.
     private long keptFree(long totalBytes) {
         long configured = DiskSpace.reserveBytes(config.get(Settings.DISK_RESERVE_BYTES), totalBytes);
         return Math.min(configured, DiskSpace.reserveBytes(DiskSpace.AUTOMATIC, totalBytes)) / 2;
@@ -85,7 +85,7 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
         require(
                 isPathStyle || !endpoint.getHost().matches("[\\d.]+|\\[.*"),
                 "highwater.remote.s3.addressing=host needs an endpoint with a host name");
-        // With fixed keys, an AWS_ENDPOINT_URL that is meant for another program must not move the history.
+        // With static keys, an AWS_ENDPOINT_URL meant for another program must not redirect the tiered data.
         boolean isLeftToSdk = own.isEmpty() && usesChain();
         return new S3Bucket(
                 isLeftToSdk ? Optional.empty() : Optional.of(endpoint),
@@ -95,7 +95,7 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
                 isPathStyle);
     }
 
-    /// The value is not repeated: people put keys into URLs.
+    /// Parses the endpoint. The error does not quote it, because URLs may contain credentials.
     private static URI endpoint(String url) {
         String problem =
                 "highwater.remote.s3.endpoint must be like https://host or http://host:9000, without a path, a user or"
@@ -128,7 +128,7 @@ public record StoreSettings(BrokerConfig config, Map<String, String> environment
                 "S3 needs highwater.remote.s3.access.key.id and highwater.remote.s3.secret.access.key, or"
                         + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or for a role"
                         + " highwater.remote.s3.credentials.chain.enable=true");
-        // A token belongs to the key that the environment has.
+        // The environment's session token is valid only for the environment's access key.
         String token = variable("AWS_ACCESS_KEY_ID")
                 .filter(id::equals)
                 .flatMap(_ -> variable("AWS_SESSION_TOKEN"))

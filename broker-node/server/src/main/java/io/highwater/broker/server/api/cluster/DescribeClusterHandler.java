@@ -30,7 +30,7 @@ public final class DescribeClusterHandler implements Handler<DescribeClusterRequ
     private final String clusterId;
     private final int nodeId;
 
-    /// @param controllerListeners where the controller is asked, not a broker
+    /// @param controllerListeners the listeners that serve the controller APIs instead of the broker APIs
     public DescribeClusterHandler(
             MetadataCache metadata, Quorum quorum, List<String> controllerListeners, String clusterId, int nodeId) {
         this.quorum = quorum;
@@ -98,7 +98,7 @@ public final class DescribeClusterHandler implements Handler<DescribeClusterRequ
                 .errorMessage(message));
     }
 
-    /// Tools that begin at a controller want to know the others.
+    /// Lists the controllers, for tools that bootstrap from one of them.
     private static DescribeClusterResponse controllers(DescribeClusterResponse response, QuorumStatus status) {
         status.voters()
                 .voters()

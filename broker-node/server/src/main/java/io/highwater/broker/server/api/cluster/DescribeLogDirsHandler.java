@@ -76,7 +76,7 @@ public final class DescribeLogDirsHandler implements Handler<DescribeLogDirsRequ
         });
     }
 
-    /// Clients keep the directories by name, so each still needs one.
+    /// Hides paths and disk sizes. Clients index the directories by name, so each gets a placeholder.
     private static void hideDirectories(List<DescribeLogDirsResult> results) {
         for (int index = 0; index < results.size(); index++) {
             results.get(index)
@@ -100,7 +100,7 @@ public final class DescribeLogDirsHandler implements Handler<DescribeLogDirsRequ
         return replicas;
     }
 
-    /// A partition that is closed for a moment is not lost.
+    /// Returns the replicas that are temporarily closed, so that they do not appear lost.
     private Stream<Replica> notOpen(List<List<Replica>> open) {
         Set<TopicPartition> others = storage.partitions();
         open.forEach(replicas -> replicas.forEach(replica -> others.remove(replica.id())));

@@ -36,7 +36,7 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
     private static final byte TRANSACTION = 1;
     private static final byte SHARE = 2;
     private static final short FIRST_WITH_SHARES = 6;
-    /// Group, topic id and partition.
+    /// The format of a share coordinator key: `group:topicId:partition`.
     private static final Pattern SHARE_KEY = Pattern.compile("(?s).+:[\\w-]{22}:\\d{1,10}");
 
     private final MetadataCache metadata;
@@ -71,7 +71,7 @@ public final class FindCoordinatorHandler implements Handler<FindCoordinatorRequ
             return refuse(call, keys, ErrorCode.INVALID_REQUEST);
         }
         if (request.keyType() == TRANSACTION && !Features.hasTransactions(metadata.image())) {
-            // The cluster is being upgraded, and its older brokers answer the same.
+            // The cluster is being upgraded, and its older brokers return the same error.
             return refuse(call, keys, ErrorCode.UNSUPPORTED_VERSION);
         }
         CoordinatorRuntime<?> kind = request.keyType() == GROUP ? groups.coordinators() : transactions.coordinators();

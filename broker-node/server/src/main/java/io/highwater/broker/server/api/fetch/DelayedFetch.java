@@ -35,10 +35,10 @@ final class DelayedFetch implements FetchWaiter {
     private static final byte READ_COMMITTED = 1;
     private static final long CLIENT_CHECK_MS = 1_000;
 
-    /// A connection that is not read cannot tell that its client has gone. An answer finds it out.
+    /// Caps the wait: while a connection is not being read, only writing a response detects a disconnect.
     private static final int MAX_WAIT_MS = 30_000;
 
-    /// Older consumers know nothing of reading from a follower (KIP-392).
+    /// The first Fetch version that supports fetching from followers (KIP-392).
     private static final short FIRST_FROM_FOLLOWERS = 11;
 
     private static final ReadOutcome UNREAD = ReadOutcome.failed(ErrorCode.UNKNOWN_SERVER_ERROR);
@@ -48,7 +48,7 @@ final class DelayedFetch implements FetchWaiter {
     private final FetchSession session;
     private final boolean full;
 
-    /// The partitions that were read for this request. The others have no news.
+    /// The partitions read for this request. The session's other partitions are unchanged.
     private final Map<FetchSession.Entry, Target> targets = new LinkedHashMap<>();
 
     private final int minBytes;
@@ -66,7 +66,7 @@ final class DelayedFetch implements FetchWaiter {
     /// Whether a read is in progress. Stays set once the response is decided.
     private boolean reading;
 
-    /// The timer runs by another clock than the deadline, which may be set back: when it rings, the time is up.
+    /// Whether the timer has fired. This overrides the deadline, whose clock is separate and may be set back.
     private boolean expired;
     private Shard.@Nullable Timer timer;
 
@@ -74,12 +74,12 @@ final class DelayedFetch implements FetchWaiter {
     private final class Target {
         final FetchSession.Entry entry;
 
-        /// Null when the topic id is not known here.
+        /// The partition, or null if this node does not know the topic id.
         final @Nullable TopicPartition partition;
 
         ReadOutcome outcome = UNREAD;
 
-        /// Whether another read would find the same, until the partition reports a change.
+        /// Whether another read would return the same result, until the partition reports a change.
         boolean isAtRest;
 
         Target(FetchSession.Entry entry) {
@@ -88,7 +88,7 @@ final class DelayedFetch implements FetchWaiter {
         }
     }
 
-    /// @param rack of a consumer that wants to read from a replica near it; empty for the others
+    /// @param rack the consumer's rack if it should fetch from the closest replica; otherwise empty
     DelayedFetch(
             Node node,
             Call call,
@@ -157,7 +157,7 @@ final class DelayedFetch implements FetchWaiter {
         return target.partition == null ? call.shard() : node.shards().of(target.partition);
     }
 
-    /// On the shard of the partition: reading and parking are one step, so no append can slip between them.
+    /// Reads and parks in one step on the partition's shard, so that no append in between is missed.
     private CompletionStage<ReadOutcome> readOne(Target target, ReadBudget budget) {
         target.isAtRest = false;
         if (target.partition == null) {
@@ -191,7 +191,7 @@ final class DelayedFetch implements FetchWaiter {
         budget.spend(partition, outcome);
         if (outcome.error() == ErrorCode.NONE) {
             target.entry.parkAt(partition);
-            // Neither a follower's truncation nor the progress of a nearer replica is reported.
+            // Partitions report neither a follower's truncation nor a closer replica's progress.
             target.isAtRest = partition.isLeader()
                     && rack.isEmpty()
                     && outcome.divergence().isEmpty()
@@ -223,7 +223,7 @@ final class DelayedFetch implements FetchWaiter {
         }
     }
 
-    /// Until the time is up or the client is gone: it may have allowed days.
+    /// Expires the fetch at its deadline, or earlier if the client has disconnected.
     private void watch() {
         long restMs = deadlineMs - call.shard().monotonicMs();
         timer = call.shard().schedule(Math.min(restMs, CLIENT_CHECK_MS), () -> {
@@ -271,7 +271,7 @@ final class DelayedFetch implements FetchWaiter {
         session.answered();
     }
 
-    /// A client that is over its quota gets no records, only the time after which it may come back for them.
+    /// Completes the response. A client over its quota gets only the throttle time, and no records.
     private void answer() {
         if (!node.quotas().areInForce()) {
             response.complete(respond());
@@ -294,7 +294,7 @@ final class DelayedFetch implements FetchWaiter {
             target.entry.readAgain();
         }
         finish();
-        // A client that asked for a new session and got nothing asks for it again.
+        // Without a session id, a client that requested a new session repeats its full fetch.
         return new FetchResponse()
                 .sessionId(full ? FetchSession.NO_ID : session.id())
                 .throttleTimeMs(throttleMs);
@@ -330,7 +330,7 @@ final class DelayedFetch implements FetchWaiter {
                 outcome.release();
             }
         }
-        // Last, so that full answers do not starve the others.
+        // Queue the served partitions last, so that they cannot starve the others when responses are full.
         served.forEach(FetchSession.Entry::readAgain);
         finish();
         return answer;
@@ -342,7 +342,7 @@ final class DelayedFetch implements FetchWaiter {
         }
     }
 
-    /// Every shard read as if it had the whole limit to itself; what is over the limit waits for the next fetch.
+    /// Defers records beyond `maxBytes` to the next fetch. Each shard has read up to the whole limit.
     private ReadOutcome fitting(ReadOutcome outcome, long bytesBefore) {
         return isOver(outcome, bytesBefore) ? outcome.withoutRecords() : outcome;
     }
@@ -368,7 +368,7 @@ final class DelayedFetch implements FetchWaiter {
         return data;
     }
 
-    /// Null, not empty, for consumers that read everything.
+    /// Returns the aborted transactions: null, not empty, for `read_uncommitted` consumers.
     private @Nullable List<FetchResponse.AbortedTransaction> aborted(ReadOutcome outcome) {
         if (!committedOnly && outcome.error() != ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
             return null;

@@ -30,7 +30,7 @@ final class FetchSession {
     private final boolean byTopicId;
     private final Map<FetchTarget.Key, Entry> entries = new LinkedHashMap<>();
 
-    /// To be read next, those longest without data first.
+    /// The partitions to read next, least recently served first.
     private final SequencedSet<Entry> due = new LinkedHashSet<>();
 
     private int id;
@@ -38,7 +38,7 @@ final class FetchSession {
     private long lastUsedMs;
     private @Nullable Acls acls;
 
-    /// The request that is being answered.
+    /// The fetch request in progress.
     private @Nullable FetchWaiter fetch;
 
     /// The state of one partition in the session.
@@ -57,7 +57,7 @@ final class FetchSession {
             return target;
         }
 
-        /// On the shard of the partition, while the request waits for that shard.
+        /// Registers for the partition's next change. Runs on its shard, while the request waits for the read.
         void parkAt(Partition partition) {
             partition.fetches().park(this);
             parkedAt = partition;
@@ -65,7 +65,7 @@ final class FetchSession {
 
         @Override
         public void wake() {
-            // The session of a client that has gone must not keep a deleted partition in memory.
+            // An abandoned session must not keep a deleted partition in memory.
             parkedAt = null;
             shard.execute(() -> {
                 if (!isForgotten) {
@@ -77,12 +77,12 @@ final class FetchSession {
             });
         }
 
-        /// Puts it at the end of the line.
+        /// Moves the partition to the end of the read queue.
         void readAgain() {
             due.addLast(this);
         }
 
-        /// Whether the client needs to hear about this partition; remembers what it is told.
+        /// Whether the partition must be included in the response. Records the offsets as sent.
         boolean isNews(FetchResponse.PartitionData data) {
             boolean failed =
                     data.errorCode() != 0 || data.divergingEpoch().endOffset() >= 0 || data.preferredReadReplica() >= 0;
@@ -94,7 +94,7 @@ final class FetchSession {
         }
     }
 
-    /// @param shard runs a task on the owner, at once if the caller is there
+    /// @param shard runs a task on the owning shard, immediately if called from it
     FetchSession(Executor shard, int id, boolean byTopicId, long nowMs) {
         this.shard = shard;
         this.id = id;
@@ -102,7 +102,7 @@ final class FetchSession {
         this.lastUsedMs = nowMs;
     }
 
-    /// [#NO_ID] once it is closed.
+    /// Returns the session id, or [#NO_ID] once the session is closed.
     int id() {
         return id;
     }
@@ -123,7 +123,7 @@ final class FetchSession {
         return lastUsedMs;
     }
 
-    /// Whether this is the request that comes after the last answer; counts on when it is.
+    /// Advances the epoch, or returns false if `epoch` is not the expected one or a fetch is in progress.
     boolean advance(int epoch, long nowMs) {
         if (epoch != nextEpoch || fetch != null) {
             return false;
@@ -133,7 +133,7 @@ final class FetchSession {
         return true;
     }
 
-    /// Takes over what the request changes.
+    /// Applies the request's added, changed and forgotten partitions.
     void update(List<FetchTarget> changed, List<FetchRequest.ForgottenTopic> forgotten) {
         for (FetchTarget target : changed) {
             Entry entry = entries.computeIfAbsent(target.key(), _ -> new Entry(target));
@@ -166,7 +166,7 @@ final class FetchSession {
         unparking.forEach((owner, steps) -> owner.run(() -> steps.forEach(Runnable::run)));
     }
 
-    /// Wakes `request` at each change, until [#answered]. With other ACLs than last time, all partitions are due.
+    /// Wakes `request` on each change, until [#answered]. If the ACLs have changed, all partitions are reread.
     @SuppressWarnings("ReferenceEquality") // an unchanged image is the same object
     void serve(FetchWaiter request, Acls currentAcls) {
         fetch = request;
@@ -180,10 +180,10 @@ final class FetchSession {
         return !due.isEmpty();
     }
 
-    /// The caller parks each of them, or has it read again.
+    /// Removes and returns the partitions to read. The caller must park or requeue each.
     List<Entry> takeDue() {
         var taken = new ArrayList<Entry>(due.size());
-        // One by one, because clearing a set takes as long as it once was large.
+        // Remove one by one: the cost of clear() depends on the largest size that the set has had.
         while (!due.isEmpty()) {
             taken.add(due.removeFirst());
         }
@@ -197,7 +197,7 @@ final class FetchSession {
         }
     }
 
-    /// A request that waits is still answered.
+    /// Closes the session. A fetch in progress still gets its response.
     void close() {
         id = NO_ID;
         if (fetch == null) {

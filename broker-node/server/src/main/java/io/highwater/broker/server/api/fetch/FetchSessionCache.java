@@ -26,7 +26,7 @@ final class FetchSessionCache {
     private static final int FIRST_EPOCH = 0;
     private static final int LAST_EPOCH = -1;
     private static final short FIRST_VERSION_BY_TOPIC_ID = 13;
-    /// A session that was not used for this long makes room for a new one.
+    /// The idle time after which a session may be evicted for a new one.
     private static final long EVICTION_MS = 120_000;
 
     /// Estimated heap size of a session without its partitions, in bytes.
@@ -40,8 +40,8 @@ final class FetchSessionCache {
     private final RandomGenerator random;
     private final Map<Integer, Kept> sessions = new LinkedHashMap<>();
 
-    /// @param budget shared with the other shards
-    /// @param random for the ids
+    /// @param budget the memory budget, shared with the other shards
+    /// @param random generates the session ids
     FetchSessionCache(Executor shard, int slots, Budget budget, RandomGenerator random) {
         this.shard = shard;
         this.slots = slots;
@@ -149,7 +149,7 @@ final class FetchSessionCache {
         return budget.tryTake(user, bytes);
     }
 
-    /// A session makes room when it is stale, or when its user has more of them than the newcomer would have.
+    /// Evicts a session that is stale, or whose user has more sessions than `user` would have.
     private boolean freeSlot(String user, long nowMs) {
         var counts = new HashMap<String, Integer>();
         sessions.values().forEach(kept -> counts.merge(kept.user(), 1, Integer::sum));

@@ -9,18 +9,18 @@ package io.highwater.broker.server.api.fetch;
 final class FetchWaitAligner {
     private static final int MAX_DELAY_MS = 32;
 
-    /// A consumer that asks for less wants its timing.
+    /// Shorter waits are not aligned, because such consumers depend on their timing.
     private static final int MIN_WAIT_MS = 500;
 
-    /// No more share a beat, because a shard serves nothing else while it answers them.
+    /// The maximum connections per tick, because a shard serves nothing else while it responds to them.
     private static final int CONNECTIONS = 512;
 
-    /// Between the beats of such groups. A prime, so that they spread over any period.
+    /// The offset between the ticks of connection groups. A prime, so that they spread over any period.
     private static final int SHIFT_MS = 61;
 
     private FetchWaitAligner() {}
 
-    /// When a fetch that finds no records is answered: never early, and at most [#MAX_DELAY_MS] late.
+    /// Returns the deadline of a fetch that finds no records: never early, and at most [#MAX_DELAY_MS] late.
     static long deadlineMs(long nowMs, int waitMs, long connectionId) {
         long askedMs = nowMs + waitMs;
         if (waitMs < MIN_WAIT_MS) {

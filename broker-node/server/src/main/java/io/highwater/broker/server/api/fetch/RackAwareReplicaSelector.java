@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 /// Source: KIP-392, `RackAwareReplicaSelector`.
 record RackAwareReplicaSelector(MetadataCache metadata, int self) {
 
-    /// The replica that a consumer in `rack` should read from instead of this leader; empty when it should stay.
+    /// Returns the preferred read replica for a consumer in `rack`, or empty if it should stay on this leader.
     OptionalInt nearest(String rack, PartitionReader reader, long offset) {
         if (isIn(rack, self)) {
             return OptionalInt.empty();

@@ -18,7 +18,7 @@ final class ReadBudget {
         this.spent = new long[shards.all().size()];
     }
 
-    /// How much to read of a partition, or [PartitionReader#NO_RECORDS].
+    /// Returns the maximum bytes to read from a partition, or [PartitionReader#NO_RECORDS].
     int allowance(Partition partition, int wantedBytes) {
         return spent[partition.shard().id()] >= Math.max(1, maxBytes)
                 ? PartitionReader.NO_RECORDS

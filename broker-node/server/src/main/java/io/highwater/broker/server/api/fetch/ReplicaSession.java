@@ -52,7 +52,7 @@ final class ReplicaSession {
     private final int replica;
     private final int newsWaitMs;
     private final Map<FetchTarget.Key, Followed> followed = new HashMap<>();
-    /// To be looked at for the next answer.
+    /// The partitions to read for the next response.
     private final Set<Followed> due = new LinkedHashSet<>();
     private final Queue<Followed> reported = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean wakeIsOnItsWay = new AtomicBoolean();
@@ -62,7 +62,7 @@ final class ReplicaSession {
     private long brokerEpoch;
     private long lastUsedNs;
     private @Nullable Fetch current;
-    /// The last answer, until the follower is back.
+    /// The round trip of the last response, until the follower's next fetch arrives.
     private Linger.@Nullable Trip trip;
 
     /// The fetch request in progress.
@@ -102,7 +102,7 @@ final class ReplicaSession {
         return replica;
     }
 
-    /// How many partitions it would have with those of a request.
+    /// Returns the number of partitions that the session would have after adding `targets`.
     int sizeWith(List<FetchTarget> targets) {
         int size = followed.size();
         for (FetchTarget target : targets) {
@@ -111,7 +111,7 @@ final class ReplicaSession {
         return size;
     }
 
-    /// Whether the follower has had its first answer, and has not come back.
+    /// Whether the follower has not fetched again since the session's first response.
     boolean isUnused() {
         return current == null && nextEpoch == 1;
     }
@@ -123,11 +123,11 @@ final class ReplicaSession {
     /// A partition and the follower's position in it.
     private final class Followed implements ReplicaWatch {
         final FetchTarget.Key key;
-        /// Null as long as this node has not heard of the topic.
+        /// The partition, or null while this node does not know the topic id.
         @Nullable
         TopicPartition partition;
 
-        /// Touched on the shard of the partition only.
+        /// The partition instance that this entry watches. Accessed only on the partition's shard.
         @Nullable
         Partition watched;
 
@@ -136,12 +136,12 @@ final class ReplicaSession {
         boolean isNew;
         long highWatermark = UNTOLD;
         long logStartOffset = UNTOLD;
-        /// Whether there may be records that the follower has to wait for, so as not to take more than its share.
+        /// Whether records may have been withheld because of the replication throttle or the size limit.
         boolean isWithheld;
         boolean isThrottled;
-        /// Whether records were read that go out by the [SmallFetchThrottle].
+        /// Whether the records that were read are subject to the [SmallFetchThrottle].
         boolean trickles;
-        /// Whether a request waits for the records that were read.
+        /// Whether a request is waiting for the records that were read.
         boolean isAwaited;
 
         Followed(FetchTarget target) {
@@ -182,9 +182,9 @@ final class ReplicaSession {
         }
     }
 
-    // --- a request
+    // --- requests
 
-    /// @param full whether this request began the session: the answer names every partition
+    /// @param full whether this request opened the session, so that the response lists every partition
     CompletionStage<FetchResponse> fetch(Call call, FetchRequest request, List<FetchTarget> targets, boolean full) {
         if (!full && (current != null || request.sessionEpoch() != nextEpoch)) {
             return CompletableFuture.completedFuture(
@@ -218,8 +218,8 @@ final class ReplicaSession {
         return fetch.response;
     }
 
-    /// A follower that has registered anew counts as in sync with that registration only, and does not repeat where it
-    /// stands in partitions without news.
+    /// Reapplies the follower's position after it has re-registered. It is in sync only under its new broker epoch,
+    /// and does not resend its offsets for unchanged partitions.
     private void acknowledgeAgain(Followed entry) {
         entry.isNew = true;
         due.add(entry);
@@ -245,7 +245,7 @@ final class ReplicaSession {
         }
     }
 
-    /// The follower has begun another session, or has not come back.
+    /// Ends the session, for example when the follower has replaced or abandoned it.
     void end() {
         followed.values().forEach(this::unwatch);
         followed.clear();
@@ -279,9 +279,9 @@ final class ReplicaSession {
         return entry.partition == null ? shard : node.shards().of(entry.partition);
     }
 
-    /// On the shard of the partition.
+    /// Reads one partition. Runs on the partition's shard.
     private CompletionStage<ReadOutcome> readOne(Followed entry, ReadBudget budget) {
-        // What is appended from now on is reported again.
+        // Reset before reading, so that any later append is reported again.
         entry.isReported.set(false);
         entry.trickles = false;
         if (entry.partition == null) {
@@ -301,7 +301,7 @@ final class ReplicaSession {
                 target.lastFetchedEpoch(),
                 target.logStartOffset());
         int maxBytes = budget.allowance(partition, target.maxBytes());
-        // One that has changed its log directory goes on in the same epoch, and knows nothing of its followers.
+        // A partition that was moved to another log directory keeps its epoch, but loses its follower state.
         entry.isNew |= !partition.equals(entry.watched);
         ReadOutcome outcome = partition.reader().read(fetch, maxBytes, entry.isNew);
         entry.isAwaited = partition.fetches().isAwaitedFrom(target.offset());
@@ -346,7 +346,7 @@ final class ReplicaSession {
         putBack(fetch, looked, outcomes);
         alarm.ringBy(dueMs);
         parked = true;
-        // What was appended since the reading has woken no one.
+        // An append between the read and parking has not triggered a wake-up.
         if (lingers ? !linger.holds(nowMs) : urgent) {
             read(fetch);
         }
@@ -401,7 +401,7 @@ final class ReplicaSession {
         lastUsedNs = shard.nanoTime();
     }
 
-    // --- the answer
+    // --- responses
 
     private void answer(Fetch fetch, List<Followed> looked, List<ReadOutcome> outcomes) {
         finish();
@@ -428,7 +428,7 @@ final class ReplicaSession {
                 throttle.copied(outcome.sizeInBytes(), shard.monotonicMs());
             }
             if (fits && !entry.isWithheld) {
-                // With records or without, the follower now knows what there is to know.
+                // The response carries the partition's current state, with or without records.
                 due.remove(entry);
             }
             if (!fits) {
@@ -441,7 +441,7 @@ final class ReplicaSession {
                 outcome.release();
             }
         }
-        // Producers wait for what was left behind, so the next answer must not wait for them.
+        // Producers are waiting for the records that did not fit, so the next response must not linger.
         trip = linger.departed(isCut || bytes >= fetch.maxBytes ? 0 : bytes, shard.monotonicMs());
         return new FetchResponse().sessionId(id).responses(topics);
     }

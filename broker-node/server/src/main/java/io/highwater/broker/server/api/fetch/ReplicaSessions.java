@@ -19,10 +19,10 @@ import java.util.random.RandomGenerator;
 /// Thread-safety: none; owned by the shard.
 final class ReplicaSessions {
     private static final int FIRST_EPOCH = 0;
-    /// A follower comes back after its longest wait; one that does not has another session by now.
+    /// The idle time after which a session is dropped. A follower that still used it would have fetched by then.
     private static final long FORGOTTEN_NS = 60_000_000_000L;
 
-    /// Each session hears of every append, so a follower that only ever begins them must not pile them up.
+    /// The maximum of a follower's sessions that it opened but never reused. Each is notified of every append.
     private static final int MAX_UNUSED = 64;
 
     private final Node node;
@@ -47,8 +47,8 @@ final class ReplicaSessions {
         }
     }
 
-    /// @param budget shared with the other shards
-    /// @param random for the ids
+    /// @param budget the memory budget, shared with the other shards
+    /// @param random generates the session ids
     ReplicaSessions(Node node, Shard shard, FetchHandler.Settings settings, Budget budget, RandomGenerator random) {
         this.settings = settings;
         this.node = node;
@@ -79,9 +79,9 @@ final class ReplicaSessions {
                 end(kept);
             }
         }
-        // Random: a follower whose new connection belongs to another shard must not meet the session of another one.
+        // Ids are random, so that a follower that reconnects to another shard does not hit a foreign session.
         int id = random.nextInt(1, Integer.MAX_VALUE);
-        // Ids that no broker has share one part, so that they leave room for the real followers.
+        // Unregistered broker ids share one budget owner, so that they cannot crowd out real followers.
         String owner = node.metadata().image().brokers().containsKey(replica) ? "node " + replica : "unknown nodes";
         var kept = new Kept(id, new ReplicaSession(node, shard, settings, smallFetches, id, replica), owner);
         Kept namesake = sessions.get(id);
@@ -92,7 +92,7 @@ final class ReplicaSessions {
         return kept;
     }
 
-    /// A follower without room loses its oldest sessions, and this one if that is not enough.
+    /// Charges a session's new size. Over budget, evicts the follower's oldest sessions, and finally this one.
     private boolean resize(Kept kept, int partitions) {
         long growth =
                 FetchSessionCache.SESSION_BYTES + (long) FetchSessionCache.PARTITION_BYTES * partitions - kept.bytes;

@@ -18,13 +18,13 @@ final class SmallFetchThrottle {
         this.shard = shard;
     }
 
-    /// Whether records of this partition make a whole answer wait. Not where the follower is in sync, because producers
-    /// wait for it there. On the shard of the partition.
+    /// Whether this partition's records delay the whole response. They never do if the follower is in sync, because
+    /// producers then wait for it. Call on the partition's shard.
     static boolean applies(Partition partition, int follower, int maxBytes) {
         return maxBytes < MIN_BYTES && partition.throttling().isBehind(follower);
     }
 
-    /// Runs `answer` now, or [#GAP_MS] after the one before it.
+    /// Runs `answer` as soon as [#GAP_MS] have passed since the previous one.
     void pass(Runnable answer) {
         long nowMs = shard.monotonicMs();
         long dueMs = Math.max(nowMs, nextMs);

@@ -56,7 +56,7 @@ public final class ConsumerGroupDescribeHandler
         if (groupId.isEmpty()) {
             return CompletableFuture.completedFuture(refusal(call, groupId, ErrorCode.INVALID_GROUP_ID));
         }
-        // Where the protocol is switched off, admin clients go on with DescribeGroups.
+        // If the consumer protocol is disabled, admin clients fall back to DescribeGroups.
         return groups.read(
                 groupId,
                 coordinator -> groups.consumerGroups().obstacle().isPresent()
@@ -65,7 +65,7 @@ public final class ConsumerGroupDescribeHandler
                 error -> refusal(call, groupId, error));
     }
 
-    /// A group is shown whole or not at all.
+    /// Returns an error instead of the group unless the client may describe all its assigned topics.
     private static DescribedGroup visible(Call call, DescribedGroup group, boolean withOperations) {
         boolean hasHiddenTopics = group.members().stream()
                 .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))

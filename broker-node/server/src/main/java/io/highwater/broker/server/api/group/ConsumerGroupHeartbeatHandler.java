@@ -93,14 +93,14 @@ public final class ConsumerGroupHeartbeatHandler
             GroupCoordinator coordinator,
             RequestContext context,
             long nowMs) {
-        // Not before: a node that is starting knows no features yet, and clients give up at this answer.
+        // Checked this late because a starting node has no features yet, and clients treat the error as fatal.
         Optional<String> obstacle = groups.consumerGroups().obstacle();
         if (obstacle.isPresent()) {
             complain(call, request.groupId(), obstacle.get(), nowMs);
             return List.of(new GroupEffect.Reply(
                     context.token(), refusal(call, ErrorCode.UNSUPPORTED_VERSION, obstacle.get())));
         }
-        // A member may always leave, or name another expression.
+        // Despite a failed search, a member may leave or subscribe to another expression.
         String named = request.subscribedTopicRegex();
         if (request.memberEpoch() >= 0
                 && coordinator
@@ -129,7 +129,7 @@ public final class ConsumerGroupHeartbeatHandler
                 : response.heartbeatIntervalMs(groups.consumerGroups().heartbeatIntervalMs(groupId));
     }
 
-    /// Clients hide the reason.
+    /// Logs a rate-limited warning, because clients do not show the error message.
     private void complain(Call call, String groupId, String reason, long nowMs) {
         if (nowMs >= nextComplaintMs) {
             nextComplaintMs = nowMs + COMPLAINT_MS;

@@ -31,7 +31,7 @@ public final class JoinGroupHandler implements Handler<JoinGroupRequest, JoinGro
                 request.groupId(),
                 call.requester(),
                 (coordinator, context, nowMs) -> {
-                    // It may wait for days, and what is kept of it counts for its group.
+                    // The request may wait for days, and the data retained from it is charged to its group.
                     call.scale().release();
                     return coordinator.onJoinGroup(request, context, nowMs);
                 },

@@ -58,7 +58,7 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequest, O
                         error -> refusal(call, request, error)));
     }
 
-    /// Takes the partitions that do not exist out of the request, commits it, and answers for all.
+    /// Removes unknown partitions from the request, commits the rest, and responds for all of them.
     CompletionStage<OffsetCommitResponse> ofKnownPartitions(
             Call call,
             OffsetCommitRequest request,
@@ -76,7 +76,7 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequest, O
         return commit.get().thenApply(response -> merge(response, refused));
     }
 
-    /// Translates ids into names, which is what coordinators know topics by.
+    /// Resolves topic ids to names, by which coordinators identify topics.
     private List<OffsetCommitRequest.OffsetCommitRequestTopic> named(
             Call call,
             List<OffsetCommitRequest.OffsetCommitRequestTopic> topics,
@@ -104,7 +104,7 @@ public final class OffsetCommitHandler implements Handler<OffsetCommitRequest, O
             ErrorCode error = isAllowed ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
             Optional<TopicImage> found = metadata.image().topic(topic.name()).filter(_ -> isAllowed);
             if (topic.topicId().equals(Uuid.ZERO)) {
-                // An offset belongs to this topic, and not to a later one of its name.
+                // Bind the offset to this topic id, so that it does not apply to a recreated topic.
                 found.ifPresent(current -> topic.topicId(current.id()));
             }
             int count = found.map(current -> current.partitions().size()).orElse(0);

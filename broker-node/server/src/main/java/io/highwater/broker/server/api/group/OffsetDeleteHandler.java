@@ -63,7 +63,7 @@ public final class OffsetDeleteHandler implements Handler<OffsetDeleteRequest, O
                 .thenApply(response -> merge(response, refused));
     }
 
-    /// Partitions that do not exist are refused here; the rest is the coordinator's.
+    /// Rejects unknown and unauthorized partitions, and leaves the rest in the request for the coordinator.
     private void keepKnown(Call call, OffsetDeleteRequestTopic topic, List<OffsetDeleteResponseTopic> refused) {
         boolean isAllowed = call.may(READ, TOPIC, topic.name());
         ErrorCode error = isAllowed ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.TOPIC_AUTHORIZATION_FAILED;

@@ -79,7 +79,7 @@ public final class OffsetFetchHandler implements Handler<OffsetFetchRequest, Off
                         : answer);
     }
 
-    /// Hidden topics are refused where the client has named them, and left out where it has asked for all.
+    /// Rejects unauthorized topics if the request names them, and omits them if it is for all topics.
     private static OffsetFetchResponseGroup visible(
             Call call, OffsetFetchRequestGroup asked, OffsetFetchResponseGroup answer) {
         if (asked.topics() == null) {
@@ -114,7 +114,7 @@ public final class OffsetFetchHandler implements Handler<OffsetFetchRequest, Off
         return group.topics(wanted);
     }
 
-    /// Version 1 has no place for an error of the whole request and repeats it for every partition.
+    /// Builds a single-group response. Version 1 has no top-level error, and repeats it for every partition.
     private static OffsetFetchResponse single(
             Call call, OffsetFetchRequestGroup asked, OffsetFetchResponseGroup answer) {
         var response = new OffsetFetchResponse();

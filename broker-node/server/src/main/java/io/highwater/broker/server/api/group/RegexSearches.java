@@ -36,7 +36,7 @@ final class RegexSearches {
     /// The queued searches by user; the head of each queue is running.
     private final Map<String, SequencedMap<Key, Runnable>> queues = new HashMap<>();
 
-    /// Searches that were given up, until a member of the group has been told.
+    /// The searches that failed as too complex, kept until a group member has received the error.
     private final SequencedSet<Key> tooComplex = new LinkedHashSet<>();
 
     private record Key(String groupId, String regex) {}
@@ -46,7 +46,7 @@ final class RegexSearches {
         this.background = background;
     }
 
-    /// @param version of the topics, from about when the call got its rights
+    /// @param version the version of topics and ACLs, read at about the time of the call's authorization
     synchronized void start(Call call, String groupId, String regex, long version) {
         String user = call.owner();
         Shard shard = call.shard();
@@ -60,7 +60,7 @@ final class RegexSearches {
         }
     }
 
-    /// Whether the search was given up; true once for each time.
+    /// Whether the search failed as too complex. Returns true once per failure.
     synchronized boolean takeFailure(String groupId, String regex) {
         return tooComplex.remove(new Key(groupId, regex));
     }
@@ -99,7 +99,7 @@ final class RegexSearches {
     }
 
     private List<String> search(Rights rights, String regex) {
-        // One that passed the heartbeat's check can overflow this thread's stack. Apache Kafka stores larger ones.
+        // A checked regex can still overflow this thread's stack, and one stored by Apache Kafka may be too large.
         Predicate<String> pattern = ClientPattern.compile(regex).orElseThrow(ClientPattern.TooComplexException::new);
         return groups.consumerGroups()
                 .names()

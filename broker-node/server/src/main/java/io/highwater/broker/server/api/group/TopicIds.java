@@ -22,7 +22,7 @@ record TopicIds(MetadataImage image) {
                         .allMatch(topic -> image.topic(topic.topicId()).isPresent());
     }
 
-    /// The question by names; unknown topics are left out.
+    /// Translates a request's topic ids to names, omitting unknown topics.
     OffsetFetchRequestGroup named(OffsetFetchRequestGroup group) {
         var named = new OffsetFetchRequestGroup()
                 .groupId(group.groupId())
@@ -40,8 +40,8 @@ record TopicIds(MetadataImage image) {
         return named.topics(known);
     }
 
-    /// The answer by ids. Topics that are gone cannot be named any more and are left out, unless they were asked for:
-    /// then every partition says so.
+    /// Translates a response's topic names to ids. Deleted topics are omitted unless they were requested; then each
+    /// partition gets an error.
     OffsetFetchResponseGroup identified(
             OffsetFetchRequestGroup asked, OffsetFetchResponseGroup answer, short unknownTopicId) {
         var topics = new ArrayList<OffsetFetchResponseTopics>();

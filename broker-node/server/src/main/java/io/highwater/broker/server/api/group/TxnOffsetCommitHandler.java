@@ -32,7 +32,7 @@ public final class TxnOffsetCommitHandler implements Handler<TxnOffsetCommitRequ
     private static final short FIRST_THAT_ADDS = 5;
     private static final short FIRST_BY_TOPIC_ID = 6;
 
-    /// The versions of OffsetCommit that have the same errors.
+    /// The OffsetCommit versions with the same errors as TxnOffsetCommit, by topic name and by topic id.
     private static final short COMMIT_BY_NAME = 8;
 
     private static final short COMMIT_BY_TOPIC_ID = 10;

@@ -67,7 +67,7 @@ public final class DeleteRecordsHandler implements Handler<DeleteRecordsRequest,
                 }));
     }
 
-    /// A start that the disk had no room for would not outlast a crash, so the client has to ask again.
+    /// Returns a storage error if the new log start offset was not checkpointed: a crash would revert it.
     private void confirm(Call call, String topic, DeleteRecordsPartitionResult answer) {
         var id = new TopicPartition(topic, answer.partitionIndex());
         if (answer.lowWatermark() > checkpoints.logStartOffset(id)) {

@@ -163,7 +163,7 @@ public final class ListOffsetsHandler implements Handler<ListOffsetsRequest, Lis
                 new Lookup(lookup.error(), lookup.found().filter(record -> record.offset() < end)));
     }
 
-    /// An end must never move back for a consumer, and what was not found may lie behind today's end.
+    /// Whether the result depends on the end offset, which must never appear to decrease. A miss may lie beyond it.
     private static boolean dependsOnEnd(Optional<Place> place, Lookup lookup) {
         return place.equals(Optional.of(Place.LATEST))
                 || (lookup.error() == ErrorCode.NONE && lookup.found().isEmpty());

@@ -71,7 +71,7 @@ public final class AlterClientQuotasHandler implements Handler<AlterClientQuotas
         return NetUtil.isValidIpV4Address(name) || NetUtil.isValidIpV6Address(name);
     }
 
-    /// Asks the resolver of the machine, which may take its time.
+    /// Returns the host names that resolve. Blocks on the system's resolver.
     private static Set<String> known(Set<String> names) {
         var known = new HashSet<String>();
         for (String name : names) {
@@ -79,7 +79,7 @@ public final class AlterClientQuotasHandler implements Handler<AlterClientQuotas
                 InetAddress.getByName(name);
                 known.add(name);
             } catch (UnknownHostException _) {
-                // Left out: it is no host.
+                // Not a known host, so it is omitted.
             }
         }
         return known;

@@ -30,7 +30,7 @@ public record AuthorizingHandler<Q extends Message, R extends Message>(Handler<Q
                 : CompletableFuture.completedFuture(Optional.of(refusal));
     }
 
-    @SuppressWarnings("unchecked") // the table answers each request with its own response
+    @SuppressWarnings("unchecked") // each request type is mapped to its own response type
     private @Nullable R refusal(Call call, Q request) {
         return (R) new RequestAuthorization(call).refusal(request);
     }

@@ -130,12 +130,12 @@ import org.jspecify.annotations.Nullable;
 /// The permissions that each API requires at request level. An unlisted request is never served, so a new API cannot be
 /// left unprotected by mistake.
 record RequestAuthorization(Call call) {
-    /// The response to a request that the client may not make; null when its handler takes over.
+    /// Returns the error response to an unauthorized request, or null if its handler should run.
     @Nullable
     Message refusal(Message request) {
         return switch (request) {
             case ApiVersionsRequest _, SaslHandshakeRequest _, SaslAuthenticateRequest _ -> null;
-            // The handlers of these ask for each topic, group, transactional id or token.
+            // These handlers authorize each topic, group, transactional id or token themselves.
             case ProduceRequest _,
                     FetchRequest _,
                     ListOffsetsRequest _,
@@ -257,10 +257,10 @@ record RequestAuthorization(Call call) {
 
     private @Nullable Message ofNodes(Message request) {
         return switch (request) {
-            // An administrator aborts a hanging transaction with it.
+            // Administrators also use this API, to abort a hanging transaction.
             case WriteTxnMarkersRequest asked ->
                 call.rights().has(ALTER) ? null : cluster(CLUSTER_ACTION, denial -> denial.of(asked));
-            // Their handlers refuse each partition by itself.
+            // These handlers return the authorization error for each partition.
             case InitializeShareGroupStateRequest _,
                     ReadShareGroupStateRequest _,
                     WriteShareGroupStateRequest _,
@@ -289,7 +289,7 @@ record RequestAuthorization(Call call) {
         return cluster(CLUSTER_ACTION, denial -> response.apply(denial.code()));
     }
 
-    /// The handler gives a tenant's administrator only the tenant's part.
+    /// Also admits a tenant's administrator, whom the handler restricts to the tenant's resources.
     private @Nullable Message tenantOrCluster(AclOperation operation, Function<AuthorizationErrors, Message> response) {
         return call.rights().isTenantAdmin() ? null : cluster(operation, response);
     }

@@ -52,7 +52,7 @@ public final class SaslServerAuthenticator implements Dispatcher.Releasing {
     private static final Logger LOG = LoggerFactory.getLogger(SaslServerAuthenticator.class);
     private static final int MIN_HEADER_BYTES = 8;
     private static final long MIN_MS_BETWEEN_LOGINS = 1_000;
-    /// Clients count in nanoseconds, which overflow after 292 years.
+    /// Caps the session lifetime, because clients convert it to nanoseconds, which overflow after 292 years.
     private static final long MAX_LIFETIME_MS = Duration.ofDays(3_650).toMillis();
 
     private final Mechanisms mechanisms;
@@ -61,9 +61,9 @@ public final class SaslServerAuthenticator implements Dispatcher.Releasing {
     private final NetworkMetrics metrics;
     private final CompletableFuture<Principal> firstLogin = new CompletableFuture<>();
 
-    /// Null until the first login is complete.
+    /// The authenticated connection, or null until the first login completes.
     private @Nullable ClientConnection loggedIn;
-    /// Set while a login is under way, and for good when it has failed.
+    /// The verifier of the login in progress. Stays set after a failed login.
     private Mechanism.@Nullable Verifier verifier;
 
     private String mechanism = "";
@@ -73,7 +73,7 @@ public final class SaslServerAuthenticator implements Dispatcher.Releasing {
     private long endsAtMs = Long.MAX_VALUE;
     private long nextLoginAtMs = Long.MIN_VALUE;
 
-    /// @param blocking runs the steps of mechanisms
+    /// @param blocking the executor for the mechanisms' steps, which may block
     public SaslServerAuthenticator(
             Mechanisms mechanisms, Dispatcher handlers, Executor blocking, NetworkMetrics metrics) {
         this.mechanisms = mechanisms;
@@ -82,7 +82,7 @@ public final class SaslServerAuthenticator implements Dispatcher.Releasing {
         this.metrics = metrics;
     }
 
-    /// Completes on the shard of the connection with the user, when the client has logged in.
+    /// Completes with the principal, on the connection's shard, when the client first logs in.
     public CompletionStage<Principal> firstLogin() {
         return firstLogin;
     }
@@ -124,7 +124,7 @@ public final class SaslServerAuthenticator implements Dispatcher.Releasing {
         return frame.getShort(frame.readerIndex() + Short.BYTES);
     }
 
-    /// A client that asked in an unknown version may ask again.
+    /// Handles ApiVersions before login. It may be repeated only after an unsupported version.
     private CompletionStage<Reply> versions(ClientConnection connection, ByteBuf frame) {
         knowsVersions = version(frame) <= ApiKey.API_VERSIONS.maxVersion();
         return handlers.dispatch(connection, frame);
@@ -166,7 +166,7 @@ public final class SaslServerAuthenticator implements Dispatcher.Releasing {
         return evaluate(connection, current, request.body().authBytes(), request::reply);
     }
 
-    /// There is no place for an error, and Kerberos ends without a last message.
+    /// Builds a headerless reply. It cannot carry an error, and GSSAPI ends without a final message.
     private Reply bare(SaslAuthenticateResponse response) {
         return response.errorCode() != ErrorCode.NONE.code() || (verifier == null && mechanism.equals("GSSAPI"))
                 ? Reply.NONE
@@ -185,7 +185,7 @@ public final class SaslServerAuthenticator implements Dispatcher.Releasing {
             } catch (LoginFailedException e) {
                 step.completeExceptionally(e);
             } catch (RuntimeException e) {
-                // Parsers quote what they cannot read, which may be a secret.
+                // Omit the exception's message: parsers quote invalid input, which may be a secret.
                 step.completeExceptionally(new LoginFailedException(
                         "the message is malformed (%s)".formatted(e.getClass().getSimpleName())));
             }
@@ -219,7 +219,7 @@ public final class SaslServerAuthenticator implements Dispatcher.Releasing {
         return CompletableFuture.completedFuture(reply.apply(response));
     }
 
-    /// 0 for a session without an end.
+    /// Returns the session lifetime, or 0 if it is unlimited.
     private long lifetimeMs(long expiresAtMs, long nowMs) {
         long configured = mechanisms.config().forMechanism(mechanism).get(Settings.MAX_REAUTH_MS);
         if (configured <= 0 && expiresAtMs == Mechanism.Step.NEVER) {
@@ -244,7 +244,7 @@ public final class SaslServerAuthenticator implements Dispatcher.Releasing {
                         .errorMessage(text)));
     }
 
-    /// The answer waits, which slows down a client that tries again at once.
+    /// Fails the login with a delayed response, which slows down clients that retry immediately.
     private CompletionStage<Reply> fail(ClientConnection connection, String reason, Reply reply) {
         metrics.loginFailed();
         LOG.atWarn()

@@ -80,8 +80,8 @@ public record TokenApis(
                         (call, request) -> background.compute(call.shard(), () -> describe(call, request))));
     }
 
-    /// A token cannot beget tokens, or it would never end. Tokens name users of the whole cluster, so tenants have
-    /// none.
+    /// Rejects token logins, which could otherwise extend their access forever, and tenants, because tokens name
+    /// cluster-wide users.
     private ErrorCode check(Call call) {
         Principal user = call.connection().user();
         if (user.hasToken()

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: none; owned by the shard of its session.
 final class DelayedShareFetch {
-    /// A connection that is not read cannot tell that its client has gone. An answer finds it out.
+    /// Caps the wait: while a connection is not being read, only writing a response detects a disconnect.
     static final int MAX_WAIT_MS = 30_000;
 
     private static final byte RECORD_LIMIT = 1;
@@ -41,7 +41,7 @@ final class DelayedShareFetch {
     private boolean isStopped;
     private Shard.@Nullable Timer timer;
 
-    /// @param maxBytes what the node allows this client
+    /// @param maxBytes the node's response size limit for this client
     DelayedShareFetch(Call call, ShareSession session, ShareFetchRequest request, int maxBytes) {
         this.call = call;
         this.session = session;
@@ -62,7 +62,7 @@ final class DelayedShareFetch {
         return result;
     }
 
-    /// Asks the next partition that is due, answers, or waits.
+    /// Queries the next due partition, completes the fetch, or keeps waiting.
     void proceed() {
         if (isAsking || result.isDone()) {
             return;
@@ -80,7 +80,7 @@ final class DelayedShareFetch {
         }
     }
 
-    /// Answers with what it has.
+    /// Completes the fetch with the records acquired so far.
     void stop() {
         isStopped = true;
         proceed();
@@ -111,7 +111,7 @@ final class DelayedShareFetch {
             bytesLeft -= acquisition.records().map(FileRecords::sizeInBytes).orElse(0);
         } else if (acquisition.mayHaveMore()) {
             link.makeDue();
-            // It has passed over aborted records, and there may be gigabytes of them.
+            // The read skipped aborted records. Gigabytes more may follow, so stop once the wait is over.
             isStopped |= !mayWait;
         }
         if (link.isUrgent(acquisition)) {
@@ -124,7 +124,7 @@ final class DelayedShareFetch {
         proceed();
     }
 
-    /// The answer is about to go, so partitions with too little are not left behind.
+    /// Stops waiting and drops `minBytes`, so that the response includes partitions with less data.
     private void endWaiting() {
         mayWait = false;
         if (minBytes > 1) {

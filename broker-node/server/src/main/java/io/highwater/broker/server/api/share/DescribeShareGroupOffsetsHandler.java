@@ -87,7 +87,7 @@ record DescribeShareGroupOffsetsHandler(GroupCoordinatorService groups, Metadata
                 .toList();
     }
 
-    /// Topics that are denied or unknown go to the answer at once.
+    /// Returns the partitions to look up. Denied or unknown topics are added to the response directly.
     private List<SharePartitionKey> named(
             Call call,
             List<DescribeShareGroupOffsetsRequestTopic> topics,
@@ -124,7 +124,7 @@ record DescribeShareGroupOffsetsHandler(GroupCoordinatorService groups, Metadata
                 .partitions(partitions);
     }
 
-    /// A state that cannot be read fails the group, so that the tool asks again instead of showing no offset.
+    /// Adds the offsets. An unreadable state fails the group, so that the tool retries instead of showing none.
     private CompletionStage<DescribeShareGroupOffsetsResponseGroup> fill(
             Call call, DescribeShareGroupOffsetsResponseGroup answer, List<SharePartitionKey> keys) {
         call.scale().accept(POSITION_BYTES * keys.size());

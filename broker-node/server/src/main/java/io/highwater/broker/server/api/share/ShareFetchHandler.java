@@ -56,7 +56,7 @@ record ShareFetchHandler(Node node, ShareSessionCache sessions)
                         error -> refused(call, error));
     }
 
-    /// A new session holds nothing to acknowledge, and a renewal must not wait for records.
+    /// Whether the request is valid: a new session has nothing to acknowledge, and a renewal must not fetch.
     private static boolean isWellFormed(ShareFetchRequest request) {
         if (request.isRenewAck()
                 && IntStream.of(request.maxBytes(), request.minBytes(), request.maxRecords(), request.maxWaitMs())

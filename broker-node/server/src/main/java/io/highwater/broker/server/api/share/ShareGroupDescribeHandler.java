@@ -54,7 +54,7 @@ record ShareGroupDescribeHandler(GroupCoordinatorService groups)
                 error -> refusal(call, groupId, error));
     }
 
-    /// A group is shown whole or not at all.
+    /// Returns an error instead of the group unless the client may describe all its assigned topics.
     private static DescribedGroup visible(Call call, DescribedGroup group, boolean withOperations) {
         if (!group.members().stream()
                 .flatMap(member -> member.assignment().topicPartitions().stream())

@@ -60,7 +60,7 @@ final class ShareSession {
     /// One partition of the session.
     final class Link implements ShareReader {
         private final SharePartitionKey key;
-        /// Null until it has been asked.
+        /// The resolved partition, or null until the first acquisition.
         private @Nullable TopicPartition partition;
 
         private ErrorCode lastError = ErrorCode.NONE;
@@ -95,8 +95,8 @@ final class ShareSession {
             }
         }
 
-        /// Whether the client should hear of this at once. It does not forget a partition that it has only named in an
-        /// acknowledgement, so the same error again must not keep it from waiting.
+        /// Whether to respond immediately. A repeated error must not end the wait, because the client never
+        /// removes a partition that it has named only in an acknowledgement.
         boolean isUrgent(Acquisition acquisition) {
             boolean isNewError = acquisition.error() != ErrorCode.NONE && acquisition.error() != lastError;
             lastError = acquisition.error();
@@ -108,7 +108,7 @@ final class ShareSession {
             makeDue();
         }
 
-        /// May complete on any shard.
+        /// Acquires records from the partition. May complete on any shard.
         CompletionStage<Acquisition> acquire(Call call, Acquisition.Params params) {
             return at(call, key, Acquisition::failed, found -> {
                 partition = found;
@@ -127,7 +127,7 @@ final class ShareSession {
         }
     }
 
-    /// @param id holds its locks; never used again
+    /// @param id identifies the holder of the session's record locks; never reused
     ShareSession(Node node, long id, String groupId, Call opening, Consumer<ShareSession> onClose) {
         this.node = node;
         this.partitions = node.groups().shareGroups().partitions();
@@ -154,7 +154,7 @@ final class ShareSession {
         return node.groups().shareGroups().configs().get(groupId, Settings.SHARE_LOCK_MS);
     }
 
-    /// Takes the epoch of the next request. A fetch that still waits is answered.
+    /// Checks and advances the session epoch, and completes a fetch that is still waiting.
     ErrorCode advance(int claimed) {
         if (isClosed) {
             return ErrorCode.SHARE_SESSION_NOT_FOUND;
@@ -167,7 +167,7 @@ final class ShareSession {
         return ErrorCode.NONE;
     }
 
-    /// Adds partitions, then forgets others. Without the memory for that the session is closed, and false returned.
+    /// Adds partitions, then removes others. Closes the session and returns false if its memory budget is full.
     boolean update(Set<SharePartitionKey> added, Stream<SharePartitionKey> forgotten) {
         long count = links.size()
                 + added.stream().filter(key -> !links.containsKey(key)).count();
@@ -182,7 +182,7 @@ final class ShareSession {
         return true;
     }
 
-    /// Completes on its shard with the outcome for each partition, when all that was taken is stored.
+    /// Completes on the session's shard with each partition's result, once the accepted changes are stored.
     CompletionStage<Map<SharePartitionKey, ErrorCode>> acknowledge(
             Call call, Map<SharePartitionKey, List<Acknowledgement>> all, boolean mayRenew) {
         return ScatterGather.gather(
@@ -227,9 +227,9 @@ final class ShareSession {
                 : CompletableFuture.completedFuture(refusal.apply(ErrorCode.TOPIC_AUTHORIZATION_FAILED));
     }
 
-    // --- for its fetch
+    // --- called by the session's fetch
 
-    /// Names the fetch that hears of partitions from now on, and ends the one before.
+    /// Sets the fetch to wake when a partition has records, and stops the previous one.
     void serve(@Nullable DelayedShareFetch next) {
         DelayedShareFetch before = fetch;
         fetch = next;
@@ -256,7 +256,7 @@ final class ShareSession {
         due.addAll(links.values());
     }
 
-    /// Gives back the records that it holds in its partitions.
+    /// Closes the session and releases its acquired records.
     void close() {
         if (!isClosed) {
             isClosed = true;

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: any shard. Each session is accessed only on the shard of the connection that opened it.
 final class ShareSessionCache {
-    /// The epoch that opens a session.
+    /// The session epoch that opens a session.
     static final int OPEN = 0;
-    /// The epoch that closes it.
+    /// The session epoch that closes a session.
     static final int CLOSE = -1;
 
     /// The length of a UUID string.
@@ -36,7 +36,7 @@ final class ShareSessionCache {
     private final Node node;
     private final AtomicLong lastId = new AtomicLong();
     private final Map<Key, ShareSession> byMember = new ConcurrentHashMap<>();
-    /// Each set is touched on its connection's shard only.
+    /// The sessions by connection id. Each set is accessed only on its connection's shard.
     private final Map<Long, Set<ShareSession>> byConnection = new ConcurrentHashMap<>();
 
     /// Identifies a session. An id that the request omits is the empty string.
@@ -54,7 +54,7 @@ final class ShareSessionCache {
         return !id.isEmpty() && id.length() <= MAX_MEMBER_ID_LENGTH;
     }
 
-    /// Whether the client may have this session.
+    /// Checks that share groups are enabled, that the ids are valid, and that the client may read the group.
     ErrorCode check(Call call, Key key) {
         if (!node.groups().shareGroups().configs().areServed()) {
             return ErrorCode.UNSUPPORTED_VERSION;
@@ -68,7 +68,7 @@ final class ShareSessionCache {
         return isMemberId(key.memberId) ? ErrorCode.NONE : ErrorCode.INVALID_REQUEST;
     }
 
-    /// Takes the place of the member's former session. Empty when there are too many.
+    /// Opens a session, replacing the member's previous one. Empty if the session limit is reached.
     Optional<ShareSession> open(Call call, Key key) {
         if (!byMember.containsKey(key) && !hasSlot(call)) {
             return Optional.empty();
@@ -114,7 +114,7 @@ final class ShareSessionCache {
                 .count();
     }
 
-    /// Starts a further request of a session, on its shard.
+    /// Runs a request of an existing session, on the session's shard.
     <R> CompletionStage<R> resume(
             Key key, int epoch, Function<ShareSession, CompletionStage<R>> request, Function<ErrorCode, R> refusal) {
         ShareSession session = byMember.get(key);

@@ -223,7 +223,7 @@ record StateApis(ShareStatePersister states) {
         }
 
         void ask(Uuid topicId, int partition, StateRequest request, Outcome outcome) {
-            // Each record repeats the group's id.
+            // Account for the group id, which each partition's record repeats.
             call.scale().accept(2L * groupId.length());
             CompletionStage<StateResult> answer = isAllowed
                     ? states.askHere(new SharePartitionKey(groupId, topicId, partition), request)

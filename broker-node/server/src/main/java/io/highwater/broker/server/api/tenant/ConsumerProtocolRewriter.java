@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 /// this format, and the rest is copied. The reverse renaming restores the exact bytes, which the generated codecs would
 /// not.
 final class ConsumerProtocolRewriter {
-    /// How often a result is in memory while it is made.
+    /// The number of copies of a result that are in memory while it is built.
     static final int COPIES = 3;
 
     private final ByteBuf in;
@@ -51,7 +51,7 @@ final class ConsumerProtocolRewriter {
         return rewriter.finish();
     }
 
-    // Each of these returns false where the bytes stop having the form.
+    // The following methods return false if the input is malformed.
 
     private boolean topics(boolean withPartitions) {
         if (!copy(Integer.BYTES)) {
@@ -70,7 +70,7 @@ final class ConsumerProtocolRewriter {
         if (length < 0 || !in.isReadable(Short.BYTES + length)) {
             return false;
         }
-        // Topic names are ASCII, and this charset keeps all other bytes as they are.
+        // Topic names are ASCII, and ISO 8859-1 preserves all other bytes.
         String renamed = rename.apply(in.skipBytes(Short.BYTES).readString(length, ISO_8859_1));
         out.writeShort(renamed.length()).writeCharSequence(renamed, ISO_8859_1);
         return true;

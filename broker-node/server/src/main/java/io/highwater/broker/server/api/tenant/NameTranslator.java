@@ -60,7 +60,7 @@ record NameTranslator(Tenant tenant, LongConsumer memory) {
         };
     }
 
-    /// A longer text is no topic, and might not fit into its field with a prefix.
+    /// Qualifies a topic name, unless it is too long to be valid: with a prefix it might overflow its field.
     private String qualifyEmbedded(String topic) {
         if (topic.length() > TopicNames.MAX_LENGTH) {
             return topic;

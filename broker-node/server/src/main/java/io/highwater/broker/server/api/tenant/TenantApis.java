@@ -10,7 +10,7 @@ public final class TenantApis {
         SERVED,
         /// The API concerns the cluster. Its handler treats the tenant as an unauthorized user.
         DENIED,
-        /// The connection is closed.
+        /// The API is not served to tenants, and the connection is closed.
         NONE
     }
 
@@ -69,7 +69,7 @@ public final class TenantApis {
                     END_TXN,
                     DESCRIBE_TRANSACTIONS,
                     LIST_TRANSACTIONS -> Rule.SERVED;
-            // The operator's
+            // Cluster administration
             case ALTER_REPLICA_LOG_DIRS,
                     ELECT_LEADERS,
                     ALTER_PARTITION_REASSIGNMENTS,
@@ -87,7 +87,7 @@ public final class TenantApis {
                     DESCRIBE_QUORUM,
                     ADD_RAFT_VOTER,
                     REMOVE_RAFT_VOTER -> Rule.DENIED;
-            // Between nodes
+            // Inter-broker and controller APIs
             case WRITE_TXN_MARKERS,
                     INITIALIZE_SHARE_GROUP_STATE,
                     READ_SHARE_GROUP_STATE,

@@ -33,7 +33,7 @@ public record TenantHandler<Q extends Message, R extends Message>(Handler<Q, R> 
         });
     }
 
-    /// A request is passed on as the client has sent it, and the controller translates it.
+    /// Screens the request untranslated: it is forwarded as sent, and the controller translates it.
     @Override
     public CompletionStage<Optional<R>> screen(Call call, Q request) {
         return handler.screen(call, request);

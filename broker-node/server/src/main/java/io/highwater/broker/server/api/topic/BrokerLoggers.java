@@ -33,7 +33,7 @@ public final class BrokerLoggers {
 
     private record Refusal(ErrorCode error, String message) {}
 
-    /// Whether a request is about nothing but loggers.
+    /// Whether all resources of a request are loggers.
     static boolean areAllMeant(IncrementalAlterConfigsRequest request) {
         return !request.resources().isEmpty()
                 && request.resources().stream().allMatch(resource -> isLogger(resource.resourceType()));
@@ -98,7 +98,7 @@ public final class BrokerLoggers {
                 : Optional.empty();
     }
 
-    // ---- refusals
+    // ---- validation
 
     private Optional<Refusal> refuse(String name) {
         if (name.equals(Integer.toString(nodeId))) {

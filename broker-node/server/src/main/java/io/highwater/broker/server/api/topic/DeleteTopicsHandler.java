@@ -72,7 +72,7 @@ public final class DeleteTopicsHandler implements Handler<DeleteTopicsRequest, D
 
     private static List<DeletableTopicResult> takeOutDenied(
             Call call, MetadataImage image, DeleteTopicsRequest request) {
-        // A client that may describe a topic learns that it does not exist.
+        // A client that may describe a topic is allowed to learn that it does not exist.
         Predicate<String> isAllowed = name -> call.rights().hasByCluster(DELETE, TOPIC, name)
                 || (call.may(DESCRIBE, TOPIC, name) && (image.topic(name).isEmpty() || call.may(DELETE, TOPIC, name)));
         Function<DeleteTopicState, Optional<String>> byId =

@@ -50,7 +50,7 @@ public final class IncrementalAlterConfigsHandler
         return !BrokerLoggers.areAllMeant(request);
     }
 
-    /// Rights come first: the answer says something about the files of this machine.
+    /// Checks authorization first, because the response reveals information about this machine's files.
     @Override
     public CompletionStage<Optional<IncrementalAlterConfigsResponse>> screen(
             Call call, IncrementalAlterConfigsRequest request) {
@@ -80,7 +80,7 @@ public final class IncrementalAlterConfigsHandler
     }
 
     private CompletionStage<IncrementalAlterConfigsResponse> alter(Call call, IncrementalAlterConfigsRequest request) {
-        // A denied change of loggers leaves nothing, and was not passed on to the controller.
+        // A denied logger change leaves an empty request, which was not forwarded to the controller.
         if (request.resources().isEmpty() || BrokerLoggers.areAllMeant(request)) {
             return CompletableFuture.completedFuture(loggers.alter(request));
         }

@@ -32,7 +32,7 @@ public record LocalFiles(
         Function<Map<String, String>, Optional<String>> stores) {
     private static final byte DELETE = 1;
 
-    /// Completes on `home`, with a refusal of the whole request or empty.
+    /// Completes on `home` with an error response for the whole request, or empty if the checks pass.
     CompletionStage<Optional<IncrementalAlterConfigsResponse>> check(
             Shard home, IncrementalAlterConfigsRequest request) {
         List<AlterableConfig> changes = request.resources().stream()

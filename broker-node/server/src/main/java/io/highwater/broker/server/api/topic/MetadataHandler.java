@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataHandler implements Handler<MetadataRequest, MetadataResponse> {
     private static final Api<MetadataRequest, MetadataResponse> API =
             Api.of(ApiKey.METADATA, 0, 13, MetadataRequest::read);
-    /// Below this version an empty list of topics means all of them.
+    /// The first version in which an empty topic list means no topics instead of all.
     private static final short FIRST_WITH_NO_TOPICS = 1;
-    /// Two earlier versions can name a topic by its id too, but their answers must have a name.
+    /// The first version with nullable topic names in responses. Versions 10 and 11 accept ids but need a name.
     private static final short FIRST_WITH_NULL_NAMES = 12;
 
     private final MetadataCache metadata;

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 final class UnauthorizedEntries {
     private UnauthorizedEntries() {}
 
-    /// Removes the entries that are not allowed, and returns their answers.
+    /// Removes the unauthorized entries, and returns their error results.
     static <T, A> List<A> takeOut(List<T> entries, Predicate<T> isAllowed, Function<T, A> answer) {
         var answers = new ArrayList<A>();
         entries.removeIf(entry -> !isAllowed.test(entry) && answers.add(answer.apply(entry)));
         return answers;
     }
 
-    /// Topics and groups have their own rights. All other configuration belongs to the cluster.
+    /// Authorizes topic and group configs on their own resource, and all others on the cluster.
     static boolean mayConfigure(Call call, AclOperation operation, byte type, String name) {
         return switch (ConfigResource.Type.of(type)) {
             case TOPIC -> call.may(operation, ResourceType.TOPIC, name);
@@ -33,13 +33,13 @@ final class UnauthorizedEntries {
         };
     }
 
-    /// Assigning a user to a tenant grants rights, so it also needs what changing ACLs needs.
+    /// Authorizes a config change. Assigning a user to a tenant grants rights, so it needs `ALTER`, as ACLs do.
     static boolean mayChange(Call call, byte type, String name, Stream<String> keys) {
         return mayConfigure(call, AclOperation.ALTER_CONFIGS, type, name)
                 && (keys.noneMatch(TenantKeys::contains) || call.rights().allow(AclOperation.ALTER));
     }
 
-    /// Apache Kafka refuses a change of a broker without a text.
+    /// Returns the error message for a denied change; null for brokers, as in Apache Kafka.
     static @Nullable String messageOfChange(byte type) {
         return switch (ConfigResource.Type.of(type)) {
             case BROKER, BROKER_LOGGER -> null;
@@ -47,7 +47,7 @@ final class UnauthorizedEntries {
         };
     }
 
-    /// The error when [#mayConfigure] says no.
+    /// Returns the error for a denial by [#mayConfigure].
     static ErrorCode error(byte type) {
         return switch (ConfigResource.Type.of(type)) {
             case TOPIC -> ErrorCode.TOPIC_AUTHORIZATION_FAILED;

@@ -105,7 +105,7 @@ public final class AddPartitionsToTxnHandler implements Handler<AddPartitionsToT
                 : transactions.addPartitions(asked.transactionalId(), producer, refusals.keySet(), version);
     }
 
-    /// `OPERATION_NOT_ATTEMPTED` for a partition that could be added. A broker has checked the rights of its client.
+    /// Returns `OPERATION_NOT_ATTEMPTED` for a valid partition. A sending broker has already authorized its client.
     private ErrorCode check(Call call, TopicPartition id) {
         if (call.version() < FIRST_OF_BROKERS && !call.may(WRITE, TOPIC, id.topic())) {
             return ErrorCode.TOPIC_AUTHORIZATION_FAILED;

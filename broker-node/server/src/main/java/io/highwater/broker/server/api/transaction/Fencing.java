@@ -7,7 +7,7 @@ import io.highwater.broker.server.api.Call;
 final class Fencing {
     private Fencing() {}
 
-    /// @param firstVersion of the API that has `PRODUCER_FENCED`
+    /// @param firstVersion the first version of the API that supports `PRODUCER_FENCED`
     static short code(Call call, ErrorCode error, short firstVersion) {
         boolean isUnknown = error == ErrorCode.PRODUCER_FENCED && call.version() < firstVersion;
         return call.code(isUnknown ? ErrorCode.INVALID_PRODUCER_EPOCH : error);

@@ -54,7 +54,7 @@ public final class InitProducerIdHandler implements Handler<InitProducerIdReques
             return CompletableFuture.completedFuture(
                     ProducerIdResult.refused(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED));
         }
-        // The Java client repeats a denied request without a pause, so a locked user is denied only when it writes.
+        // The Java client retries a denial without back-off, so a locked user is denied only when it produces.
         if (transactionalId == null
                 && !call.rights().isLocked()
                 && !call.rights().hasOnAny(WRITE, TOPIC)
@@ -69,8 +69,8 @@ public final class InitProducerIdHandler implements Handler<InitProducerIdReques
         if (transactionalId != null) {
             return transactions.initProducerId(transactionalId, call.owner(), current, request.transactionTimeoutMs());
         }
-        // Apache Kafka's answer while it has no ids. A producer that hears of a missing coordinator instead looks
-        // one up for the transaction that it does not have, and stumbles.
+        // Apache Kafka returns the same error while it has no ids. On a missing-coordinator error, a producer without a
+        // transactional id would look up a transaction coordinator, and fail.
         return producerIds
                 .next()
                 .handle((id, error) -> error == null

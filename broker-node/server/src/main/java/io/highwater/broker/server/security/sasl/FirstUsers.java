@@ -24,7 +24,7 @@ public final class FirstUsers {
 
     private FirstUsers() {}
 
-    /// @throws InvalidConfigurationException when the text has another form; the message does not repeat it
+    /// @throws InvalidConfigurationException if the value is malformed; the message does not quote it
     public static List<MetadataRecord> parse(String text) {
         try {
             return all(USER, text).stream()

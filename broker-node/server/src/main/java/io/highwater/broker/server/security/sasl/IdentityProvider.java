@@ -21,7 +21,7 @@ final class IdentityProvider {
 
     private final Stores stores;
 
-    /// @param jaas its options `ssl.truststore.*` say which certificates are trusted, as in Apache Kafka
+    /// @param jaas its `ssl.truststore.*` options specify the trusted certificates, as in Apache Kafka
     IdentityProvider(ListenerConfig config, Jaas jaas) {
         this.stores = new Stores(new ListenerConfig(config.name(), config.protocol(), jaas.options()));
     }

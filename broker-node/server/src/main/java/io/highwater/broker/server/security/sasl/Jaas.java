@@ -28,9 +28,9 @@ record Jaas(String module, Map<String, String> options) {
     private static final String FILE_PROPERTY = "java.security.auth.login.config";
     private static final Pattern LINE = Pattern.compile("Line (\\d+): ");
 
-    /// Without options when nothing is configured.
+    /// Returns the configured login module, or one without options if there is none.
     ///
-    /// @param moduleName the simple name of the class
+    /// @param moduleName the login module's simple class name
     static Jaas of(ListenerConfig config, String moduleName) {
         String text = config.get(Settings.SASL_JAAS_CONFIG);
         try {
@@ -48,11 +48,11 @@ record Jaas(String module, Map<String, String> options) {
     }
 
     private static String file() {
-        // A second equals sign tells the JVM to read no other file.
+        // Strip the second equals sign, which makes the JVM read no other JAAS file.
         return System.getProperty(FILE_PROPERTY, "").replaceFirst("^=", "");
     }
 
-    /// The JVM's message quotes the file, which holds passwords.
+    /// Describes the error without the JVM's message, which quotes the file and thus its passwords.
     private static String fault(SecurityException refusal) {
         if (!file().contains(":") && !Files.isReadable(Path.of(file()))) {
             return "is missing or may not be read";
@@ -96,7 +96,7 @@ record Jaas(String module, Map<String, String> options) {
         while (!skip(tokens, StreamTokenizer.TT_EOF)) {
             String module = word(tokens);
             var options = new HashMap<String, String>();
-            // The control flag means nothing with one module.
+            // Skip the control flag, which is irrelevant with a single module.
             word(tokens);
             while (!skip(tokens, ';')) {
                 String key = word(tokens);
@@ -138,7 +138,7 @@ record Jaas(String module, Map<String, String> options) {
         return tokens.sval;
     }
 
-    /// An option that the node needs to log in to others.
+    /// Returns an option that is required for inter-broker login, or throws if it is missing.
     String required(ListenerConfig config, String option) {
         String value = options.getOrDefault(option, "");
         if (value.isEmpty()) {
@@ -148,7 +148,7 @@ record Jaas(String module, Map<String, String> options) {
         return value;
     }
 
-    /// Without the options, which hold passwords.
+    /// Omits the options, which contain passwords.
     @Override
     public String toString() {
         return module;

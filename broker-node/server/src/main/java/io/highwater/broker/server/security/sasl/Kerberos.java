@@ -83,7 +83,7 @@ final class Kerberos implements Mechanism {
         return context.getSubject();
     }
 
-    /// Accepting takes only the keytab. Connecting takes a ticket, which ends.
+    /// Returns a subject with a valid ticket, renewing it before it expires. Only outgoing logins need one.
     private synchronized Subject withTicket() throws LoginFailedException {
         Instant needed = Instant.now().plus(TICKET_MARGIN);
         if (subject.getPrivateCredentials(KerberosTicket.class).stream()
@@ -139,7 +139,7 @@ final class Kerberos implements Mechanism {
             return new Step(challenge, user, Step.NEVER);
         }
 
-        /// The name in the ticket counts, not one that the client asks for.
+        /// Authorizes the ticket's principal, ignoring any authorization id that the client requests.
         private static void authorize(Callback[] callbacks) {
             for (Callback callback : callbacks) {
                 if (callback instanceof AuthorizeCallback authorize) {

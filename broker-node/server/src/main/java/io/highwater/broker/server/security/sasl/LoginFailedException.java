@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public final class LoginFailedException extends Exception {
     private final @Nullable String forClient;
 
-    /// The client learns only that its credentials are invalid.
+    /// Creates an exception whose reason is hidden from the client, which sees only "invalid credentials".
     public LoginFailedException(String reason) {
         this(reason, null);
     }

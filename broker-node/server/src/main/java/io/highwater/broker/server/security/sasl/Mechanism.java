@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: any thread. An exchange belongs to one connection, and its steps may block.
 public interface Mechanism {
-    /// Begins to check a client.
+    /// Creates the server side of a new login.
     Verifier verifier();
 
-    /// How this node logs in to others: a new conversation for the name of a host.
+    /// Returns a factory for the client side of this node's logins, by the other node's host name.
     ///
-    /// @throws InvalidConfigurationException when the settings give the node no credential
+    /// @throws InvalidConfigurationException if the node has no credential configured
     Function<String, Prover> provers();
 
-    /// Called once a second, to read again in the background what has become old. Must not block.
+    /// Starts a background reload of stale data. Called once a second; must not block.
     default void refresh() {}
 
     /// The server side of a SASL exchange.
@@ -26,9 +26,9 @@ public interface Mechanism {
 
     /// The client side of a SASL exchange.
     interface Prover {
-        /// The next message; null when the login is complete.
+        /// Returns the next message, or null if the login is complete.
         ///
-        /// @param challenge null at the beginning
+        /// @param challenge the server's last message; null for the first call
         byte @Nullable [] respond(byte @Nullable [] challenge) throws LoginFailedException;
     }
 

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 
 /// The SASL mechanisms of one listener, by name, in the order of `sasl.enabled.mechanisms`.
 public record Mechanisms(ListenerConfig config, Map<String, Mechanism> byName) {
-    /// Blocking: a mechanism may ask its identity provider.
+    /// Creates a listener's mechanisms. May block on a request to an identity provider.
     ///
-    /// @throws InvalidConfigurationException when one of them cannot work
+    /// @throws InvalidConfigurationException if a mechanism is misconfigured
     public static Mechanisms of(ListenerConfig config, Supplier<SecurityImage> users) {
         var byName = new LinkedHashMap<String, Mechanism>();
         config.get(Settings.SASL_ENABLED_MECHANISMS)
@@ -21,7 +21,7 @@ public record Mechanisms(ListenerConfig config, Map<String, Mechanism> byName) {
         return new Mechanisms(config, Collections.unmodifiableMap(byName));
     }
 
-    /// How this node logs in to a listener of other nodes; see [Mechanism#provers].
+    /// Returns the client side of a mechanism, for logins to other nodes; see [Mechanism#provers].
     public static Function<String, Mechanism.Prover> provers(ListenerConfig config, String name) {
         return create(name, config.forMechanism(name), () -> SecurityImage.EMPTY, false)
                 .provers();

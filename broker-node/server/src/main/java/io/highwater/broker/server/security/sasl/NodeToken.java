@@ -47,7 +47,7 @@ final class NodeToken {
         }
     }
 
-    /// Asks for another token when half of the remaining time has passed.
+    /// Returns the token, and requests a new one once half of its remaining lifetime has passed.
     synchronized String get() throws LoginFailedException {
         long nowMs = System.currentTimeMillis();
         if (nowMs >= renewAtMs) {

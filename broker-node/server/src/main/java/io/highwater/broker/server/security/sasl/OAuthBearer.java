@@ -52,7 +52,7 @@ final class OAuthBearer implements Mechanism {
         if (!config.get(Settings.OAUTH_JWKS_ENDPOINT_URL).isEmpty()) {
             return forSignedTokens();
         }
-        // A forgotten key must not open the listener: it takes a module that asks for unsigned tokens.
+        // Unsigned tokens need an explicit option, so that a forgotten key setting does not open the listener.
         if (config.get(Settings.SASL_SERVER_HANDLER).equals(VALIDATOR)
                 || jaas.options().keySet().stream().noneMatch(option -> option.startsWith("unsecured"))) {
             throw config.unusable(
@@ -116,7 +116,7 @@ final class OAuthBearer implements Mechanism {
         };
     }
 
-    /// The library's own messages quote the token.
+    /// Describes the error without the library's message, which quotes the token.
     private static String reason(InvalidJwtException refusal) {
         if (refusal.hasExpired()) {
             return "the token has expired";

@@ -42,7 +42,7 @@ final class Plain implements Mechanism {
         }
         String password = jaas.options().get(USER + user);
         if (password == null || !MessageDigest.isEqual(parts[2].getBytes(UTF_8), password.getBytes(UTF_8))) {
-            // An unknown name may be a password in the wrong field.
+            // Do not log an unknown name: it may be a password in the wrong field.
             throw new LoginFailedException(
                     password == null ? "unknown user" : "wrong password of user " + user,
                     "Authentication failed: Invalid username or password");

@@ -30,7 +30,7 @@ final class Scram implements Mechanism {
             "(?<header>[ny],(?:a=(?<as>[^,]*))?,)(?<bare>n=(?<user>[^,]+),r=(?<nonce>[^,]+)(?<extensions>,.*)?)");
     private static final Pattern LAST =
             Pattern.compile("(?<bare>c=(?<header>[^,]*),r=(?<nonce>[^,]+)(?:,.*)?),p=(?<proof>[^,]*)");
-    /// A connection keeps the first message until the second comes.
+    /// Limits the message size, because a connection retains the first message until the second arrives.
     private static final int MAX_MESSAGE_BYTES = 4_096;
     private static final int SALT_BYTES = 25;
 
@@ -135,7 +135,7 @@ final class Scram implements Mechanism {
         private Step last(Account account, MatchResult first, String challenge, MatchResult last)
                 throws LoginFailedException {
             String nonce = first.group("nonce") + ownNonce;
-            // Before 2.6.1, librdkafka puts its own nonce in front once more. Ours is still in it, so it is no replay.
+            // librdkafka before 2.6.1 prepends its nonce again. The server nonce is still there to prevent replays.
             if (!List.of(nonce, first.group("nonce") + nonce).contains(last.group("nonce"))
                     || !last.group("header")
                             .equals(ScramHash.base64(first.group("header").getBytes(UTF_8)))) {

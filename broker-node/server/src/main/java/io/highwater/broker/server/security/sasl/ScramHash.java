@@ -59,7 +59,7 @@ public enum ScramHash {
         return hmac(saltedPassword, "Server Key");
     }
 
-    /// Takes milliseconds, on purpose.
+    /// Derives the salted password with PBKDF2, which is deliberately slow: it takes milliseconds.
     byte[] salted(String password, byte[] salt, int iterations) {
         try {
             return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA" + bits)

@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
 /// Thread-safety: any thread.
 final class SigningKeys implements VerificationKeyResolver {
     private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
-    /// Clients choose the key ids, so they must not choose how often the provider is asked.
+    /// The minimum time between key set requests, which clients could otherwise trigger with unknown key ids.
     private static final long MIN_PAUSE_MS = 1_000;
 
-    /// A token with an unknown key waits so long for a reading, and only so many do at a time.
+    /// How long a token with an unknown key waits for a reload. At most [#MAX_WAITING] wait at a time.
     private static final long TIMEOUT_MS = 2_000;
 
     private static final int MAX_WAITING = 16;
@@ -43,7 +43,7 @@ final class SigningKeys implements VerificationKeyResolver {
     private volatile List<JsonWebKey> keys;
     private volatile long askedAtNs = System.nanoTime();
 
-    /// The newest reading; guarded by this object.
+    /// The latest reload of the key set. Guarded by this object's lock.
     private Future<?> reading = CompletableFuture.completedFuture(null);
 
     SigningKeys(ListenerConfig config, IdentityProvider provider) {
@@ -67,7 +67,7 @@ final class SigningKeys implements VerificationKeyResolver {
         return new JwksVerificationKeyResolver(keys).resolveKey(token, nesting);
     }
 
-    /// Begins a reading if one is due.
+    /// Starts a reload if the refresh interval has passed.
     void refreshWhenOld() {
         var _ = refreshAfter(refreshMs);
     }

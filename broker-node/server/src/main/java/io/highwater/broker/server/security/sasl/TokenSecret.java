@@ -10,7 +10,7 @@ import java.util.Optional;
 public final class TokenSecret {
     private final byte[] key;
 
-    /// @param key empty when tokens are off
+    /// @param key the secret key; empty if delegation tokens are disabled
     public TokenSecret(String key) {
         this.key = key.getBytes(UTF_8);
     }
@@ -23,7 +23,7 @@ public final class TokenSecret {
         return ScramHash.SHA_512.hmac(key, tokenId);
     }
 
-    /// The id of the token with this password. Its time grows with the number of tokens.
+    /// Returns the id of the token with this HMAC. Takes time linear in the number of tokens.
     public Optional<String> find(Collection<String> ids, byte[] hmac) {
         return ids.stream().filter(id -> MessageDigest.isEqual(hmac(id), hmac)).findFirst();
     }

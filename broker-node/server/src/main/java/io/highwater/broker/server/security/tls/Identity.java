@@ -61,7 +61,7 @@ record Identity(PrivateKey key, List<X509Certificate> chain) {
         return signature.verify(signed);
     }
 
-    /// Says so when the certificate is not valid now.
+    /// Returns a problem description if the certificate is expired or not yet valid.
     Optional<String> outdated() {
         Instant start = chain.getFirst().getNotBefore().toInstant();
         Instant now = Instant.now();
@@ -71,7 +71,7 @@ record Identity(PrivateKey key, List<X509Certificate> chain) {
                 : Optional.empty();
     }
 
-    /// Says so when a client with this trust store would not find a way from the certificate to an authority.
+    /// Returns a problem description if a client with this trust store would reject the certificate chain.
     Optional<String> untrusted(X509TrustManager trust) {
         try {
             trust.checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
@@ -86,7 +86,7 @@ record Identity(PrivateKey key, List<X509Certificate> chain) {
         }
     }
 
-    /// Without the key.
+    /// Omits the private key.
     @Override
     public String toString() {
         return "%s, valid until %s".formatted(subject(), expiry());

@@ -37,7 +37,7 @@ final class Pem {
         return certificates;
     }
 
-    /// @param password for an encrypted key
+    /// @param password decrypts the key, if it is encrypted
     static PrivateKey key(String text, X509Certificate own, String password) throws GeneralSecurityException {
         List<byte[]> plain = blocks(text, "PRIVATE KEY");
         List<byte[]> encrypted = blocks(text, "ENCRYPTED PRIVATE KEY");

@@ -35,7 +35,7 @@ public record Stores(ListenerConfig config) {
     private static final String LONG_DER_SEQUENCE = "0\u0082";
     private static final int MAX_BYTES = 4_000_000;
 
-    /// The keys with their chains; empty when no key store is named.
+    /// Returns the private keys with their certificate chains; empty if no key store is configured.
     List<PrivateKeyEntry> keys() {
         String location = config.get(Settings.SSL_KEYSTORE_LOCATION);
         String inline = inline(Settings.SSL_KEYSTORE_KEY, Settings.SSL_KEYSTORE_LOCATION);
@@ -77,7 +77,7 @@ public record Stores(ListenerConfig config) {
         return keys;
     }
 
-    /// Trusts what the trust store has; without one, what the JVM trusts.
+    /// Returns a trust manager for the configured trust store, or else for the JVM's default one.
     public X509TrustManager trust() {
         String location = config.get(Settings.SSL_TRUSTSTORE_LOCATION);
         try {
@@ -111,12 +111,12 @@ public record Stores(ListenerConfig config) {
         return store;
     }
 
-    /// A listener's own file counts more than a text for all listeners.
+    /// Returns an inline PEM setting, unless the listener has its own file, which takes precedence.
     private String inline(Setting<String> text, Setting<String> location) {
         return config.own(location).isPresent() ? "" : config.get(text);
     }
 
-    /// A store in memory.
+    /// Creates an empty in-memory key store.
     static KeyStore empty() throws GeneralSecurityException, IOException {
         var store = KeyStore.getInstance("JKS");
         store.load(null, null);
@@ -166,7 +166,7 @@ public record Stores(ListenerConfig config) {
         }
     }
 
-    /// Administrators can name any path while the node runs: a device or a log must not fill its memory.
+    /// Rejects devices and large files, which could fill the heap: administrators can set any path at runtime.
     private static Path file(String location) throws IOException {
         Path file = Path.of(location);
         if (Files.exists(file) && (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES)) {
@@ -184,7 +184,7 @@ public record Stores(ListenerConfig config) {
                                 : failure.getMessage()));
     }
 
-    /// Equal as long as the settings and the files stay the same.
+    /// Returns a value that changes whenever the settings or the files do.
     Object version() {
         return List.of(
                 config,

@@ -36,9 +36,9 @@ public final class Tls {
     private Object version;
     private String lastProblem = "";
 
-    /// @param accepts        whether the listener is bound on this node, which takes a key
-    /// @param isBetweenNodes whether nodes use it, so that its trust store must go on accepting its certificate
-    /// @throws InvalidConfigurationException when the settings or the stores cannot be used
+    /// @param accepts whether this node binds the listener, and therefore needs a key
+    /// @param isBetweenNodes whether nodes use the listener, so its trust store must keep accepting its certificate
+    /// @throws InvalidConfigurationException if the settings or the stores are unusable
     public Tls(ListenerConfig config, boolean accepts, boolean isBetweenNodes) {
         this.config = config;
         this.isBetweenNodes = isBetweenNodes;
@@ -70,7 +70,7 @@ public final class Tls {
         }
     }
 
-    /// The certificates in use: the node's own with their chains, and those of a trust store that is configured.
+    /// Returns the certificates in use: the node's own chains, and those of a configured trust store.
     public List<X509Certificate> certificates() {
         TlsContexts current = contexts;
         boolean hasTrustStore = !config.get(Settings.SSL_TRUSTSTORE_LOCATION).isEmpty()
@@ -97,9 +97,9 @@ public final class Tls {
         return handler;
     }
 
-    /// The user that the client's certificate names; anonymous without one, and where SASL decides.
+    /// Returns the principal of the client's certificate; anonymous without one, or on a SASL listener.
     ///
-    /// @throws SSLException when no mapping rule applies
+    /// @throws SSLException if no mapping rule applies
     public Principal principal(SSLSession session) throws SSLException {
         if (config.protocol().usesSasl()) {
             return Principal.ANONYMOUS;
@@ -114,9 +114,9 @@ public final class Tls {
         }
     }
 
-    /// Takes the stores anew if a file or a setting has changed.
+    /// Reloads the key store and trust store if a file or a setting has changed.
     ///
-    /// @param dynamic what was set for this broker while it ran
+    /// @param dynamic this broker's dynamic configs
     public synchronized void refresh(Map<String, String> dynamic) {
         ListenerConfig now = config.with(dynamic);
         Object seen = new Stores(now).version();
@@ -129,7 +129,7 @@ public final class Tls {
             lastProblem = "";
             announce();
         } catch (InvalidConfigurationException e) {
-            // The next look tries again: a certificate may become valid without a change of its file.
+            // The next refresh retries, because a certificate may become valid without a change to its file.
             if (!e.problems().getFirst().equals(lastProblem)) {
                 lastProblem = e.problems().getFirst();
                 LOG.warn("{}; the former certificates stay in use", lastProblem);
@@ -137,7 +137,7 @@ public final class Tls {
         }
     }
 
-    /// Why [#refresh] would refuse these settings.
+    /// Returns the reason why [#refresh] would reject these settings, if any.
     public synchronized Optional<String> problem(Map<String, String> dynamic) {
         try {
             ListenerConfig wanted = config.with(dynamic);

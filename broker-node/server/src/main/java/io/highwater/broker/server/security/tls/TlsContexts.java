@@ -32,7 +32,7 @@ record TlsContexts(
         SslContext client) {
     private static final int MAX_SESSIONS = 1_000;
 
-    /// @throws InvalidConfigurationException when the settings or the stores cannot be used
+    /// @throws InvalidConfigurationException if the settings or the stores are unusable
     static TlsContexts load(ListenerConfig config) {
         var stores = new Stores(config);
         List<Identity> identities = stores.keys().stream().map(Identity::of).toList();
@@ -46,7 +46,7 @@ record TlsContexts(
                     .trustManager(trust)
                     .endpointIdentificationAlgorithm(nameCheck.isEmpty() ? null : nameCheck);
             boolean isNative = suitsBoringSsl(config, identities);
-            // BoringSSL does not let clients in whose keys are Ed25519, RSA-PSS or P-521.
+            // BoringSSL rejects client certificates with Ed25519, RSA-PSS or P-521 keys.
             boolean acceptsNatively = isNative && (clientAuth(config) == ClientAuth.NONE || wantsBoringSsl(config));
             return new TlsContexts(
                     identities,
@@ -78,7 +78,7 @@ record TlsContexts(
         return factory;
     }
 
-    /// A listener with SASL asks for certificates only if its own setting says so (KIP-684).
+    /// Returns the client authentication mode. A SASL listener uses only its listener-specific setting (KIP-684).
     private static ClientAuth clientAuth(ListenerConfig config) {
         String wanted = config.protocol().usesSasl()
                 ? config.own(Settings.SSL_CLIENT_AUTH).orElse("none")
@@ -90,7 +90,7 @@ record TlsContexts(
         };
     }
 
-    /// BoringSSL cannot restrict the cipher suites of TLS 1.3, and it serves fewer kinds of keys than the JVM.
+    /// Whether BoringSSL is usable: it cannot restrict TLS 1.3 cipher suites, and has fewer key types than the JVM.
     private static boolean suitsBoringSsl(ListenerConfig config, List<Identity> identities) {
         return provider(config).isEmpty()
                 && config.get(Settings.SSL_CIPHER_SUITES).isEmpty()
@@ -125,7 +125,7 @@ record TlsContexts(
                 .ciphers(suites.isEmpty() ? null : suites)
                 .sessionCacheSize(MAX_SESSIONS)
                 .build();
-        // Unknown protocols and suites show when the first engine is made.
+        // Create an engine now, because only that detects unknown protocols and cipher suites.
         ReferenceCountUtil.release(context.newEngine(ByteBufAllocator.DEFAULT));
         return context;
     }
