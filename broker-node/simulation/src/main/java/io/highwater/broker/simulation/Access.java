@@ -20,9 +20,9 @@ import java.util.Set;
 enum Access {
     /// There is no authorizer.
     OPEN,
-    /// No ACL names the stranger.
+    /// ACLs allow the workload's user by name; none mentions the unauthorized client.
     BY_NAME,
-    /// ACLs allow all users, and others deny the stranger.
+    /// ACLs allow all users, and a deny ACL excludes the unauthorized client.
     ALL_BUT_ONE;
 
     private static final String ROOT = "root";
@@ -40,7 +40,7 @@ enum Access {
                         Principal.user(ROOT).toString());
     }
 
-    /// The user that a host has logged in as; the login itself is not simulated.
+    /// Returns the principal of a host's connections. The login itself is not simulated.
     Principal userOf(String host) {
         if (this == OPEN) {
             return Principal.ANONYMOUS;
@@ -58,7 +58,7 @@ enum Access {
             try {
                 admin.ask(simulation.anyNode(), ApiKey.CREATE_ACLS, 3, request, CreateAclsResponse::read, 5_000);
             } catch (Client.NoAnswerException _) {
-                // Not started yet.
+                // The node may not have started yet; retry.
             }
             simulation.fibers().sleepMs(20);
         }
@@ -77,7 +77,7 @@ enum Access {
                 allow(user, AclOperation.READ, ResourceType.TOPIC, topic),
                 allow(user, AclOperation.READ, ResourceType.GROUP, "*"),
                 allow(user, AclOperation.WRITE, ResourceType.TRANSACTIONAL_ID, "*"),
-                // For the markers that transactional clients repeat.
+                // Transactional clients need this to replay transaction markers.
                 allow(APPLICATION, AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)));
         if (this == ALL_BUT_ONE) {
             acls.add(allow(UnauthorizedClient.NAME, AclOperation.ALL, ResourceType.TOPIC, topic)

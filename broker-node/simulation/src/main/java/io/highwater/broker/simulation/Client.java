@@ -33,7 +33,7 @@ final class Client {
         this(name, simulation, _ -> {});
     }
 
-    /// @param onBroken hears of the node at the other end when an established connection breaks
+    /// @param onBroken called with the remote node's id when an established connection breaks
     Client(String name, Simulation simulation, IntConsumer onBroken) {
         this.name = name;
         this.simulation = simulation;
@@ -58,15 +58,15 @@ final class Client {
         return name;
     }
 
-    /// Asks and waits, on a fiber.
+    /// Sends a request and waits for the response, on a fiber.
     ///
-    /// @throws NoAnswerException when the connection breaks or the time is up
+    /// @throws NoAnswerException if the connection breaks or the request times out
     <R> R ask(int node, ApiKey key, int version, Message request, Reading<R> reading, long timeoutMs) {
         return Fibers.await(send(node, key, version, request, reading, timeoutMs));
     }
 
-    /// Sends a request. After a timeout the client closes the connection, as real clients do: a late answer would be
-    /// taken for that of another request.
+    /// Sends a request. A timeout closes the connection, as in real clients, because a late response would be
+    /// mistaken for that of another request.
     <R> CompletionStage<R> send(
             int node, ApiKey key, int version, Message request, Reading<R> reading, long timeoutMs) {
         return send(line(node, false), key, version, request, reading, timeoutMs);
@@ -96,7 +96,7 @@ final class Client {
         return answer.whenComplete((_, error) -> {
             if (error != null) {
                 open.close();
-                // As a node does: after a silent death, each spare connection would cost a time-out of its own.
+                // Close idle connections, as a node does: if the peer died silently, each would cost a timeout.
                 List.copyOf(lines).stream()
                         .filter(spare ->
                                 open.apart && spare.apart && spare.node == open.node && spare.awaited.isEmpty())

@@ -37,7 +37,7 @@ final class CommittedReader {
         this.line = new LeaderLine("r" + partition.partition(), partition, simulation);
     }
 
-    /// Reads along until the simulation ends, also from followers and from the middle of transactions; on a fiber.
+    /// Follows the log until the simulation ends, also from followers and from mid-transaction; on a fiber.
     void run() {
         while (!simulation.isEnding()) {
             fetch(random.nextInt(4) == 0 ? simulation.anyNode() : line.leader().node());
@@ -47,7 +47,7 @@ final class CommittedReader {
         }
     }
 
-    /// Reads up to the end of the log, on a fiber. If the last stable offset stands still, the history does not end.
+    /// Reads to the end of the log, on a fiber. If the last stable offset is stuck, the run times out.
     List<String> readAll() {
         long highWatermark = Long.MAX_VALUE;
         while (position < Math.max(highWatermark, history.end(partition))) {
@@ -56,7 +56,7 @@ final class CommittedReader {
         return seen;
     }
 
-    /// @return the high watermark, [Long#MAX_VALUE] when there was no answer
+    /// @return the high watermark, or [Long#MAX_VALUE] if there was no response
     private long fetch(int node) {
         var wanted = new FetchRequest.FetchPartition()
                 .partition(partition.partition())
@@ -80,7 +80,7 @@ final class CommittedReader {
                 return data.highWatermark();
             }
         } catch (Client.NoAnswerException _) {
-            // Another node may lead.
+            // The leader may have changed; retry.
         }
         line.forget();
         line.backOff();

@@ -33,7 +33,7 @@ final class ConsumerGroupMember {
             ErrorCode.NOT_COORDINATOR, ErrorCode.COORDINATOR_NOT_AVAILABLE, ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
     private static final Set<ErrorCode> FENCED = EnumSet.of(ErrorCode.UNKNOWN_MEMBER_ID, ErrorCode.FENCED_MEMBER_EPOCH);
 
-    /// A request about offsets was slower than the group.
+    /// The errors of an offset request that a change of the group has made stale.
     private static final Set<ErrorCode> OVERTAKEN =
             EnumSet.of(ErrorCode.UNKNOWN_MEMBER_ID, ErrorCode.STALE_MEMBER_EPOCH);
 
@@ -55,7 +55,7 @@ final class ConsumerGroupMember {
     private int epoch;
     private int coordinator = -1;
 
-    /// @param partitions all that the group reads, of one topic
+    /// @param partitions all partitions that the group consumes, from one topic
     ConsumerGroupMember(
             String group,
             String name,
@@ -75,7 +75,7 @@ final class ConsumerGroupMember {
 
     // ---- heartbeats
 
-    /// On a fiber, as long as the simulation lasts.
+    /// Sends heartbeats for the rest of the run, on a fiber.
     void beat() {
         while (true) {
             long pauseMs = BACKOFF_MS;
@@ -108,7 +108,7 @@ final class ConsumerGroupMember {
         coordinator = isFine(found.errorCode(), Set.of()) ? found.nodeId() : -1;
     }
 
-    /// Returns the time until the next one.
+    /// Sends a heartbeat, and returns the milliseconds until the next one.
     private long heartbeat() {
         String topic = partitions.getFirst().topic();
         var using = new ConsumerGroupHeartbeatRequest.TopicPartitions()
@@ -188,7 +188,7 @@ final class ConsumerGroupMember {
                 REQUEST_TIMEOUT_MS);
     }
 
-    /// Any error that a real client would give up at is a violation.
+    /// Whether there is no error. An error that is fatal for a real client is a violation.
     private boolean isFine(short code, Set<ErrorCode> expected) {
         ErrorCode error = ErrorCode.of(code);
         if (FIND_AGAIN.contains(error)) {
@@ -201,7 +201,7 @@ final class ConsumerGroupMember {
 
     // ---- reading
 
-    /// On a fiber, as long as the simulation lasts.
+    /// Consumes the assigned partitions for the rest of the run, on a fiber.
     void run() {
         var readers = new HashMap<Grants.Grant, Reader>();
         while (true) {
@@ -212,7 +212,7 @@ final class ConsumerGroupMember {
                     read(grant, readers);
                 }
             } catch (Client.NoAnswerException _) {
-                // The heartbeats find the coordinator again.
+                // The heartbeat fiber rediscovers the coordinator.
             }
             simulation.fibers().sleepMs(BACKOFF_MS);
         }
@@ -230,7 +230,7 @@ final class ConsumerGroupMember {
         }
     }
 
-    /// Reads on from where the group has committed, which must not be before what it was told is committed.
+    /// Resumes from the group's committed offset, which must not be lower than the last acknowledged commit.
     private Optional<Reader> resume(TopicPartition partition) {
         if (coordinator < 0) {
             return Optional.empty();

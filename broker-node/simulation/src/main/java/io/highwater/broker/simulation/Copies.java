@@ -50,7 +50,7 @@ final class Copies {
         return found;
     }
 
-    /// Whether a manifest names them or not.
+    /// Returns all records in the store, whether or not a manifest lists their segment.
     static Set<Copy> in(SimulatedStore store) {
         var found = new HashSet<Copy>();
         store.objects().forEach((key, object) -> {
@@ -72,7 +72,7 @@ final class Copies {
         }
     }
 
-    /// Returns the next offset.
+    /// Adds the batches' records to `found`, and returns the offset after the last batch.
     private static long read(ByteBuf batches, Set<Copy> found) {
         long next = Long.MAX_VALUE;
         for (RecordBatch batch : RecordBatches.of(batches)) {

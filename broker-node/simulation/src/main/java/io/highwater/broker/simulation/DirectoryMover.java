@@ -31,7 +31,7 @@ final class DirectoryMover {
         this.client = new Client("operator", simulation);
     }
 
-    /// On a fiber, until the simulation ends.
+    /// Moves replicas between log directories until the simulation ends, on a fiber.
     void run() {
         while (!simulation.isEnding()) {
             int node = simulation.anyNode();
@@ -77,7 +77,7 @@ final class DirectoryMover {
                     AlterReplicaLogDirsResponse::read,
                     TIMEOUT_MS);
         } catch (Client.NoAnswerException _) {
-            // Perhaps it moves, perhaps not.
+            // The move may or may not happen; either is fine.
         }
     }
 }

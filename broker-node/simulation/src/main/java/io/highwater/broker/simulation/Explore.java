@@ -19,8 +19,8 @@ import java.util.stream.LongStream;
 public final class Explore {
     private Explore() {}
 
-    /// How many seeds it takes from `first` on until one shows a violation; -1 when none of `limit` does.
-    /// Only [#similar] seeds are run.
+    /// Runs [#similar] seeds from `first` until one has a violation. Returns how many were run, or -1 if none of
+    /// `limit` seeds has one.
     public static int firstViolation(long first, int limit) {
         for (int count = 1; count <= limit; count++) {
             if (Simulation.run(similar(first, count - 1), false).violation() != null) {
@@ -30,14 +30,14 @@ public final class Explore {
         return -1;
     }
 
-    /// A later seed that has the same workload, as a rule.
+    /// Returns a later seed that usually has the same workload.
     static long similar(long seed, long steps) {
         return seed + steps * (Simulation.hasRestores(seed) ? Simulation.RESTORES_EVERY : 2);
     }
 
-    /// Runs seeds, as many at a time as there are cores; each simulation is one thread.
+    /// Runs seeds in parallel, one per core; each simulation is single-threaded.
     ///
-    /// @param ended hears how each ended, one at a time
+    /// @param ended receives each outcome, one at a time
     static void seeds(PrimitiveIterator.OfLong seeds, Consumer<Simulation.Outcome> ended) {
         var turn = new Object();
         Supplier<OptionalLong> next = () -> {

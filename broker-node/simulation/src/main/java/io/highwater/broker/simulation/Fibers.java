@@ -22,7 +22,7 @@ final class Fibers {
     private final Consumer<String> onIntrusion;
     private final Thread carrier = Thread.currentThread();
 
-    /// @param onIntrusion hears when another thread of the JVM interferes, which no seed could reproduce
+    /// @param onIntrusion called when a thread outside the simulation wakes a fiber, which is not reproducible
     Fibers(VirtualTime time, Consumer<String> onIntrusion) {
         this.time = time;
         this.onIntrusion = onIntrusion;
@@ -40,7 +40,7 @@ final class Fibers {
         }
     }
 
-    /// Starts `work` now. When the incarnation has ended, it does not go on from where it waits.
+    /// Starts `work` on a new fiber, which is never resumed once the incarnation has ended.
     ///
     /// @param work must not throw
     void start(ProcessIncarnation incarnation, String name, Runnable work) {
@@ -49,7 +49,7 @@ final class Fibers {
             if (waker.equals(carrier) || waker.isVirtual()) {
                 time.after(0, () -> incarnation.run(null, next));
             } else if (!incarnation.isOver()) {
-                // The JDK's own timers do that, and monitors: a shard's timer and a ReentrantLock do not.
+                // JDK timers and monitors cause this. Use a shard's timer or a ReentrantLock instead.
                 onIntrusion.accept("%s was woken by %s".formatted(name, waker.getName()));
             }
         };
@@ -60,7 +60,7 @@ final class Fibers {
         }
     }
 
-    /// Lets virtual time pass for the calling fiber.
+    /// Suspends the calling fiber for a period of virtual time.
     void sleepNs(long ns) {
         Thread here = Thread.currentThread();
         if (!here.isVirtual()) {
@@ -80,7 +80,7 @@ final class Fibers {
         sleepNs(ms * VirtualTime.NS_PER_MS);
     }
 
-    /// Waits for an answer.
+    /// Waits for a result, and rethrows a runtime failure unwrapped.
     static <T> T await(CompletionStage<T> answer) {
         try {
             return answer.toCompletableFuture().join();
@@ -92,7 +92,7 @@ final class Fibers {
         }
     }
 
-    /// Lets an answer fail with `late` unless it is there in time.
+    /// Fails a future with `late` unless it completes within `ms` of virtual time.
     void limit(CompletableFuture<?> answer, long ms, RuntimeException late) {
         VirtualTime.Happening timeout = time.afterMs(ms, () -> answer.completeExceptionally(late));
         CompletionStage<?> done = answer;

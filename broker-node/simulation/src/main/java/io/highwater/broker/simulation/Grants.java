@@ -17,13 +17,13 @@ final class Grants {
         this.simulation = simulation;
     }
 
-    /// A commit was acknowledged.
+    /// Records that an offset commit was acknowledged.
     void committed() {
         hasOffsets = true;
     }
 
-    /// A member has joined at this epoch. The coordinator deletes a group without members and offsets, and its epochs
-    /// then begin anew.
+    /// Records a join at this epoch. Epochs restart when the coordinator deletes a group that has no members and no
+    /// offsets.
     void joined(int epoch) {
         if (!hasOffsets && newest.values().stream().anyMatch(grant -> grant.epoch() >= epoch)) {
             newest.clear();
@@ -43,7 +43,7 @@ final class Grants {
         }
     }
 
-    /// Whether another member has been given the partition since.
+    /// Whether the partition has since been assigned to another member.
     boolean isOvertaken(Grant grant) {
         Grant last = newest.getOrDefault(grant.partition(), grant);
         return last.epoch() > grant.epoch() && !last.memberId().equals(grant.memberId());

@@ -37,7 +37,7 @@ final class GroupMember {
             ErrorCode.NOT_COORDINATOR, ErrorCode.COORDINATOR_NOT_AVAILABLE, ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
     private static final Set<ErrorCode> JOIN_AGAIN =
             EnumSet.of(ErrorCode.REBALANCE_IN_PROGRESS, ErrorCode.ILLEGAL_GENERATION, ErrorCode.UNKNOWN_MEMBER_ID);
-    /// The coordinator could not write it down, and says so.
+    /// The errors that report a failed write of the coordinator.
     private static final Set<ErrorCode> TRY_AGAIN =
             EnumSet.of(ErrorCode.REQUEST_TIMED_OUT, ErrorCode.KAFKA_STORAGE_ERROR, ErrorCode.UNKNOWN_SERVER_ERROR);
 
@@ -51,7 +51,7 @@ final class GroupMember {
     private int generation = -1;
     private int coordinator = -1;
 
-    /// @param partitions all that the group reads, of one topic
+    /// @param partitions all partitions that the group consumes, from one topic
     GroupMember(
             String group, String name, List<TopicPartition> partitions, Simulation simulation, RandomGenerator random) {
         this.group = group;
@@ -70,7 +70,7 @@ final class GroupMember {
         }
     }
 
-    /// On a fiber, as long as the simulation lasts.
+    /// Joins the group and consumes for the rest of the run, on a fiber.
     void run() {
         while (true) {
             try {
@@ -93,7 +93,7 @@ final class GroupMember {
         return client.ask(coordinator, key, version, request, reading, REQUEST_TIMEOUT_MS);
     }
 
-    /// Goes on when there is no error, and otherwise to where the error says.
+    /// Throws on any error, after resetting the coordinator or member id if the error requires it.
     private void check(int code) {
         ErrorCode error = ErrorCode.of((short) code);
         if (error == ErrorCode.NONE) {
@@ -174,7 +174,7 @@ final class GroupMember {
                 "%s has %s partitions of %s in generation %s", client.name(), readers.size(), group, generation);
     }
 
-    /// The places of a member's partitions in the list, one byte each.
+    /// Returns a member's assignment: the indexes of its partitions in the list, one byte each.
     private byte[] share(int member, int members) {
         var share = new ArrayList<Integer>();
         for (int partition = member; partition < partitions.size(); partition += members) {
@@ -187,7 +187,7 @@ final class GroupMember {
         return bytes;
     }
 
-    /// Reads on from where the group has committed, which must not be before what it was told is committed.
+    /// Resumes from the group's committed offsets, which must not be lower than the last acknowledged commits.
     private void resume() {
         for (Reader reader : readers) {
             TopicPartition partition = reader.partition();
@@ -251,7 +251,7 @@ final class GroupMember {
                     generation = -1;
                 }
             } catch (Client.NoAnswerException _) {
-                // The next one may be heard.
+                // The next heartbeat may succeed.
             }
         }
     }

@@ -23,7 +23,7 @@ final class History {
     private static final class OfPartition {
         private final TreeMap<Long, Value> byOffset = new TreeMap<>();
         private final Map<Value, Long> offsets = new HashMap<>();
-        /// Acknowledged without being told where.
+        /// The values that were acknowledged without an offset.
         private final List<Value> somewhere = new ArrayList<>();
         /// The highest reported high watermark, by leader epoch.
         private final Map<Integer, Long> highWatermarks = new HashMap<>();
@@ -46,7 +46,7 @@ final class History {
         }
     }
 
-    /// A client was told, or saw, that a value is at an offset below the high watermark.
+    /// Records that a value was acknowledged or read at an offset below the high watermark.
     void isAt(TopicPartition partition, long offset, Value value, String witness) {
         OfPartition here = of(partition);
         Value before = here.byOffset.put(offset, value);
@@ -61,24 +61,24 @@ final class History {
         }
     }
 
-    /// A producer was told that it had sent this before.
+    /// Records that a value was acknowledged as a duplicate, without an offset.
     void isSomewhere(TopicPartition partition, Value value) {
         of(partition).somewhere.add(value);
     }
 
-    /// The least high watermark that a new request must get in an epoch: answers that were under way
-    /// at the same time may overtake one another.
+    /// Returns the minimum high watermark that a new request must see in an epoch. Responses to concurrent requests
+    /// may arrive out of order.
     long highWatermark(TopicPartition partition, int epoch) {
         return of(partition).highWatermarks.getOrDefault(epoch, 0L);
     }
 
-    /// The newest epoch in which a leader told something that counts. Positions carry the epoch that they are from, so
-    /// clients do not believe in older leaders (KIP-320).
+    /// Returns the newest leader epoch that acknowledged a write or reported a high watermark. Positions carry
+    /// their epoch, so clients reject older leaders (KIP-320).
     int epoch(TopicPartition partition) {
         return of(partition).epoch;
     }
 
-    /// A leader told something that counts.
+    /// Records that an epoch's leader acknowledged a write or reported a high watermark.
     void sawEpoch(TopicPartition partition, int epoch) {
         OfPartition here = of(partition);
         here.epoch = Math.max(here.epoch, epoch);
@@ -96,7 +96,7 @@ final class History {
         sawEpoch(partition, epoch);
     }
 
-    /// Everything that can be read in the end.
+    /// Checks the final log: no acknowledged record is missing, and each producer's records are in order.
     void isComplete(TopicPartition partition, SortedMap<Long, Value> log) {
         OfPartition here = of(partition);
         here.byOffset.forEach((offset, value) -> {
@@ -121,7 +121,7 @@ final class History {
         });
     }
 
-    /// A group was told that everything before `offset` is committed as read.
+    /// Records an acknowledged offset commit.
     void committed(String group, TopicPartition partition, long offset) {
         committed.merge(new Committed(group, partition), offset, Math::max);
     }
@@ -137,7 +137,7 @@ final class History {
         return known.isEmpty() ? 0 : known.lastKey() + 1;
     }
 
-    /// How many records are known to be in a partition.
+    /// Returns the number of records that are known to be in a partition.
     int size(TopicPartition partition) {
         return of(partition).byOffset.size();
     }

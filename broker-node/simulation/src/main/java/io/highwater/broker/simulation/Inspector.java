@@ -44,7 +44,7 @@ final class Inspector {
         this.random = random;
     }
 
-    /// On a fiber.
+    /// Inspects all nodes at random intervals, on a fiber.
     void run() {
         while (true) {
             simulation.fibers().sleepMs(random.nextInt(10, 250));
@@ -60,9 +60,9 @@ final class Inspector {
                     try {
                         inspect(node, partition);
                     } catch (SimulatedCrash | DirectoryFaultException _) {
-                        // The disk chose this moment.
+                        // An injected disk fault hit the inspection.
                     } catch (RuntimeException e) {
-                        // Callers of a partition learn of its failure; here no caller listens.
+                        // Fail explicitly, because nothing awaits this query's result.
                         simulation.fail("an inspection failed", e);
                     }
                 }

@@ -16,7 +16,7 @@ final class Journal {
     private final ArrayDeque<String> newest = new ArrayDeque<>();
     private long fingerprint;
 
-    /// @param printed whether lines go to the console at once
+    /// @param printed whether lines are also printed to the console immediately
     Journal(VirtualTime time, boolean printed) {
         this.time = time;
         this.printed = printed;

@@ -20,7 +20,7 @@ public final class JournalLog implements SLF4JServiceProvider {
     private final IMarkerFactory markers = new BasicMarkerFactory();
     private final MDCAdapter mdc = new NOPMDCAdapter();
 
-    /// To be called before any class has a logger.
+    /// Installs this SLF4J provider; must be called before any class creates a logger.
     static void install() {
         System.setProperty("slf4j.provider", JournalLog.class.getName());
         System.setProperty("slf4j.internal.verbosity", "WARN");
@@ -56,7 +56,7 @@ public final class JournalLog implements SLF4JServiceProvider {
 
     @Override
     public void initialize() {
-        // Everything is there already.
+        // Nothing to initialize.
     }
 
     private static final class JournalLogger extends LegacyAbstractLogger {

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 final class LeaderLine {
     private static final long REQUEST_TIMEOUT_MS = 3_000;
     private static final long BACKOFF_MS = 30;
-    /// Another node may know more, or this one a little later.
+    /// The retriable errors: another node, or this one a little later, may succeed.
     private static final Set<ErrorCode> PASSING = EnumSet.of(
             ErrorCode.NOT_LEADER_OR_FOLLOWER,
             ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
@@ -34,12 +34,12 @@ final class LeaderLine {
         this.topology = new Topology(client, simulation);
     }
 
-    /// The leader, as far as the client knows. Asks the nodes until one of them knows it, on a fiber.
+    /// Returns the cached leader, or requests metadata until a node reports one; on a fiber.
     Topology.Leader leader() {
         return topology.leaderOf(partition);
     }
 
-    /// Asks a node without waiting for answers to earlier questions.
+    /// Sends a request without waiting for earlier responses.
     <R> CompletionStage<R> send(int node, ApiKey key, int version, Message request, Client.Reading<R> reading) {
         return client.send(node, key, version, request, reading, REQUEST_TIMEOUT_MS);
     }
@@ -53,7 +53,7 @@ final class LeaderLine {
         topology.forget(partition);
     }
 
-    /// Waits a moment before the next attempt, on a fiber.
+    /// Waits for the retry back-off, on a fiber.
     void backOff() {
         simulation.fibers().sleepMs(BACKOFF_MS);
     }

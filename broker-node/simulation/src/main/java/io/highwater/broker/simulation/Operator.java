@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 final class Operator {
     private static final String METADATA = "__cluster_metadata";
     private static final int TIMEOUT_MS = 3_000;
-    /// Fewer voters could not do without one of them.
+    /// The smallest quorum that tolerates the loss of a voter.
     private static final int FEWEST_VOTERS = 3;
 
     private final List<TopicPartition> partitions;
@@ -39,19 +39,19 @@ final class Operator {
         this.client = new Client("operator", simulation);
     }
 
-    /// On a fiber, until the simulation ends.
+    /// Reassigns partitions and changes voters until the simulation ends, on a fiber.
     void run() {
         while (!simulation.isEnding()) {
             simulation.fibers().sleepMs(random.nextInt(50, 2_000));
             try {
-                // A node that was voted out needs another configuration before it can start on a new disk.
+                // Upkeep replaces disks, and a removed voter cannot start on a new one without reconfiguration.
                 if (random.nextBoolean() || settings.hasUpkeep()) {
                     move(partitions.get(random.nextInt(partitions.size())));
                 } else {
                     changeVoters();
                 }
             } catch (Client.NoAnswerException _) {
-                // Perhaps it was done, perhaps not.
+                // The change may or may not have been applied; either is fine.
             }
         }
     }

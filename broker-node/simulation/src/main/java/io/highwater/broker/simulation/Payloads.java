@@ -11,7 +11,7 @@ final class Payloads {
     private static final byte PADDING = ' ';
     private static final int KIB = 1024;
 
-    /// A simulated file is copied with each write, so a history can afford only some large records.
+    /// The maximum of large records per run, because each write copies the whole simulated file.
     private static final int LARGE_RECORDS = 4;
 
     private final Simulation simulation;
@@ -19,7 +19,7 @@ final class Payloads {
     private final boolean areLarge;
     private int largeLeft;
 
-    /// @param areLarge whether there are others than those of a few bytes
+    /// @param areLarge whether some records are larger than a few bytes
     Payloads(Simulation simulation, boolean areLarge, RandomGenerator random) {
         this.simulation = simulation;
         this.random = random;
@@ -31,7 +31,7 @@ final class Payloads {
         return areLarge;
     }
 
-    /// The size of the next record: mostly 0, for no more than its text, and now and then up to 300 KiB.
+    /// Returns the next record's size: usually 0, meaning no padding, and occasionally up to 300 KiB.
     int anyBytes() {
         if (largeLeft == 0 || random.nextInt(30) > 0) {
             return 0;
@@ -40,12 +40,12 @@ final class Payloads {
         return random.nextInt((random.nextBoolean() ? 16 : 260) * KIB, 300 * KIB + 1);
     }
 
-    /// The size of a record in a burst: large enough that the broker's `Linger` waits for it.
+    /// Returns the size of a record in a burst: large enough to trigger the broker's `Linger`.
     int burstBytes() {
         return random.nextInt(4 * KIB, 8 * KIB);
     }
 
-    /// How much a reader asks for: often less than a batch.
+    /// Returns a random fetch size, often smaller than a batch.
     int fetchBytes(RandomGenerator ofReader) {
         return ofReader.nextInt(1, areLarge && ofReader.nextBoolean() ? 400 * KIB : 4_000);
     }
@@ -62,7 +62,7 @@ final class Payloads {
         return value.toString(value.readerIndex(), length < 0 ? value.readableBytes() : length, StandardCharsets.UTF_8);
     }
 
-    /// A client was given a batch. Only its checksum tells whether the padding is whole.
+    /// Verifies a fetched batch's checksum, which is the only check of its padding.
     void wasRead(RecordBatch batch) {
         if (!batch.isValidCrc()) {
             throw new Violation("the batch at offset %s was read with a wrong checksum".formatted(batch.baseOffset()));

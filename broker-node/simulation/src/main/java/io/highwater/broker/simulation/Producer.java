@@ -27,7 +27,7 @@ final class Producer {
     private static final short ALL = -1;
     private static final int IN_FLIGHT = 5;
     private static final int VERSION = 13;
-    /// A `Linger` waits only after eight full trips in a row.
+    /// The batches in a burst. The broker's `Linger` waits only after eight busy round trips in a row.
     private static final int BURST = 80;
     /// Errors after which the batch may or may not have been written: too few in-sync replicas, or too slow ones.
     private static final Set<ErrorCode> UNSURE = EnumSet.of(
@@ -47,7 +47,7 @@ final class Producer {
     /// the first batch, because a log accepts any sequence number from an unknown producer, as in Apache Kafka.
     private boolean trying = true;
 
-    /// Batches that are still to be sent at full speed, as by a producer that is held up by its requests in flight.
+    /// The batches left in the current burst, which are sent as fast as the in-flight limit allows.
     private int burstLeft;
 
     private boolean hasHadBurst;
@@ -66,12 +66,12 @@ final class Producer {
         this.line = new LeaderLine(name, partition, simulation);
     }
 
-    /// Whether everything that it sent is settled.
+    /// Whether the producer has stopped, with every batch acknowledged or abandoned.
     boolean isFinished() {
         return finished;
     }
 
-    /// On a fiber.
+    /// Produces until the simulation ends and no batch is pending, on a fiber.
     void run() {
         while (!simulation.isEnding() || !unacknowledged.isEmpty()) {
             if (id < 0) {
@@ -114,7 +114,7 @@ final class Producer {
                 return;
             }
         } catch (Client.NoAnswerException _) {
-            // Another node may answer.
+            // Retry, perhaps with another node.
         }
         line.backOff();
     }
@@ -134,9 +134,9 @@ final class Producer {
         return batch;
     }
 
-    /// Sends what is not acknowledged, one request after the other without waiting, and takes the answers.
+    /// Pipelines the unacknowledged batches, then processes the responses.
     ///
-    /// @return whether all of it was accepted
+    /// @return whether all of them were accepted
     private boolean sendAll() {
         Topology.Leader leader = line.leader();
         List<Batch> batches = trying ? List.of(unacknowledged.getFirst()) : List.copyOf(unacknowledged);
@@ -192,7 +192,7 @@ final class Producer {
             acknowledged(batch, error == ErrorCode.NONE ? response.baseOffset() : -1);
             return true;
         }
-        // One that was cut off and does not know that others lead has not seen what they acknowledged.
+        // An isolated former leader lacks the batches that its successors have acknowledged.
         boolean mustKnow = batch.equals(unacknowledged.peekFirst())
                 && leader.epoch() >= simulation.history().epoch(partition);
         if (error == ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER && !mustKnow) {

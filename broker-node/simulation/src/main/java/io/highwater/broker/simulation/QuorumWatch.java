@@ -26,7 +26,7 @@ final class QuorumWatch {
         this.client = new Client("watch", simulation);
     }
 
-    /// On a fiber.
+    /// Describes and checks the quorum at random intervals, on a fiber.
     void run() {
         var partition = new DescribeQuorumRequest.PartitionData().partitionIndex(0);
         var request = new DescribeQuorumRequest()
@@ -47,7 +47,7 @@ final class QuorumWatch {
                     take(answer.topics().getFirst().partitions().getFirst(), known);
                 }
             } catch (Client.NoAnswerException _) {
-                // Another node may know.
+                // Retry, perhaps with another node.
             }
         }
     }

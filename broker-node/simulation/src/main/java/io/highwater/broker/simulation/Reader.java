@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 /// A consumer without a group, which follows the log, occasionally seeks back, and reports what it reads to [History].
 final class Reader {
     private static final int VERSION = 17;
-    /// The last version that names its topics. Their rights are looked up before they are.
+    /// The last Fetch version with topic names, which are authorized before the topics are looked up.
     private static final int BY_NAME = 12;
 
     private static final int MAX_WAIT_MS = 200;
@@ -43,7 +43,7 @@ final class Reader {
         return partition;
     }
 
-    /// Offset of the next record that it wants.
+    /// Returns the offset of the next record to read.
     long position() {
         return position;
     }
@@ -52,8 +52,7 @@ final class Reader {
         position = offset;
     }
 
-    /// Reads until the simulation ends, on a fiber; now and then from a follower, as consumers do that have one nearby
-    /// (KIP-392).
+    /// Reads until the simulation ends, on a fiber. Occasionally fetches from a follower (KIP-392).
     void run() {
         while (!simulation.isEnding()) {
             Topology.Leader leader = line.leader();
@@ -64,7 +63,7 @@ final class Reader {
         }
     }
 
-    /// Reads everything from the beginning, on a fiber. To be called when no client writes any more.
+    /// Reads the whole log, on a fiber. Call only after all producers have stopped.
     SortedMap<Long, Value> readAll() {
         seen.clear();
         position = 0;
@@ -72,16 +71,16 @@ final class Reader {
         while (position < end) {
             long highWatermark = fetch();
             if (highWatermark >= 0) {
-                // A new leader may need a moment to learn the position of each follower.
+                // A new leader's high watermark may lag until it knows each follower's position.
                 end = Math.max(highWatermark, simulation.history().end(partition));
             }
         }
         return seen;
     }
 
-    /// Reads on.
+    /// Fetches once from the leader.
     ///
-    /// @return the high watermark, -1 when there was no answer
+    /// @return the high watermark, or -1 if the fetch must be retried
     long fetch() {
         Topology.Leader leader = line.leader();
         return fetch(leader, leader.node());
@@ -109,7 +108,7 @@ final class Reader {
                 return take(response.responses().getFirst().partitions().getFirst(), leader, node, known);
             }
         } catch (Client.NoAnswerException _) {
-            // Another node may lead.
+            // The leader may have changed; retry.
         }
         return tryAgain();
     }

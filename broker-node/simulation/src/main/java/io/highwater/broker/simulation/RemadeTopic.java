@@ -33,7 +33,7 @@ final class RemadeTopic {
     private final int replicas;
     private final RandomGenerator random;
     private final Client client;
-    /// The ids of its lives. Their count is the offset that is committed in the last.
+    /// The topic ids of all incarnations. Their count is the offset that is committed for the latest.
     private final List<Uuid> lives = new ArrayList<>();
 
     private boolean isFinished;
@@ -45,7 +45,7 @@ final class RemadeTopic {
         this.client = new Client("operator", simulation);
     }
 
-    /// Begins the first life, and has the internal topics made; on a fiber, as all methods.
+    /// Creates the first incarnation and the internal topics. Runs on a fiber, like all methods.
     void loadCoordinators() {
         coordinator(TRANSACTION);
         create();
@@ -178,7 +178,7 @@ final class RemadeTopic {
                     return answer;
                 }
             } catch (Client.NoAnswerException _) {
-                // Each question may be asked twice.
+                // All these requests are safe to retry.
             }
             simulation.fibers().sleepMs(50);
         }

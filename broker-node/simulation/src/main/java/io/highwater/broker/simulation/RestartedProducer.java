@@ -39,18 +39,18 @@ final class RestartedProducer {
         return partition;
     }
 
-    /// Since the last [#restart].
+    /// Returns the records acknowledged since the last [#restart].
     Set<Copy> acknowledged() {
         return acknowledged;
     }
 
-    /// Gives up the record that is under way.
+    /// Restarts the producer, abandoning the record in flight.
     void restart() {
         restarts++;
         acknowledged.clear();
     }
 
-    /// On a fiber. Returns after one more record, which commits all before it.
+    /// Stops the producer after one more record, which commits all earlier ones. Waits on a fiber.
     void finish() {
         isStopping = true;
         while (!isFinished) {
@@ -58,13 +58,13 @@ final class RestartedProducer {
         }
     }
 
-    /// On a fiber.
+    /// Produces until [#finish] is called, on a fiber.
     void run() {
         while (!isStopping || acknowledged.isEmpty()) {
             try {
                 write(restarts);
             } catch (Client.NoAnswerException _) {
-                // The result of the last record stays unknown.
+                // The outcome of the last record stays unknown.
             }
             line.forget();
             line.backOff();

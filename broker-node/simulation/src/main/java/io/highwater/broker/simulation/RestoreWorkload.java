@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class RestoreWorkload implements Workload {
     private static final TopicPartition TIERED = new TopicPartition("tiered", 0);
 
-    /// Is made after the backup.
+    /// A partition whose topic is created after the backup.
     private static final TopicPartition YOUNGER = new TopicPartition("younger", 0);
 
     private final Simulation simulation;
@@ -40,7 +40,7 @@ final class RestoreWorkload implements Workload {
     /// @param acknowledged the records acknowledged before the backup
     private record Backup(List<SimulatedDisk> disks, Set<Copy> acknowledged) {}
 
-    /// @param plain is not tiered
+    /// @param plain a partition without tiered storage
     RestoreWorkload(Simulation simulation, List<SimulatedNode> nodes, TopicPartition plain, SplittableRandom random) {
         this.simulation = simulation;
         this.nodes = nodes;
@@ -78,7 +78,7 @@ final class RestoreWorkload implements Workload {
                 .configs(Tiering.topicSettings(-1, random)));
     }
 
-    // --- what happens
+    // --- the scenario
 
     private void goBackOnce() {
         work();
@@ -142,14 +142,14 @@ final class RestoreWorkload implements Workload {
             node.disk().crash(random);
             node.disk().restore(_ -> true, backup.disks.get(node.id() - 1));
         }
-        // On a disk, a record that was not committed at the time of the backup may rightly be cut off.
+        // A record on disk that was not committed at the time of the backup may legitimately be truncated.
         Set<Copy> uploaded = Copies.in(store);
         kept.removeIf(copy -> !backup.acknowledged.contains(copy) && !uploaded.contains(copy));
         kept.stream().filter(copy -> !backup.acknowledged.contains(copy)).forEach(youngerThanBackup::add);
         nodes.forEach(node -> youngerThanBackup.removeAll(Copies.on(node)));
     }
 
-    /// The metadata stays: a voter must not forget what it has stored.
+    /// Damages a node's log directories, but not its metadata: a voter must not lose stored state.
     private void damage(SimulatedNode node, Backup backup) {
         List<Path> directories = node.logDirectories();
         switch (random.nextInt(5)) {
@@ -177,7 +177,7 @@ final class RestoreWorkload implements Workload {
         }
     }
 
-    // --- what must hold
+    // --- the invariants
 
     private Set<Copy> acknowledged() {
         var all = new HashSet<>(kept);
@@ -215,7 +215,7 @@ final class RestoreWorkload implements Workload {
         }
         simulation.begin(this::deleteNotes);
         producers.forEach(RestartedProducer::finish);
-        // Time to drop from the disks and to sweep.
+        // Allow time for local retention and for the sweep of the store.
         simulation.fibers().sleepMs(store.remainingOutageMs() + 3_000);
         producers.forEach(this::audit);
         Set<Copy> found = Copies.in(store);

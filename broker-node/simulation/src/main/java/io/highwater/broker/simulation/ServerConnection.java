@@ -72,7 +72,7 @@ final class ServerConnection implements SimulatedNetwork.Listener {
         }
         ByteBuf whole = reply.gather();
         if (whole.isReadable() && whole.getInt(0) > whole.readableBytes() - SIZE_BYTES) {
-            // The log was cut after it was read. On a socket, that ends the connection.
+            // The log was truncated after the read. On a real socket, this closes the connection.
             close();
             return;
         }

@@ -28,7 +28,7 @@ record Settings(
         Access access,
         Map<String, String> properties) {
     static final int VOTERS = 3;
-    /// Upkeep and restores wait for the cluster, so their histories are this much longer, with as many faults.
+    /// The factor that lengthens upkeep and restore runs, which wait for the cluster. It adds no faults.
     private static final int STRETCH = 3;
 
     private static final int REPLICAS = 3;
@@ -49,7 +49,7 @@ record Settings(
             default -> Danger.MACHINES;
         };
         properties.put("flush.mode", danger == Danger.MACHINES ? "group-commit" : "page-cache");
-        // So small that checkpoints are frequent, and some flushes find the journal full.
+        // A small journal makes checkpoints frequent, and lets some flushes find it full.
         properties.put("highwater.journal.bytes", "32768");
         if (nodes > 1) {
             properties.put("min.insync.replicas", "2");
@@ -127,7 +127,7 @@ record Settings(
         return Math.min(REPLICAS, nodes);
     }
 
-    /// The first three vote from the beginning; a later node asks them for the voters.
+    /// Returns a node's settings. The first three nodes are the initial voters; later ones bootstrap from them.
     Map<String, String> propertiesOf(int id) {
         var all = new HashMap<>(properties);
         if (nodes > 1 && id <= VOTERS) {

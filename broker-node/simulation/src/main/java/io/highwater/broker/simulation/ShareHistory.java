@@ -14,9 +14,9 @@ final class ShareHistory {
     /// @param leaderEpoch the leader epoch of the record's partition
     record Moment(long atMs, int leaderEpoch) {}
 
-    /// A leader that was replaced may deliver what its successor has finished. No other may.
+    /// Records a delivery. Only a deposed leader may deliver a record that its successor has finished.
     ///
-    /// @param asked when the fetch was sent, and the epoch that its node knew then
+    /// @param asked when the fetch was sent, and the leader epoch that its node knew then
     void wasDelivered(String value, Moment asked) {
         delivered.add(value);
         Moment end = finished.get(value);
@@ -25,12 +25,12 @@ final class ShareHistory {
         }
     }
 
-    /// A member has accepted it, with or without an answer, or it is a dead letter.
+    /// Records that a member accepted the record, confirmed or not, or that it was dead-lettered.
     void wasHandled(String value) {
         handled.add(value);
     }
 
-    /// A leader has confirmed that it is accepted or rejected.
+    /// Records that a leader confirmed the record's acceptance or rejection.
     void wasFinished(String value, Moment confirmed) {
         finished.putIfAbsent(value, confirmed);
     }

@@ -63,7 +63,7 @@ final class ShareMember {
         this.topology = new Topology(client, simulation);
     }
 
-    /// On a fiber, as long as the simulation lasts.
+    /// Sends heartbeats and consumes for the rest of the run, on a fiber.
     void run() {
         while (true) {
             try {
@@ -74,7 +74,7 @@ final class ShareMember {
                     continue;
                 }
             } catch (Client.NoAnswerException _) {
-                // The next request finds out what has become of the session.
+                // The next request reveals the session's state.
             }
             partitions.forEach(topology::forget);
             simulation.fibers().sleepMs(BACKOFF_MS);
@@ -119,7 +119,7 @@ final class ShareMember {
         }
     }
 
-    /// Returns whether the node has served it.
+    /// Fetches from a partition, and returns whether the node served the request.
     private boolean fetch(TopicPartition partition) {
         Topology.Leader leader = topology.leaderOf(partition);
         var others = partitions.stream()

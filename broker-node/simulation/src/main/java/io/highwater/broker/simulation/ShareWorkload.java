@@ -94,13 +94,13 @@ final class ShareWorkload implements Workload {
                         IncrementalAlterConfigsResponse::read,
                         5_000);
             } catch (Client.NoAnswerException _) {
-                // Not started yet.
+                // The node may not have started yet; retry.
             }
             simulation.fibers().sleepMs(20);
         }
     }
 
-    /// If a record is lost, the history does not end.
+    /// Waits until every committed record is handled. If one is lost, the run times out.
     @Override
     public void audit() {
         writers.audit();
@@ -133,7 +133,7 @@ final class ShareWorkload implements Workload {
                 }
             }
         } catch (Client.NoAnswerException _) {
-            // Another node may lead.
+            // The leader may have changed; retry.
         }
     }
 

@@ -57,7 +57,7 @@ final class SimulatedBackground implements Background {
         return result;
     }
 
-    /// Whether the caller may be held up between two operations of the disk. A flush may, because it holds no lock.
+    /// Whether the calling fiber may be delayed between disk operations. A flush may, because it holds no lock.
     static boolean mayWait() {
         return Thread.currentThread().getName().equals(FLUSH);
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: none.
 final class SimulatedNetwork {
-    /// How long a message is under way, typically.
+    /// The typical latency of a message.
     private static final long HOP_NS = 150_000;
     private static final long RETRANSMIT_NS = 50_000_000;
 
@@ -34,16 +34,16 @@ final class SimulatedNetwork {
     interface Listener {
         void received(byte[] bytes);
 
-        /// Nothing more will be received.
+        /// Called when the connection breaks; nothing more will be received.
         void broken();
     }
 
-    /// Loses everything that is sent one way until it is mended.
+    /// Drops all traffic in one direction until the network is repaired.
     void cut(String from, String to) {
         cut.add(new Way(from, to));
     }
 
-    /// Loses everything between two hosts, in both directions or in one, until it is mended.
+    /// Drops all traffic between two hosts, in one or both directions, until the network is repaired.
     void cut(String from, String to, boolean bothWays) {
         cut(from, to);
         if (bothWays) {
@@ -59,7 +59,7 @@ final class SimulatedNetwork {
         return cut.contains(new Way(from, to));
     }
 
-    /// Breaks some connections for no reason.
+    /// Resets each open connection with the probability `share`.
     void breakSome(double share) {
         List.copyOf(open).forEach(connection -> {
             if (random.nextDouble() < share) {
@@ -68,7 +68,7 @@ final class SimulatedNetwork {
         });
     }
 
-    /// The host is gone: connected clients learn of it, or nothing at all when the machine went with it.
+    /// Ends a host's connections: with a reset, or silently, as when its machine fails.
     void vanish(String host, boolean silently) {
         List.copyOf(open).forEach(connection -> {
             if (connection.client.host.equals(host) || connection.server.host.equals(host)) {
@@ -82,7 +82,7 @@ final class SimulatedNetwork {
         });
     }
 
-    /// A connection whose ends are set before anything is sent.
+    /// Opens a connection. The listeners of its ends are set before anything is sent.
     Connection connect(String client, String server) {
         var connection = new Connection(client, server);
         open.add(connection);
@@ -117,7 +117,7 @@ final class SimulatedNetwork {
         private final String other;
         private final Connection connection;
         private final ArrayDeque<byte[]> arriving = new ArrayDeque<>();
-        /// Null until a node takes this end; what arrives before waits.
+        /// The receiver, or null until a node accepts this end. Data that arrives earlier is queued.
         private @Nullable Listener listener;
         private boolean delivering;
 
@@ -146,7 +146,6 @@ final class SimulatedNetwork {
             }
         }
 
-        /// Closes the connection from here.
         void close() {
             connection.reset();
         }

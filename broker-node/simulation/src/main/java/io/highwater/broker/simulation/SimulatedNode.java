@@ -40,7 +40,7 @@ final class SimulatedNode {
     private boolean rebooting;
     private boolean isKeptDown;
     private boolean getsNewDisk;
-    /// While it is, a broker may refuse to start.
+    /// Whether a disk fault is active, in which case the broker may refuse to start.
     private boolean isDiskTroubled;
     /// Whether the disk has failed, so that unflushed data may be lost when the process ends.
     private boolean isDiskBroken;
@@ -51,9 +51,9 @@ final class SimulatedNode {
 
     /// The way in which a process crashes.
     enum End {
-        /// `kill -9`: the operating system still has what was written
+        /// As with `kill -9`: the operating system keeps all written data.
         KILLED,
-        /// what was not forced is lost, torn or there
+        /// Unflushed data may be lost, torn or intact.
         POWER_LOSS
     }
 
@@ -62,9 +62,9 @@ final class SimulatedNode {
         private final ProcessIncarnation incarnation;
         private final Shards shards;
         private @Nullable BrokerNode broker;
-        /// Whether others reach it.
+        /// Whether the process accepts connections.
         private boolean open;
-        /// Whether it is in service.
+        /// Whether the broker is in service.
         private boolean ready;
 
         Running(ProcessIncarnation incarnation, Shards shards) {
@@ -92,7 +92,7 @@ final class SimulatedNode {
     /// Sets a disk reserve within the space that a disk-full fault leaves; must be called before the first start.
     void keepReserve() {
         properties.put(RESERVE, "3000");
-        // A disk that is short of space applies retention at once, and the records' timestamps are decades old.
+        // Disable retention: a disk low on space applies it immediately, and the timestamps are very old.
         properties.put("log.retention.ms", "-1");
     }
 
@@ -130,12 +130,12 @@ final class SimulatedNode {
         return disk;
     }
 
-    /// Whether there is no process and one could be started.
+    /// Whether no process is running, and one can be started.
     boolean isDown() {
         return running == null && !rebooting;
     }
 
-    /// While it is, [#start] has no effect.
+    /// Sets whether [#start] is ignored.
     void keepDown(boolean isWanted) {
         isKeptDown = isWanted;
     }
@@ -146,19 +146,19 @@ final class SimulatedNode {
                 .toList();
     }
 
-    /// The broker, when it answers requests.
+    /// Returns the broker, or null unless it is in service.
     @Nullable
     BrokerNode broker() {
         return running != null && running.ready ? running.broker : null;
     }
 
-    /// Whether it is in service without one of its log directories, which only its next start tries again.
+    /// Whether the broker is in service with a failed log directory, which only a restart retries.
     boolean hasFailedDirectory() {
         BrokerNode broker = broker();
         return broker != null && !broker.storage().directories().failed().isEmpty();
     }
 
-    /// Whether it is in service and `/health` would say so.
+    /// Whether the broker is in service and `/health` would report it as healthy.
     boolean isHealthy() {
         BrokerNode broker = broker();
         return broker != null
@@ -172,18 +172,18 @@ final class SimulatedNode {
         return EPOCH_MS + simulation.time().nowMs() + clockOffsetMs;
     }
 
-    /// The wall clock is wrong from now on, or right again.
+    /// Sets the error of the wall clock; 0 corrects it.
     void jumpClock(long offsetMs) {
         clockOffsetMs = offsetMs;
     }
 
-    /// How many bytes there is room for.
+    /// Limits the disk's free space.
     void fillDisk(long freeBytes) {
         disk.setFreeBytes(freeBytes);
         isDiskTroubled = true;
     }
 
-    /// The operation of the disk that many operations from now, and all after it, fail.
+    /// Makes all disk operations fail, starting `operations` from now.
     void breakDisk(long operations) {
         disk.failAfter(operations);
         isDiskTroubled = true;
@@ -198,7 +198,7 @@ final class SimulatedNode {
         isDiskTroubled = true;
     }
 
-    /// How long the disk takes for an operation, typically.
+    /// Sets the typical latency of a disk operation.
     void setDiskNs(long ns) {
         diskNs = ns;
     }
@@ -215,7 +215,7 @@ final class SimulatedNode {
 
     // --- start and stop
 
-    /// Ends the process, in good order or not. The next one finds an empty disk.
+    /// Stops or crashes the process. The next one starts on an empty disk.
     void replaceDisk() {
         simulation.note("%s gets a new disk", host());
         getsNewDisk = true;
@@ -226,7 +226,6 @@ final class SimulatedNode {
         }
     }
 
-    /// Starts the process.
     void start() {
         if (isKeptDown) {
             return;
@@ -276,12 +275,12 @@ final class SimulatedNode {
         simulation.note("%s is ready", host());
     }
 
-    /// A registration of the process before it was decided after ours: its operator starts it again.
+    /// Whether the previous process's registration was applied after this one's. An operator would restart it.
     private static boolean isTakenForAnother(RuntimeException e) {
         return e.getCause() instanceof DuplicateNodeException;
     }
 
-    /// The process ends by itself because of its disk.
+    /// Simulates the process exiting on its own, as after a disk failure.
     private void giveUp(Running process, String reason) {
         simulation.note("%s gives up: %s", host(), reason);
         simulation.time().after(0, () -> {
@@ -291,7 +290,7 @@ final class SimulatedNode {
         });
     }
 
-    /// The process ends at once; the node can be started anew.
+    /// Crashes the process immediately. The node can be restarted.
     void crash(End end) {
         if (running != null) {
             crashed(end);
@@ -308,7 +307,7 @@ final class SimulatedNode {
         running = null;
         rebooting = true;
         simulation.network().vanish(host(), end == End.POWER_LOSS && random.nextBoolean());
-        // Not in the middle of the operation that did not come back.
+        // Use a separate event, because the crash may have been triggered inside a disk operation.
         simulation.time().after(0, () -> {
             if (end == End.POWER_LOSS) {
                 disk.crash(random);
@@ -319,7 +318,7 @@ final class SimulatedNode {
         });
     }
 
-    /// Stops the process in good order.
+    /// Shuts the process down cleanly.
     void stop() {
         Running here = running;
         if (here == null || !here.ready) {
@@ -348,9 +347,9 @@ final class SimulatedNode {
 
     // --- connections
 
-    /// Takes the other end of a connection; refuses it when no port is open.
+    /// Accepts the server end of a connection, or resets it if the port is closed.
     ///
-    /// @return whether a port is open
+    /// @return whether the port is open
     boolean accept(SimulatedNetwork.Connection connection) {
         Running here = running;
         if (here == null || !here.open) {

@@ -45,7 +45,7 @@ final class SimulatedPeers implements Peers {
 
     private <R extends Message> CompletionStage<R> send(Shard home, Peer to, PeerRequest<R> request) {
         Client client = byShard.get(home.id());
-        // A node that only knows an address does not know the id behind it.
+        // Resolve by host name, because the caller may know only the peer's address, not its id.
         int node = simulation.node(to.host()).id();
         Client.Reading<R> reading = (in, version) -> request.reader().apply(in, version);
         return request.mayWait()

@@ -28,7 +28,7 @@ final class SimulatedShard implements Shard {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // whether it is this very shard
+    @SuppressWarnings("ReferenceEquality") // compares shards by identity
     public boolean isCurrent() {
         return incarnation.current() == this;
     }

@@ -45,7 +45,7 @@ final class SimulatedStore implements ObjectStore {
         return watch;
     }
 
-    /// On a fiber, until everything is mended.
+    /// Injects random store faults until the simulation ends, on a fiber.
     void misbehave() {
         while (!simulation.isEnding()) {
             condition = random.nextBoolean()
@@ -66,7 +66,7 @@ final class SimulatedStore implements ObjectStore {
         return Math.max(0, downUntilMs - simulation.time().nowMs());
     }
 
-    /// A view for checkers and operators, which nothing disturbs.
+    /// Returns a live view of the objects that bypasses all faults, for checkers and operators.
     Map<String, Stored> objects() {
         return objects;
     }
@@ -124,7 +124,7 @@ final class SimulatedStore implements ObjectStore {
     public Optional<String> replace(String key, String version, byte[] content) {
         return call(() -> {
             Stored present = objects.get(key);
-            // MinIO takes any version for a missing object.
+            // Like MinIO, accept any version for a missing object.
             boolean matches = present == null || present.version().equals(version);
             return matches ? Optional.of(store(key, content)) : Optional.empty();
         });

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: none; a simulation runs on one thread.
 public final class Simulation {
-    /// How long the cluster has to come to rest once everything is mended.
+    /// How long the cluster has to converge once all faults are repaired.
     private static final long TIMEOUT_MS = 30_000;
 
-    /// Ten times what the longest history needs: something goes round in circles.
+    /// The event limit, ten times what the longest run needs. Exceeding it indicates a livelock.
     private static final long MOST_EVENTS = 400_000;
 
     /// One in this many seeds runs the restore workload.
@@ -39,7 +39,7 @@ public final class Simulation {
 
     static {
         JournalLog.install();
-        // Buffers of a broker that was killed are garbage like everything else of it.
+        // Use unpooled heap buffers, so that those of a killed broker are garbage collected.
         System.setProperty("io.netty.allocator.type", "unpooled");
         System.setProperty("io.netty.noPreferDirect", "true");
         System.setProperty("io.netty.leakDetection.level", "disabled");
@@ -70,10 +70,10 @@ public final class Simulation {
 
     /// The severity of the crashes in a run.
     enum Danger {
-        /// Processes are killed; the operating system has what they wrote.
+        /// Processes are killed; the operating system keeps what they wrote.
         PROCESSES,
-        /// A machine loses power, which only forced records survive, but not before all others have everything: then
-        /// what the others have in their page caches must do (KIP-966).
+        /// One machine loses power, and with it its unflushed records, but only when all others are in sync.
+        /// Their page caches must then suffice (KIP-966).
         ONE_MACHINE,
         /// All machines may lose power and all disks may fail, so records are flushed before they are
         /// acknowledged.
@@ -149,13 +149,13 @@ public final class Simulation {
         return seed % 7 == 1 ? new ShareWorkload(plain, this, nodes, partitions(), random.split()) : plain;
     }
 
-    /// Runs a seed to its end.
+    /// Runs the simulation for a seed.
     ///
-    /// @param printed whether the journal goes to the console as well
+    /// @param printed whether the journal is also printed to the console
     public static Outcome run(long seed, boolean printed) {
         var first = new Simulation(seed, printed);
         Outcome outcome = first.run();
-        // Simulations that run side by side can meet at a monitor of the JDK. A fault of the broker comes again.
+        // Parallel simulations can contend on a JDK monitor, so rerun a disturbed one. A real bug recurs.
         return first.wasDisturbed ? new Simulation(seed, printed).run() : outcome;
     }
 
@@ -190,7 +190,7 @@ public final class Simulation {
                     settings.workMs() + TIMEOUT_MS * (settings.hasRestores() ? 2 : 1),
                     () -> over || violation != null || time.count() > MOST_EVENTS);
         } catch (RuntimeException e) {
-            // Such as an answer that cannot be parsed, which belongs to no process.
+            // A failure outside any process, such as a response that cannot be parsed.
             fail("the network failed", e);
         }
     }
@@ -209,7 +209,7 @@ public final class Simulation {
         tiering.ifPresent(Tiering::begin);
         workload.begin();
 
-        // A restore takes the metadata back, too.
+        // A restore also rolls back the metadata log, which the quorum checks would report.
         if (!settings.hasRestores()) {
             begin(new QuorumWatch(this, random.split())::run);
         }
@@ -242,7 +242,7 @@ public final class Simulation {
         fibers.start(clients, "client", () -> clients.run(null, work));
     }
 
-    /// On a fiber.
+    /// Creates a topic, retrying until it exists; on a fiber.
     void createTopic(CreateTopicsRequest.CreatableTopic topic) {
         var admin = new Client("admin", this);
         topic.replicationFactor((short) settings.replicas());
@@ -257,7 +257,7 @@ public final class Simulation {
                 }
                 note("the topic was not created: %s", error);
             } catch (Client.NoAnswerException _) {
-                // Not started yet.
+                // The node may not have started yet; retry.
             }
             fibers.sleepMs(20);
         }
@@ -271,13 +271,13 @@ public final class Simulation {
         return all;
     }
 
-    // --- what all parts of it need
+    // --- shared services
 
     VirtualTime time() {
         return time;
     }
 
-    /// The time that clients write on their records.
+    /// Returns the wall-clock time that clients use for record timestamps.
     long wallClockMs() {
         return EPOCH_MS + time.nowMs();
     }
@@ -321,7 +321,7 @@ public final class Simulation {
                 .orElseThrow();
     }
 
-    /// Whether all nodes are in service and every replica has everything that was committed.
+    /// Whether all nodes are in service and every replica is in sync.
     boolean isWhole() {
         if (nodes.stream().anyMatch(node -> node.broker() == null || node.hasFailedDirectory())) {
             return false;
@@ -339,17 +339,17 @@ public final class Simulation {
         return 1 + random.nextInt(nodes.size());
     }
 
-    /// Whether nothing new is to be begun.
+    /// Whether the run is in its final phase, in which no new work or fault may start.
     boolean isEnding() {
         return ending;
     }
 
-    /// How long a producer tries to send a record.
+    /// Returns how long a producer retries a record.
     long deliveryTimeoutMs() {
         return settings.deliveryTimeoutMs();
     }
 
-    /// An id that was given out twice would let two producers fence one another.
+    /// Checks that a producer id was not allocated before, which would let two producers fence each other.
     void isNewProducerId(long id) {
         if (!producerIds.add(id)) {
             throw new Violation("the producer id %s was given out twice".formatted(id));
@@ -361,7 +361,7 @@ public final class Simulation {
         journal.note(what.formatted(arguments));
     }
 
-    /// Every request and response, for a printed history.
+    /// Logs a request or response, if the journal is printed.
     void detail(Supplier<String> what) {
         journal.detail(what);
     }

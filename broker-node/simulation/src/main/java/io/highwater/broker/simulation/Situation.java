@@ -6,37 +6,37 @@ public enum Situation {
     LARGE_RECORD_READ,
     /// A node was in service while one of its log directories had failed.
     DIRECTORY_FAILED,
-    /// A replica was found in another log directory of its node than before.
+    /// A replica moved to another log directory of its node.
     REPLICA_CHANGED_DIRECTORY,
-    /// A read failed while a group coordinator loaded.
+    /// A read failed while a group coordinator was loading.
     GROUP_LOG_UNREADABLE,
-    /// A read failed while a transaction coordinator loaded.
+    /// A read failed while a transaction coordinator was loading.
     TRANSACTION_LOG_UNREADABLE,
-    /// A partition of a consumer group went from one member to another.
+    /// A consumer group reassigned a partition from one member to another.
     PARTITION_HANDED_OVER,
-    /// The authorizer has refused a write.
+    /// The authorizer denied a write.
     WRITE_DENIED,
-    /// The authorizer has refused a read.
+    /// The authorizer denied a read.
     READ_DENIED,
     /// A node was healthy again after its disk had been replaced.
     DISK_REPLACED,
-    /// A group asked for its offset in a topic that had been made anew.
+    /// A group fetched its offset for a recreated topic.
     TOPIC_MADE_ANEW,
-    /// A coordinator that had loaded under a wrong clock took a commit after its correction.
+    /// A coordinator that had loaded with a wrong clock accepted a commit after the clock was corrected.
     CLOCK_CORRECTED,
     /// A share consumer got a record that had been delivered before.
     RECORD_REDELIVERED,
     /// A dead letter of a share group was read.
     DEAD_LETTER_READ,
-    /// Records came from the object store.
+    /// Records were downloaded from the object store.
     HISTORY_DOWNLOADED,
-    /// A replica set out to begin behind the records in the object store.
+    /// A replica prepared to start its local log after the records in the object store.
     HISTORY_SKIPPED,
-    /// Retention moved the start of a tiered log.
+    /// Retention advanced the start offset of a tiered log.
     HISTORY_EXPIRED,
-    /// A record was served that only the store had kept through a restore.
+    /// A record was served that had survived a restore only in the object store.
     HISTORY_RESUMED,
-    /// A log had diverged from the store, and both were kept.
+    /// A log had diverged from the object store, and both versions were kept.
     HISTORY_ABANDONED,
     /// The last leader lost acknowledged records that another replica had kept.
     LAST_LEADER_BEHIND

@@ -28,13 +28,13 @@ final class StoreWatch {
 
     private boolean mayDiverge;
 
-    /// @param keys a view of the store
+    /// @param keys a live view of the store's keys
     StoreWatch(Simulation simulation, Set<String> keys) {
         this.simulation = simulation;
         this.keys = keys;
     }
 
-    /// Disks have gone back in time.
+    /// Permits manifests to regress, because disks have been restored or lost.
     void allowDivergence() {
         mayDiverge = true;
     }
@@ -49,7 +49,7 @@ final class StoreWatch {
         if (now.leaderEpoch() < before.leaderEpoch()) {
             simulation.fail("the deposed leader of epoch %s has written %s".formatted(now.leaderEpoch(), key), null);
         }
-        // A leader does not move its start on the word of a manifest that has no records to compare.
+        // Exempt a manifest without segments: with no records to compare, a leader does not adopt its start.
         boolean wentBack = !before.segments().isEmpty()
                 && (now.endOffset() < before.endOffset() || now.startOffset() < before.startOffset());
         if ((wentBack || !now.abandoned().isEmpty()) && !mayDiverge) {

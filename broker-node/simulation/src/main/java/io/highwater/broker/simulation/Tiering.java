@@ -58,7 +58,7 @@ final class Tiering {
         return new CreatableTopicConfig().name(name).value(value.toString());
     }
 
-    /// On a fiber.
+    /// Creates the expiring topic, and starts its producer, the store faults and the checks; on a fiber.
     void begin() {
         simulation.createTopic(
                 new CreatableTopic().name(EXPIRING.topic()).numPartitions(1).configs(topicSettings(RETENTION_BYTES)));

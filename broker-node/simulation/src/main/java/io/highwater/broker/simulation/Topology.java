@@ -28,7 +28,7 @@ final class Topology {
         this.simulation = simulation;
     }
 
-    /// Asks until there is a leader, on a fiber.
+    /// Returns the cached leader, or requests metadata until there is one; on a fiber.
     Leader leaderOf(TopicPartition partition) {
         Leader known = leaders.get(partition);
         while (known == null) {
@@ -54,7 +54,7 @@ final class Topology {
             adopt(client.ask(
                     simulation.anyNode(), ApiKey.METADATA, VERSION, request, MetadataResponse::read, TIMEOUT_MS));
         } catch (Client.NoAnswerException _) {
-            // The next one is asked after a pause.
+            // The caller retries after a back-off.
         }
     }
 

@@ -73,7 +73,7 @@ final class TransactionClient {
         }
     }
 
-    /// @param name also of the group whose offsets it commits
+    /// @param name the client's name, which is also the id of the group whose offsets it commits
     TransactionClient(String name, String id, TransactionVersion version, Simulation simulation) {
         this.id = id;
         this.bumps = version == TransactionVersion.V2;
@@ -128,7 +128,7 @@ final class TransactionClient {
                         .partitionErrorCode());
     }
 
-    /// Makes a batch now that is sent when its offset is asked for.
+    /// Builds a batch now. The returned supplier sends it and returns its offset.
     LongSupplier batch(TopicPartition partition, String value) {
         ByteBuf records = new RecordBatchBuilder(Compression.NONE)
                 .producer(producer.id(), producer.epoch(), sequences.merge(partition, 1, Integer::sum) - 1)
@@ -229,7 +229,7 @@ final class TransactionClient {
                 .committed(commits);
     }
 
-    /// Asks for a commit, once, while its coordinator crashes. Chance alone rarely hits this moment.
+    /// Sends one commit request while the coordinator crashes. Random faults rarely hit this moment.
     void commitIntoCrash() {
         int node = coordinator();
         simulation.faults().crashSoon(simulation.node(node));
@@ -249,7 +249,7 @@ final class TransactionClient {
         }
     }
 
-    /// Plays a copy of the last transaction's marker that the network has held up.
+    /// Replays the last transaction's marker, as if the network had delayed a duplicate.
     void repeatMarker(TopicPartition partition, boolean commits) {
         var marker = new WriteTxnMarkersRequest.WritableTxnMarker()
                 .producerId(producer.id())
@@ -322,7 +322,7 @@ final class TransactionClient {
                     throw REFUSALS.contains(error) ? new RefusedException(refusal) : new Violation(refusal);
                 }
             } catch (Client.NoAnswerException _) {
-                // Another node may have taken over.
+                // The coordinator or leader may have changed; retry.
             }
             coordinators.clear();
             topology = new Topology(client, simulation);

@@ -27,7 +27,7 @@ final class TransactionHistory {
         private final List<String> values = new ArrayList<>();
         private Commit commit = Commit.NOT_ASKED;
 
-        /// Rises in the order in which transactions begin.
+        /// Returns the transaction's number, which increases in the order in which transactions begin.
         int number() {
             return number;
         }

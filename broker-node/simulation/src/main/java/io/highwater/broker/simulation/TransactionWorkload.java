@@ -25,7 +25,7 @@ final class TransactionWorkload implements Workload {
 
     @Override
     public void begin() {
-        // With fewer ids than producers, two of them fence each other again and again.
+        // With fewer transactional ids than producers, two of them repeatedly fence each other.
         int ids = PRODUCERS - random.nextInt(2);
         for (int i = 0; i < PRODUCERS; i++) {
             var version = random.nextInt(3) == 0 ? TransactionVersion.V1 : TransactionVersion.V2;

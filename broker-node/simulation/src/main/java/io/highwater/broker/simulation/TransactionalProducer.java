@@ -15,7 +15,7 @@ final class TransactionalProducer {
     private final Simulation simulation;
     private final RandomGenerator random;
 
-    /// Each of these has committed its number as an offset.
+    /// The transactions that have sent their number as the group's offset.
     private final List<TransactionHistory.Transaction> withOffset = new ArrayList<>();
 
     private boolean lastCommitted;
@@ -38,7 +38,7 @@ final class TransactionalProducer {
         return finished;
     }
 
-    /// On a fiber.
+    /// Runs transactions until the simulation ends, on a fiber.
     void run() {
         while (!simulation.isEnding()) {
             try {
@@ -54,7 +54,7 @@ final class TransactionalProducer {
         finished = true;
     }
 
-    /// @return false when the producer has died; its successor or the time-out has to clean up
+    /// @return false if the producer crashed; its successor or the transaction timeout must clean up
     private boolean transact() {
         TransactionHistory.Transaction transaction = history.begin();
         write(transaction);
@@ -109,7 +109,7 @@ final class TransactionalProducer {
         return partitions.get(random.nextInt(partitions.size()));
     }
 
-    /// The group's offset must be that of the last committed transaction. After all records were read; on a fiber.
+    /// Checks that the group's offset is the last committed transaction's. Call on a fiber, after the final read.
     void checkOffset() {
         long expected = withOffset.stream()
                 .filter(TransactionHistory.Transaction::isCommitted)

@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 
 /// Deliberate maintenance amid the faults: correcting clocks, replacing disks, and recreating a topic.
 final class Upkeep {
-    /// More than the retention of offsets and transactional ids.
+    /// The clock skew, which exceeds the retention of offsets and transactional ids.
     private static final long CLOCK_ERROR_MS = Duration.ofDays(8).toMillis();
 
     private final Simulation simulation;
@@ -27,7 +27,7 @@ final class Upkeep {
         nodes.forEach(node -> node.jumpClock(random.nextInt(4) == 0 ? CLOCK_ERROR_MS : -CLOCK_ERROR_MS));
     }
 
-    /// On a fiber, before the workload: what was stored under a wrong clock may rightly expire.
+    /// Starts the upkeep, on a fiber. Precedes the workload, as state stored under a wrong clock may expire.
     void begin() {
         topic.loadCoordinators();
         simulation.note("the clocks are corrected");
@@ -40,7 +40,7 @@ final class Upkeep {
         }
     }
 
-    /// On a fiber, when everything is mended.
+    /// Runs the final checks once all faults are repaired, on a fiber.
     void audit() {
         topic.audit();
     }

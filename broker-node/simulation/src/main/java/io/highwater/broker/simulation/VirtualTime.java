@@ -43,7 +43,7 @@ final class VirtualTime {
         }
     }
 
-    /// Nanoseconds since the simulation began.
+    /// Returns the nanoseconds since the simulation began.
     long nowNs() {
         return nowNs;
     }
@@ -52,7 +52,7 @@ final class VirtualTime {
         return nowNs / NS_PER_MS;
     }
 
-    /// How many things have happened.
+    /// Returns the number of events scheduled so far.
     long count() {
         return count;
     }
@@ -67,13 +67,13 @@ final class VirtualTime {
         return after(delayMs * NS_PER_MS, what);
     }
 
-    /// A delay that is mostly short and sometimes long, as delays are.
+    /// Returns a random delay around `typicalNs`; one in fifty is twenty times as long.
     long jitterNs(long typicalNs) {
         long factor = random.nextInt(50) == 0 ? 20 : 1;
         return random.nextLong(typicalNs / 2, typicalNs * 2) * factor;
     }
 
-    /// Lets time pass until that moment, or until `enough` says so.
+    /// Runs events until the time `atMs`, or until `enough` returns true.
     void passUntilMs(long atMs, java.util.function.BooleanSupplier enough) {
         while (!enough.getAsBoolean()) {
             Happening next = toCome.peek();

@@ -4,18 +4,18 @@ import java.util.List;
 
 /// The client activity of a run, and its checks.
 interface Workload {
-    /// Sets the cluster up, on a fiber, before anything breaks.
+    /// Sets up the cluster before any fault is injected, on a fiber.
     default void prepare() {}
 
-    /// Starts the clients. They work until the simulation is ending.
+    /// Starts the clients, which run until the simulation is ending.
     void begin();
 
-    /// Waits for the clients and reads the logs from end to end, on a fiber. Everything is mended by then.
+    /// Waits for the clients and reads the logs in full, on a fiber. All faults are repaired by then.
     void audit();
 
-    /// How many records were written and read.
+    /// Returns the number of records written and read.
     int records();
 
-    /// The committed values that the audit has found.
+    /// Returns the committed values that the audit found.
     List<String> values();
 }
