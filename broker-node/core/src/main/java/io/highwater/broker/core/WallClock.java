@@ -7,6 +7,6 @@ public interface WallClock {
     /// Returns `nowMs` unchanged, for a host that passes wall-clock time as `nowMs`.
     WallClock NEVER_SET = nowMs -> nowMs;
 
-    /// The milliseconds since 1970 during the input that came with `nowMs`.
+    /// Returns the wall-clock time, in epoch milliseconds, of the input with the monotonic time `nowMs`.
     long timestampMs(long nowMs);
 }

@@ -76,10 +76,10 @@ import java.util.stream.Stream;
 /// Thread-safety: none; owned by the controller's shard.
 public final class Controller {
 
-    /// How many producer ids a broker gets at a time.
+    /// The number of producer ids in each block that is allocated to a broker.
     public static final int PRODUCER_ID_BLOCK = 1_000;
 
-    /// Most leaderships that go back to preferred replicas at a time.
+    /// The maximum number of leaderships that one rebalance moves back to preferred replicas.
     private static final int MAX_BALANCED = 1_000;
 
     private final TopicControlManager topics;
@@ -117,7 +117,7 @@ public final class Controller {
         this.balance = new LeaderRebalanceSchedule(settings.balanceIntervalMs(), settings.balancesPromptly());
     }
 
-    /// The first records of a new cluster.
+    /// Returns the initial metadata records of a new cluster.
     public List<MetadataRecord> bootstrap() {
         return Stream.concat(Features.ofNewCluster().stream(), firstUsers.stream())
                 .toList();
@@ -125,9 +125,9 @@ public final class Controller {
 
     // ---- topics
 
-    /// CreateTopics: each topic is decided separately, and one refusal does not affect the others.
+    /// Handles CreateTopics. Each topic is accepted or rejected independently of the others.
     ///
-    /// @param quota asked for the partitions of each topic that is otherwise fine
+    /// @param quota charged with the partitions of each topic that passes all other checks
     public ControllerResult<CreateTopicsResponse> createTopics(
             MetadataImage image, CreateTopicsRequest request, short version, ControllerMutationQuota quota) {
         return topics.create(image, request, version, quota);
@@ -139,7 +139,7 @@ public final class Controller {
         return createTopics(image, request, version, ControllerMutationQuota.UNLIMITED);
     }
 
-    /// DeleteTopics, by name or by id.
+    /// Handles DeleteTopics, by topic name or id.
     public ControllerResult<DeleteTopicsResponse> deleteTopics(
             MetadataImage image, DeleteTopicsRequest request, short version, ControllerMutationQuota quota) {
         return topics.delete(image, request, version, quota);
@@ -151,7 +151,7 @@ public final class Controller {
         return deleteTopics(image, request, version, ControllerMutationQuota.UNLIMITED);
     }
 
-    /// CreatePartitions: a topic can only grow.
+    /// Handles CreatePartitions. The partition count can only increase.
     public ControllerResult<CreatePartitionsResponse> createPartitions(
             MetadataImage image, CreatePartitionsRequest request, ControllerMutationQuota quota) {
         return topics.grow(image, request, quota);
@@ -163,17 +163,17 @@ public final class Controller {
         return createPartitions(image, request, ControllerMutationQuota.UNLIMITED);
     }
 
-    /// ElectLeaders: back to the preferred replica, or to a replica that may lack records.
+    /// Handles ElectLeaders, for preferred and unclean elections.
     public ControllerResult<ElectLeadersResponse> electLeaders(MetadataImage image, ElectLeadersRequest request) {
         return elections.elect(image, request);
     }
 
-    /// The partitions that an unclean election could give a leader now. It looks at every partition.
+    /// Returns the partitions for which an unclean election could elect a leader now. Scans all partitions.
     public List<ElectionWait> electionWaits(MetadataImage image) {
         return replicationControl.waits(image);
     }
 
-    /// AlterPartition: a leader asks for other replicas in sync.
+    /// Handles AlterPartition, with which a leader requests an ISR change.
     public ControllerResult<AlterPartitionResponse> alterPartition(
             MetadataImage image, AlterPartitionRequest request, short version) {
         var error = brokers.checkEpoch(image, request.brokerId(), request.brokerEpoch());
@@ -182,19 +182,16 @@ public final class Controller {
                 : new ControllerResult<>(List.of(), new AlterPartitionResponse().errorCode(error.code()));
     }
 
-    /// AlterPartitionReassignments: other replicas for a partition.
     public ControllerResult<AlterPartitionReassignmentsResponse> alterPartitionReassignments(
             MetadataImage image, AlterPartitionReassignmentsRequest request) {
         return reassignments.alter(image, request);
     }
 
-    /// ListPartitionReassignments: which partitions are on their way to other replicas.
     public static ListPartitionReassignmentsResponse listPartitionReassignments(
             MetadataImage image, ListPartitionReassignmentsRequest request) {
         return PartitionReassignments.list(image, request);
     }
 
-    /// UpdateFeatures: the levels that the cluster agrees on.
     public ControllerResult<UpdateFeaturesResponse> updateFeatures(
             MetadataImage image, UpdateFeaturesRequest request, short version) {
         return features.update(image, request, version);
@@ -202,7 +199,7 @@ public final class Controller {
 
     // ---- configuration
 
-    /// IncrementalAlterConfigs: sets, deletes, appends to and subtracts from single keys.
+    /// Handles IncrementalAlterConfigs, which sets, deletes, appends to or subtracts from individual keys.
     public ControllerResult<IncrementalAlterConfigsResponse> incrementalAlterConfigs(
             MetadataImage image, IncrementalAlterConfigsRequest request) {
         return incrementalAlterConfigs(image, Set.of(), request);
@@ -216,7 +213,7 @@ public final class Controller {
         return withElections(image, new ConfigurationControlManager(voters, settings, random).alter(image, request));
     }
 
-    /// AlterConfigs: replaces everything that is set for a resource.
+    /// Handles AlterConfigs, which replaces the whole configuration of a resource.
     public ControllerResult<AlterConfigsResponse> alterConfigs(MetadataImage image, AlterConfigsRequest request) {
         return alterConfigs(image, Set.of(), request);
     }
@@ -250,9 +247,9 @@ public final class Controller {
 
     // ---- quotas
 
-    /// AlterClientQuotas: sets and removes quotas of clients and addresses.
+    /// Handles AlterClientQuotas, which sets and removes quotas of clients and IP addresses.
     ///
-    /// @param isHost whether a name stands for an address
+    /// @param isHost tests whether a host name resolves to an address
     public ControllerResult<AlterClientQuotasResponse> alterClientQuotas(
             MetadataImage image, AlterClientQuotasRequest request, Predicate<String> isHost) {
         return ClientQuotaControlManager.alter(image, request, isHost);
@@ -260,18 +257,17 @@ public final class Controller {
 
     // ---- brokers and producers
 
-    /// BrokerRegistration: a process announces itself. It is fenced until its heartbeats say that it has caught up, or
-    /// until [#unfence]. While another process with its id is alive it is refused.
+    /// Handles BrokerRegistration. The broker stays fenced until a heartbeat reports that it has caught up, or
+    /// until [#unfence]. The registration is rejected while another process with the same broker id is alive.
     ///
-    /// @param brokerEpoch offset at which the registration will be in the metadata log
+    /// @param brokerEpoch the offset that the registration will have in the metadata log
     public ControllerResult<BrokerRegistrationResponse> registerBroker(
             MetadataImage image, BrokerRegistrationRequest request, long brokerEpoch) {
         return withFeatures(image, brokers.register(image, request, brokerEpoch));
     }
 
-    /// [#registerBroker] and [#unfence] in one decision, for the broker beside the only controller: there is no
-    /// need to find out whether it is alive. If its last process lost nothing, it goes on leading the same
-    /// partitions.
+    /// Combines [#registerBroker] and [#unfence] for the broker on the only controller's node, which needs no
+    /// liveness check. If its previous process lost no records, the broker keeps its leaderships.
     public ControllerResult<BrokerRegistrationResponse> enterBroker(
             MetadataImage image, BrokerRegistrationRequest request, long brokerEpoch) {
         return withFeatures(image, brokers.enter(image, request, brokerEpoch));
@@ -283,35 +279,35 @@ public final class Controller {
         return new ControllerResult<>(records, registered.response());
     }
 
-    /// UnregisterBroker: it will not come back.
+    /// Handles UnregisterBroker, which removes a broker permanently.
     public ControllerResult<UnregisterBrokerResponse> unregisterBroker(
             MetadataImage image, UnregisterBrokerRequest request) {
         return brokers.unregister(image, request);
     }
 
-    /// BrokerHeartbeat: a sign of life, and a wish: to be used, to be fenced, to stop. A broker that wants to stop asks
-    /// again until `shouldShutDown`: others must lead first.
+    /// Handles BrokerHeartbeat, which extends the session and requests unfencing, fencing or a controlled shutdown.
+    /// A broker that shuts down repeats it until `shouldShutDown` is set, because its leaderships must move first.
     public ControllerResult<BrokerHeartbeatResponse> heartbeat(
             MetadataImage image, BrokerHeartbeatRequest request, long nowMs) {
-        // If one broker leads what another should lead, one of the two is not beside the controller and sends these.
+        // A leader imbalance involves two brokers, so at least one is on another node and sends heartbeats.
         balance.look(image, nowMs);
         return brokers.heartbeat(image, request, nowMs);
     }
 
-    /// The broker has caught up: it may be used, and leads again the partitions without a leader.
+    /// Unfences a broker that has caught up, and elects it for the leaderless partitions that it may lead.
     public ControllerResult<ErrorCode> unfence(MetadataImage image, int brokerId) {
         return brokers.unfence(image, brokerId);
     }
 
-    /// The disk under these partitions of the broker failed: it does not lead them until it is started anew.
+    /// Marks the broker's replicas as offline after a disk failure. It cannot lead them until it restarts.
     ///
-    /// @param brokerEpoch the registration of the process that says so
+    /// @param brokerEpoch the broker epoch of the reporting process
     public ControllerResult<ErrorCode> takeOffline(
             MetadataImage image, int brokerId, long brokerEpoch, Collection<TopicPartition> partitions) {
         return brokers.takeOffline(image, brokerId, brokerEpoch, partitions);
     }
 
-    /// AllocateProducerIds: the next block, for this broker only.
+    /// Handles AllocateProducerIds: reserves the next block of producer ids for the broker.
     public ControllerResult<AllocateProducerIdsResponse> allocateProducerIds(
             MetadataImage image, AllocateProducerIdsRequest request) {
         var error = brokers.checkEpoch(image, request.brokerId(), request.brokerEpoch());
@@ -329,7 +325,7 @@ public final class Controller {
 
     // ---- time
 
-    /// This node is the active controller from now on: it expects a new sign of life from every broker.
+    /// Called when this node becomes the active controller. Starts a new session for each unfenced broker.
     public void activated(MetadataImage image, long nowMs) {
         sessions.begin(
                 image.brokers().values().stream()
@@ -340,20 +336,19 @@ public final class Controller {
         balance.begin(nowMs);
     }
 
-    /// A connection between this node and a broker broke. The broker is fenced unless it gives a sign of life soon.
+    /// Records a lost connection to a broker, which is fenced unless a heartbeat arrives soon.
     public void disconnected(int brokerId, long nowMs) {
         sessions.disconnected(brokerId, nowMs);
     }
 
-    /// The broker on the active controller's own node needs no heartbeats to be alive.
+    /// Extends the session of the broker on the active controller's own node, without a heartbeat.
     public void keep(int brokerId, long nowMs) {
         sessions.keep(brokerId, nowMs);
     }
 
-    /// Fences the brokers that were silent for too long, and from time to time gives leaderships back to preferred
-    /// replicas.
+    /// Fences the brokers whose sessions have expired, and runs the preferred leader elections that are due.
     ///
-    /// @return the brokers that are fenced now
+    /// @return the newly fenced brokers
     public ControllerResult<List<Integer>> onTime(MetadataImage image, long nowMs) {
         var silent = sessions.expired(nowMs).stream()
                 .filter(broker -> Optional.ofNullable(image.brokers().get(broker))
@@ -363,7 +358,7 @@ public final class Controller {
         var records = new ArrayList<MetadataRecord>();
         if (!silent.isEmpty()) {
             records.addAll(brokers.fence(image, silent));
-            // A full disk may refuse these records: then the brokers expire again.
+            // If a full disk rejects these records, the sessions expire again.
             silent.forEach(broker -> sessions.expect(broker, nowMs));
         }
         if (nowMs >= balance.nextDeadlineMs()) {
@@ -372,11 +367,8 @@ public final class Controller {
         return new ControllerResult<>(records, silent);
     }
 
-    /// When [#onTime] is due if no broker gives a sign of life before; [Long#MAX_VALUE] for never.
+    /// Returns when [#onTime] is due unless a heartbeat arrives first, or [Long#MAX_VALUE] for never.
     public long nextDeadlineMs() {
         return Math.min(balance.nextDeadlineMs(), sessions.nextDeadlineMs().orElse(Long.MAX_VALUE));
     }
-
-    // ---- snapshots
-
 }

@@ -32,7 +32,7 @@ public enum MetadataTable {
 
     private static final int SETTING_BYTES = 120;
 
-    /// The table that a record may make larger.
+    /// Returns the table that a record can grow, if any.
     public static Optional<MetadataTable> grownBy(MetadataRecord record) {
         return Optional.ofNullable(
                 switch (record.message()) {
@@ -45,7 +45,7 @@ public enum MetadataTable {
                 });
     }
 
-    /// About what the table takes on the heap. Looks at each of its entries.
+    /// Estimates the table's heap usage in bytes. Scans all its entries.
     public long bytes(MetadataImage image) {
         var security = image.security();
         return switch (this) {
@@ -60,7 +60,7 @@ public enum MetadataTable {
         };
     }
 
-    /// The part of that which belongs to a tenant. A name counts for each of its settings, as in a snapshot.
+    /// Estimates a tenant's part of the table. As in a snapshot, a resource name counts once per config key.
     public long bytes(MetadataImage image, Tenant tenant) {
         return switch (this) {
             case USERS -> sum(tenant.acls().byId().values(), MetadataTable::bytes);

@@ -4,7 +4,7 @@ package io.highwater.broker.core.group;
 public final class CoordinatorPartition {
     private CoordinatorPartition() {}
 
-    /// The partition of a group among `partitions`. The hash is [String#hashCode], whose smallest value has no
+    /// Returns the coordinator partition of a group. The hash is [String#hashCode], whose minimum value has no
     /// absolute value and maps to 0.
     public static int of(String groupId, int partitions) {
         var hash = groupId.hashCode();

@@ -75,7 +75,7 @@ final class EffectCollector implements Effects {
         };
     }
 
-    /// The host reports how an append went; `error` is the log's.
+    /// Completes an append with the result that the host reports. `error` is the log's error code.
     void complete(long appendId, ErrorCode error, long nowMs) {
         var completion = inFlight.remove(appendId);
         if (completion == null) {
@@ -88,26 +88,26 @@ final class EffectCollector implements Effects {
         }
     }
 
-    /// Fails everything that is in flight.
+    /// Fails all in-flight appends.
     void failAll(ErrorCode error, long nowMs) {
         for (var id : List.copyOf(inFlight.keySet())) {
             complete(id, error, nowMs);
         }
     }
 
-    /// Forgets appends whose outcome does not matter any more.
+    /// Discards the in-flight appends without completing them.
     void forgetAppends() {
         inFlight.clear();
     }
 
-    /// The effects since the last call, in order.
+    /// Returns the effects collected since the last call, in order.
     List<GroupEffect> drain() {
         var drained = effects;
         effects = new ArrayList<>();
         return drained;
     }
 
-    /// Translates an error of the log for a member: retry here, find another coordinator, or give up.
+    /// Maps a log error to one that makes a member retry, find another coordinator, or fail.
     static ErrorCode forMembers(ErrorCode logError) {
         return switch (logError) {
             case UNKNOWN_TOPIC_OR_PARTITION, NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND, REQUEST_TIMED_OUT ->

@@ -76,7 +76,7 @@ public final class GroupCoordinator {
         this(settings, Budget.unlimited(), random);
     }
 
-    /// Without topics, so that consumer groups get no partitions.
+    /// Creates a coordinator without topic metadata, whose consumer groups are assigned no partitions.
     public GroupCoordinator(GroupSettings settings, Budget memory, RandomGenerator random) {
         this(settings, _ -> ConsumerSettings.DEFAULTS, Topics.NONE, memory, random);
     }
@@ -102,10 +102,10 @@ public final class GroupCoordinator {
         this(settings, consumerSettings, _ -> ShareSettings.DEFAULTS, topics, memory, random, clock);
     }
 
-    /// @param consumerSettings those that count for a consumer group now, by its id
-    /// @param shareSettings    the same for a share group
-    /// @param memory           for groups, members and offsets; what does not fit is refused
-    /// @param random           source of the random part of member ids
+    /// @param consumerSettings returns the current settings of a consumer group, by group id
+    /// @param shareSettings returns the current settings of a share group, by group id
+    /// @param memory the budget for groups, members and offsets; requests that exceed it are rejected
+    /// @param random source of the random part of member ids
     public GroupCoordinator(
             GroupSettings settings,
             Function<String, ConsumerSettings> consumerSettings,
@@ -128,7 +128,7 @@ public final class GroupCoordinator {
 
     // ---- requests
 
-    /// JoinGroup: answered at once when refused or nothing changes, else when the joining phase ends.
+    /// Handles JoinGroup. Responds at once if it is rejected or changes nothing, else when the join phase ends.
     public List<GroupEffect> onJoinGroup(JoinGroupRequest request, RequestContext context, long nowMs) {
         consumerGroup(request.groupId())
                 .ifPresentOrElse(
@@ -137,7 +137,7 @@ public final class GroupCoordinator {
         return effects();
     }
 
-    /// SyncGroup: answered when the leader's assignment has been written.
+    /// Handles SyncGroup. Responds when the leader's assignment has been written.
     public List<GroupEffect> onSyncGroup(SyncGroupRequest request, RequestContext context, long nowMs) {
         consumerGroup(request.groupId())
                 .ifPresentOrElse(
@@ -146,7 +146,7 @@ public final class GroupCoordinator {
         return effects();
     }
 
-    /// Heartbeat: answered at once.
+    /// Handles Heartbeat, and responds at once.
     public List<GroupEffect> onHeartbeat(HeartbeatRequest request, RequestContext context, long nowMs) {
         consumerGroup(request.groupId())
                 .ifPresentOrElse(
@@ -155,7 +155,7 @@ public final class GroupCoordinator {
         return effects();
     }
 
-    /// LeaveGroup: answered at once, or after the last member's leaving has been written.
+    /// Handles LeaveGroup. Responds at once, or after the last member's departure has been written.
     public List<GroupEffect> onLeaveGroup(LeaveGroupRequest request, RequestContext context, long nowMs) {
         consumerGroup(request.groupId())
                 .ifPresentOrElse(
@@ -164,35 +164,35 @@ public final class GroupCoordinator {
         return effects();
     }
 
-    /// ConsumerGroupHeartbeat: answered when the member's records have been written, mostly at once. The host has
-    /// checked that a regular expression is one, and asks [#regexToResolve] afterwards.
+    /// Handles ConsumerGroupHeartbeat. Responds when the member's records have been written, usually at once. The
+    /// host must validate a subscribed regex beforehand, and call [#regexToResolve] afterwards.
     public List<GroupEffect> onConsumerGroupHeartbeat(
             ConsumerGroupHeartbeatRequest request, RequestContext context, long nowMs) {
         consumer.onHeartbeat(request, context, nowMs);
         return effects();
     }
 
-    /// ShareGroupHeartbeat: answered when the member's records have been written, mostly at once.
+    /// Handles ShareGroupHeartbeat. Responds when the member's records have been written, usually at once.
     public List<GroupEffect> onShareGroupHeartbeat(
             ShareGroupHeartbeatRequest request, RequestContext context, long nowMs) {
         share.onHeartbeat(request, context, nowMs);
         return effects();
     }
 
-    /// AlterShareGroupOffsets: answered when the share coordinators have the offsets.
+    /// Handles AlterShareGroupOffsets. Responds when the share coordinators have stored the offsets.
     public List<GroupEffect> onAlterShareGroupOffsets(
             AlterShareGroupOffsetsRequest request, RequestContext context, long nowMs) {
         share.offsets().alter(request, context, nowMs);
         return effects();
     }
 
-    /// DeleteShareGroupOffsets: answered when the share coordinators have dropped the offsets.
+    /// Handles DeleteShareGroupOffsets. Responds when the share coordinators have deleted the offsets.
     public List<GroupEffect> onDeleteShareGroupOffsets(DeleteShareGroupOffsetsRequest request, RequestContext context) {
         share.offsets().delete(request, context);
         return effects();
     }
 
-    /// OffsetCommit: answered when the offsets have been written. The host has checked that the partitions exist.
+    /// Handles OffsetCommit. Responds when the offsets are written. The host checks that the partitions exist.
     public List<GroupEffect> onOffsetCommit(OffsetCommitRequest request, RequestContext context, long nowMs) {
         return onTxnOffsetCommit(request, ProducerIdAndEpoch.NONE, context, nowMs);
     }
@@ -205,13 +205,13 @@ public final class GroupCoordinator {
         return effects();
     }
 
-    /// DeleteGroups, with the groups of this coordinator only.
+    /// Handles DeleteGroups. The request must contain only this coordinator's groups.
     public List<GroupEffect> onDeleteGroups(DeleteGroupsRequest request, RequestContext context, long nowMs) {
         removals.onDeleteGroups(request, context);
         return effects();
     }
 
-    /// OffsetDelete. The host has checked that the partitions exist.
+    /// Handles OffsetDelete. The host checks that the partitions exist.
     public List<GroupEffect> onOffsetDelete(OffsetDeleteRequest request, RequestContext context, long nowMs) {
         removals.onOffsetDelete(request, context);
         return effects();
@@ -219,15 +219,15 @@ public final class GroupCoordinator {
 
     // ---- reads
 
-    /// The offsets of one group; all of them when the request names no topics. An empty group, an unknown group and
-    /// an unknown partition give the same answer: offset -1.
+    /// Returns a group's committed offsets; all of them if the request names no topics. An empty group, an unknown
+    /// group and an unknown partition all yield offset -1.
     ///
-    /// @param requireStable refuse partitions with a newer offset on its way, also in a transaction
+    /// @param requireStable whether to reject partitions with an in-flight or pending transactional commit
     public OffsetFetchResponseGroup fetchOffsets(OffsetFetchRequestGroup request, boolean requireStable) {
         return OffsetReads.fetch(groups.find(request.groupId()), request, requireStable, topics);
     }
 
-    /// The groups in these states and of these types; an empty filter lets everything pass. Case does not matter.
+    /// Returns the groups with these states and types, ignoring case. An empty filter matches all groups.
     public List<ListedGroup> listGroups(List<String> states, List<String> types) {
         var inState = filter(states);
         var ofType = filter(types);
@@ -256,18 +256,18 @@ public final class GroupCoordinator {
         return share.describe(groupId);
     }
 
-    /// The partitions in which a share group has a state; none for any other group.
+    /// Returns the partitions for which a share group has state, or an empty list for any other group.
     public List<Partition> sharePartitions(String groupId) {
         return share.partitions(groupId);
     }
 
-    /// The regular expression of a member, if the host should find its topics and call [#onRegexResolved]. That can
-    /// take long, and depends on the member's ACLs.
+    /// Returns a member's regex if the host should resolve it to topics and call [#onRegexResolved]. Resolving can
+    /// be slow, and depends on the member's ACLs.
     public Optional<String> regexToResolve(String groupId, String memberId, long nowMs) {
         return consumerGroup(groupId).flatMap(group -> consumer.regexToResolve(group, memberId, nowMs));
     }
 
-    /// The topics that have offsets but do not exist: they were deleted while no coordinator ran.
+    /// Returns the topics that have offsets but do not exist, because they were deleted while no coordinator ran.
     public List<String> missingTopics() {
         return groups.all().stream()
                 .flatMap(group -> group.offsets().all().keySet().stream())
@@ -278,9 +278,9 @@ public final class GroupCoordinator {
 
     // ---- the host's events
 
-    /// The host has found the topics of a regular expression.
+    /// Stores the topics that the host has resolved for a regex.
     ///
-    /// @param version [Topics#version] before it began to look
+    /// @param version the [Topics#version] from before the resolution started
     public List<GroupEffect> onRegexResolved(
             String groupId, String regex, List<String> topics, long version, long nowMs) {
         consumerGroup(groupId).ifPresent(group -> consumer.onRegexResolved(group, regex, topics, version, nowMs));
@@ -293,13 +293,13 @@ public final class GroupCoordinator {
         return share.takeChanges();
     }
 
-    /// @param error `NONE` if all of it was done; else any part may have been
+    /// @param error `NONE` if the whole change was applied; otherwise any part of it may have been
     public List<GroupEffect> onStateChanged(StateChange change, ErrorCode error, long nowMs) {
         share.onChanged(change, error, nowMs);
         return effects();
     }
 
-    /// A timer fired. Stale and early firings are ignored.
+    /// Handles a timer. Stale and early firings are ignored.
     public List<GroupEffect> onTimer(GroupTimer timer, long nowMs) {
         if (timers.isDue(timer, nowMs)) {
             due(timer, nowMs);
@@ -329,19 +329,19 @@ public final class GroupCoordinator {
         }
     }
 
-    /// The append is durable.
+    /// Completes an append that has become durable.
     public List<GroupEffect> onAppended(long appendId, long nowMs) {
         effects.complete(appendId, ErrorCode.NONE, nowMs);
         return effects();
     }
 
-    /// The append did not happen; `error` says why, in the words of the log.
+    /// Fails an append. `error` is the log's error code.
     public List<GroupEffect> onAppendFailed(long appendId, ErrorCode error, long nowMs) {
         effects.complete(appendId, error, nowMs);
         return effects();
     }
 
-    /// The partition has a marker of this producer. Reported in the order of the log, also while it is replayed.
+    /// Applies a producer's transaction marker. Must be called in log order, also during replay.
     public void onTransactionEnded(long producerId, boolean commits) {
         groups.endTransaction(producerId, commits);
         groups.settle();
@@ -355,12 +355,12 @@ public final class GroupCoordinator {
 
     // ---- loading and resigning
 
-    /// Folds one record; in order of the log, before [#onLoaded].
+    /// Replays one record. Must be called in log order, before [#onLoaded].
     public void replay(GroupRecord record) {
         replay(record, ProducerIdAndEpoch.NONE.id());
     }
 
-    /// Folds one record of a producer's transaction.
+    /// Replays one record of a producer's transaction.
     public void replay(GroupRecord record, long producerId) {
         switch (record.key()) {
             case OffsetCommitKey key -> OffsetRecords.replay(groups, key, record.value(), record.owner(), producerId);
@@ -373,8 +373,8 @@ public final class GroupCoordinator {
         groups.settle();
     }
 
-    /// The whole partition has been replayed. Members get a fresh session, so that the time without a coordinator
-    /// does not count against them.
+    /// Called after the whole partition has been replayed. Restarts the members' sessions, so that the time without
+    /// a coordinator does not count against them.
     public List<GroupEffect> onLoaded(long nowMs) {
         for (var group : groups.all()) {
             group.as(ClassicGroup.class).ifPresent(members -> classic.onLoaded(members, nowMs));
@@ -385,8 +385,8 @@ public final class GroupCoordinator {
         return effects();
     }
 
-    /// The partition is led elsewhere now. Waiting clients are sent there; the coordinator is empty afterwards and
-    /// appends that are still under way must not be reported any more.
+    /// Called when the partition's leadership is lost. Fails waiting requests with `NOT_COORDINATOR` and clears all
+    /// state. The host must not report the results of in-flight appends afterwards.
     public List<GroupEffect> onResigned(long nowMs) {
         for (var group : groups.all()) {
             group.as(ClassicGroup.class).ifPresent(members -> classic.dismiss(members, ErrorCode.NOT_COORDINATOR));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param owner the user that owns the group; not part of the key or the value
 public record GroupRecord(
         Message key, short keyType, @Nullable Message value, short valueVersion, String owner) {
-    /// Without a known owner.
+    /// Creates a record without a known owner.
     public GroupRecord(Message key, short keyType, @Nullable Message value, short valueVersion) {
         this(key, keyType, value, valueVersion, Budget.ANONYMOUS);
     }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// value: i16 version     │ value message              (no value: tombstone)
 /// ```
 public final class GroupRecordCodec {
-    /// Offsets of very old brokers have kind 0 and the same key.
+    /// The key type of offsets from very old brokers, which has the same key format.
     private static final short OLD_OFFSET_COMMIT = 0;
 
     private static final short KEY_VERSION = 0;
@@ -42,7 +42,7 @@ public final class GroupRecordCodec {
     private static final short GROUP_METADATA_VERSION = 3;
     private static final short OFFSET_COMMIT_VERSION = 4;
 
-    /// The only version that can carry an expiry of its own.
+    /// The only value version that has an expiry timestamp.
     private static final short EXPIRING_OFFSET_COMMIT_VERSION = 1;
 
     private static final Set<Short> KNOWN = Set.of(
@@ -64,20 +64,19 @@ public final class GroupRecordCodec {
 
     private GroupRecordCodec() {}
 
-    /// The record's key.
     public static byte[] keyBytes(GroupRecord record) {
         return MessageWriter.prefixed(record.keyType(), record.key(), KEY_VERSION);
     }
 
-    /// The record's value, or null for a tombstone.
+    /// Serializes the record's value, or returns null for a tombstone.
     public static byte @Nullable [] valueBytes(GroupRecord record) {
         var value = record.value();
         return value == null ? null : MessageWriter.prefixed(record.valueVersion(), value, record.valueVersion());
     }
 
-    /// Reads a record; nothing when it is of a kind that is not served here: those of streams groups.
+    /// Reads a record, or returns empty for an unsupported type, such as those of streams groups.
     ///
-    /// @throws io.highwater.broker.protocol.wire.MalformedMessageException when the bytes are damaged
+    /// @throws io.highwater.broker.protocol.wire.MalformedMessageException if the bytes are corrupt
     public static Optional<GroupRecord> read(ByteBuf key, @Nullable ByteBuf value) {
         var written = key.readShort();
         var kind = written == OLD_OFFSET_COMMIT ? OffsetCommitKey.API_KEY : written;
@@ -93,7 +92,7 @@ public final class GroupRecordCodec {
                 readKey, kind, CoordinatorRecords.readValue(kind, new MessageReader(value), version), version));
     }
 
-    /// An entry in the version that Apache Kafka writes.
+    /// Converts an entry to a record, with the value version that Apache Kafka writes.
     static GroupRecord record(CoordinatorRecord entry, String owner) {
         short version = switch (entry.value()) {
             case OffsetCommitValue offset ->

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /// Tracks deadlines and the wake-ups that the host has scheduled for them. A heartbeat that only extends a deadline
 /// produces no effect for the host: the earlier wake-up finds the deadline still in the future and schedules another.
 final class Timers {
-    /// Wake-ups for moved deadlines come early, at a multiple of this, so that those of many members share one.
+    /// Wake-ups for postponed deadlines are rounded down to a multiple of this, so that many members share one.
     private static final long GRID_MS = 4_000;
 
     private final Map<GroupTimer, Long> deadlines = new HashMap<>();
@@ -45,7 +45,7 @@ final class Timers {
         deadlines.clear();
     }
 
-    /// A wake-up of the host. Returns true, and forgets the deadline, when it has really passed.
+    /// Handles a wake-up from the host. Returns true and removes the deadline if it has passed.
     boolean isDue(GroupTimer timer, long nowMs) {
         wakeUps.remove(timer);
         var deadline = deadlines.get(timer);

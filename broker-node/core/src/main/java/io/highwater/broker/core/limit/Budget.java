@@ -11,7 +11,7 @@ import java.util.Map;
 /// Thread-safety: any thread. Source: Choudhury and Hahne, "Dynamic queue length thresholds for shared-memory packet
 /// switches", 1998.
 public final class Budget {
-    /// The owner of what a client without a login has made, and of what was stored without an owner.
+    /// The owner for unauthenticated clients, and for entries that were stored without an owner.
     public static final String ANONYMOUS = "ANONYMOUS";
 
     private static final int HELD_PER_FREE = 4;
@@ -22,26 +22,25 @@ public final class Budget {
     private long used;
     private boolean isClosed;
 
-    /// @param capacity in the unit of the amounts, mostly bytes
+    /// @param capacity the capacity in the unit of the amounts, usually bytes
     public Budget(long capacity, Usage usage) {
         this.capacity = capacity;
         this.usage = usage;
     }
 
-    /// Refuses nothing.
     public static Budget unlimited() {
         return new Budget(Long.MAX_VALUE / HELD_PER_FREE, Usage.UNWATCHED);
     }
 
-    /// The rule, for tables that count by themselves.
+    /// Applies the fairness rule, for tables that do their own accounting.
     ///
-    /// @param used what all owners would hold
-    /// @param held what one of them would hold of that
+    /// @param used the total that all owners would hold
+    /// @param held the part of `used` that one owner would hold
     public static boolean isFair(long capacity, long used, long held) {
         return held <= HELD_PER_FREE * (capacity - used);
     }
 
-    /// Whether the owner could take so much more. Nothing is reported.
+    /// Whether the owner could allocate this additional amount. Does not report a rejection.
     public synchronized boolean hasRoom(String owner, long amount) {
         long wanted = heldBy(owner) + amount;
         return wanted <= usage.shareOf(owner, capacity) && isFair(capacity, used + amount, wanted);
@@ -56,7 +55,7 @@ public final class Budget {
         return isAdmitted;
     }
 
-    /// Takes the amount if it is admitted.
+    /// Allocates the amount if it is admitted, and returns whether it was.
     public synchronized boolean tryTake(String owner, long amount) {
         boolean isAdmitted = admits(owner, amount);
         if (isAdmitted) {
@@ -65,7 +64,7 @@ public final class Budget {
         return isAdmitted;
     }
 
-    /// Counts what is there in any case, such as entries that are loaded from a log. A negative amount gives back.
+    /// Charges an amount unconditionally, such as for entries loaded from a log. A negative amount releases.
     public synchronized void add(String owner, long amount) {
         if (amount != 0 && !isClosed) {
             held.merge(owner, amount, (before, more) -> before + more == 0 ? null : before + more);
@@ -74,7 +73,7 @@ public final class Budget {
         }
     }
 
-    /// Reports a refusal that the caller has decided.
+    /// Reports a rejection that the caller has decided on.
     public void refused(String owner) {
         usage.refused(owner);
     }

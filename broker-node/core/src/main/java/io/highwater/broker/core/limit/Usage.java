@@ -10,7 +10,7 @@ public interface Usage {
         public void refused(String owner) {}
     };
 
-    /// @param amount what was taken; negative for what was given back
+    /// @param amount the allocated amount; negative for a release
     void changed(long amount);
 
     /// Reports a change in usage together with its owner, for tables that track owners.
@@ -20,7 +20,7 @@ public interface Usage {
 
     void refused(String owner);
 
-    /// The most that an owner may hold of a table with this capacity, however much is free.
+    /// Returns an owner's maximum share of a table with this capacity, regardless of how much is free.
     default long shareOf(String owner, long capacity) {
         return capacity;
     }

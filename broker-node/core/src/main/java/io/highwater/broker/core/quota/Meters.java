@@ -29,7 +29,7 @@ public final class Meters<K, M extends Meter> {
 
     private record Entry<M>(M meter, String owner, long bytes) {}
 
-    /// Without a bound.
+    /// Creates meters without a memory limit.
     public Meters(Supplier<M> newMeter) {
         this(newMeter, Budget.unlimited());
     }
@@ -39,7 +39,7 @@ public final class Meters<K, M extends Meter> {
         this.budget = budget;
     }
 
-    /// The meter of `key`, a new one if there is none. For keys that clients do not choose.
+    /// Returns the meter for `key`, creating it if needed. Only for keys that clients cannot choose.
     public M of(K key, long nowMs) {
         var known = meters.get(key);
         return known == null ? create(key, Budget.ANONYMOUS, 0, nowMs) : known.meter();
@@ -61,7 +61,6 @@ public final class Meters<K, M extends Meter> {
         return budget.tryTake(owner, bytes) ? Optional.of(create(key, owner, bytes, nowMs)) : Optional.empty();
     }
 
-    /// How many are remembered.
     public int size() {
         return meters.size();
     }
@@ -83,7 +82,7 @@ public final class Meters<K, M extends Meter> {
                 budget.add(entry.owner(), -entry.bytes());
             }
         }
-        // Twice the number that is left, so that the cost of the clean-up is the same for each new client.
+        // Doubling keeps the amortized clean-up cost per new client constant.
         tidyAt = Math.max(ROOM, 2 * meters.size());
     }
 }

@@ -21,7 +21,7 @@ public final class SlidingRate implements Meter {
         this.starts = new long[windows.count() + 1];
     }
 
-    /// Counts usage; a negative amount takes it back.
+    /// Records usage. A negative amount undoes earlier usage.
     public void record(double amount, long nowMs) {
         if (used == 0 || nowMs - starts[newest] >= windows.sizeMs()) {
             newest = used == 0 ? 0 : (newest + 1) % amounts.length;
@@ -37,9 +37,9 @@ public final class SlidingRate implements Meter {
         return total(nowMs) * MS_PER_SECOND / spanMs(nowMs);
     }
 
-    /// How long the client must pause until the rate is back at the limit; 0 when it is not above.
+    /// Returns the throttle time that brings the rate back to the limit, or 0 if it is within the limit.
     ///
-    /// @param limit per second
+    /// @param limit the allowed amount per second
     public long throttleMs(double limit, long nowMs) {
         var rate = perSecond(nowMs);
         return rate <= limit ? 0 : Math.round((rate - limit) / limit * spanMs(nowMs));

@@ -16,7 +16,7 @@ public final class TokenBucket implements Meter {
         this.windows = windows;
     }
 
-    /// Takes tokens, even if that leaves a debt.
+    /// Takes tokens, even if the balance becomes negative.
     ///
     /// @param limit tokens per second
     public void take(double count, double limit, long nowMs) {
@@ -24,7 +24,7 @@ public final class TokenBucket implements Meter {
         tokens = Math.min(full(limit), tokens - count);
     }
 
-    /// How long it takes until the debt is paid; 0 without a debt.
+    /// Returns the time until a negative balance is back at zero, or 0 if it is not negative.
     ///
     /// @param limit tokens per second
     public long throttleMs(double limit, long nowMs) {
@@ -32,7 +32,7 @@ public final class TokenBucket implements Meter {
         return tokens >= 0 ? 0 : Math.round(-tokens * MS_PER_SECOND / limit);
     }
 
-    /// A debt is never forgotten: only the limit tells how long it lasts.
+    /// Returns false for a negative balance, whose refill time is unknown without the limit.
     @Override
     public boolean isForgettable(long nowMs) {
         return isNew || (tokens >= 0 && nowMs - lastMs >= windows.spanMs());

@@ -9,10 +9,10 @@ import java.util.OptionalInt;
 /// @param leaderId the leader, if known
 /// @param votedFor the candidate that this replica voted for, if any
 public record ElectionState(int epoch, OptionalInt leaderId, Optional<ReplicaKey> votedFor) {
-    /// No epoch is known.
+    /// The initial state, before any epoch is known.
     public static final ElectionState NONE = new ElectionState(0, OptionalInt.empty(), Optional.empty());
 
-    /// A newer epoch, without a known leader or a vote.
+    /// Returns the state of a new epoch, without a known leader or a vote.
     static ElectionState of(int epoch) {
         return new ElectionState(epoch, OptionalInt.empty(), Optional.empty());
     }

@@ -27,7 +27,7 @@ final class EpochElection {
         return granting.size() >= majority;
     }
 
-    /// Whether the remaining votes cannot change the result.
+    /// Whether so many voters have refused that a majority is impossible.
     boolean isLost() {
         return voters.size() - refusing.size() < majority;
     }

@@ -14,7 +14,7 @@ package io.highwater.broker.core.raft;
 ///
 /// Observers never advance beyond follower.
 sealed interface EpochState {
-    /// When to act if no event comes before.
+    /// Returns when the state needs a tick, unless another event arrives first.
     long deadlineMs();
 
     /// The replica has no known leader and waits for one.

@@ -13,7 +13,7 @@ final class FetchPurgatory {
 
     record Parked(long token, RaftRequest.Fetch fetch, long deadlineMs) {}
 
-    /// @return the replica's earlier fetch, which gets an empty answer
+    /// @return the replica's previously parked fetch, if any, which gets an empty response
     List<Parked> park(Parked parked) {
         Parked earlier = byReplica.put(parked.fetch().replica().id(), parked);
         return earlier == null ? List.of() : List.of(earlier);

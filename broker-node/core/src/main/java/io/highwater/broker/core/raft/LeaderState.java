@@ -9,10 +9,10 @@ import java.util.function.ToLongFunction;
 
 /// The leader's view of the other replicas in one epoch: their log end offsets and last fetch times.
 public final class LeaderState {
-    /// An observer that has not fetched for this time is forgotten.
+    /// How long an observer is tracked after its last fetch.
     private static final long OBSERVER_MEMORY_MS = 300_000;
 
-    /// Further observers are served, but not remembered.
+    /// The maximum number of tracked replicas. Further observers are served, but not tracked.
     private static final int MAX_REPLICAS = 1_000;
 
     private final int self;
@@ -20,14 +20,14 @@ public final class LeaderState {
     private final long startOffset;
     private final RaftSettings settings;
     private final Map<Integer, ReplicaProgress> progress = new HashMap<>();
-    /// When each voter last fetched with the disk that it votes with, by node.
+    /// The time of each voter's last fetch with the directory id that is in the voter set, by node id.
     private final Map<Integer, Long> voterHeardMs = new HashMap<>();
 
     private final long startMs;
     private VoterSet voters;
     private long quorumDeadlineMs;
     private long announceAtMs;
-    /// The longest time between two fetches of a voter, lately.
+    /// The longest recent gap between two fetches of a replica.
     private long slowestMs;
 
     /// The replication progress of one replica.
@@ -53,8 +53,8 @@ public final class LeaderState {
         }
     }
 
-    /// @param startOffset where the epoch starts; earlier records are committed only together with a record of this
-    ///                    epoch (Raft §5.4.2)
+    /// @param startOffset the epoch's start offset; earlier records commit only with one of this epoch (Raft
+    ///     §5.4.2)
     LeaderState(int self, int epoch, VoterSet voters, long startOffset, RaftSettings settings, long nowMs) {
         this.self = self;
         this.epoch = epoch;
@@ -66,7 +66,7 @@ public final class LeaderState {
         this.startMs = nowMs;
     }
 
-    /// Half as long again as a follower waits: when we give up, no follower considers us the leader any more.
+    /// Returns the check-quorum timeout: 1.5 times the fetch timeout, so that followers time out before the leader.
     private long adaptiveTimeoutMs() {
         return settings.adaptiveTimeoutMs(slowestMs) * 3 / 2;
     }
@@ -83,7 +83,7 @@ public final class LeaderState {
         voters = changed;
     }
 
-    /// A replica fetches from `offset` on, so it has all records before it.
+    /// Records a fetch at `offset`, which shows that the replica has all records before it.
     void fetched(ReplicaKey replica, long offset, long leaderEnd, long nowMs) {
         progress.values()
                 .removeIf(
@@ -100,7 +100,7 @@ public final class LeaderState {
             slowestMs = Math.max(nowMs - before.lastFetchMs(), slowestMs / 2);
         }
         if (hasMajoritySince(nowMs - adaptiveTimeoutMs())) {
-            // The leader alone may be the majority, and it is never silent.
+            // If the leader alone is the majority, its fetch time is unbounded, so cap it.
             quorumDeadlineMs = Math.min(lastMajorityMs(), nowMs) + adaptiveTimeoutMs();
         }
     }
@@ -109,15 +109,15 @@ public final class LeaderState {
         return lastMajorityMs() >= sinceMs;
     }
 
-    /// The time since which a majority, with the leader, has kept fetching.
+    /// Returns the latest time at or after which a majority of voters, counting the leader, has fetched.
     private long lastMajorityMs() {
         return majorityOf(
                 replica -> replica.id() == self ? Long.MAX_VALUE : find(replica).lastFetchMs());
     }
 
-    /// How far a majority has the log.
+    /// Returns the highest end offset that a majority of voters has reached.
     ///
-    /// @param ownNextOffset how far we have it on stable storage
+    /// @param ownNextOffset the leader's flushed end offset
     long majorityOffset(long ownNextOffset) {
         return majorityOf(
                 replica -> replica.id() == self ? ownNextOffset : find(replica).nextOffset());
@@ -131,7 +131,7 @@ public final class LeaderState {
         return falling.get(voters.majority() - 1);
     }
 
-    /// A node that came back with another directory does not have the records of the voter.
+    /// Returns a voter's progress, ignoring a node with another directory id, which lacks the voter's records.
     private ReplicaProgress find(ReplicaKey voter) {
         ReplicaProgress known = progress.get(voter.id());
         return known != null && known.replica().matches(voter) ? known : ReplicaProgress.unknown(voter);
@@ -142,13 +142,13 @@ public final class LeaderState {
         return find(voter).replica();
     }
 
-    /// Whether a replica has had the whole log a moment ago.
+    /// Whether the replica had the leader's whole log within the last fetch timeout.
     boolean isCaughtUp(ReplicaKey replica, long nowMs) {
         long caughtUpMs = find(replica).lastCaughtUpMs();
         return caughtUpMs != -1 && caughtUpMs >= nowMs - settings.fetchTimeoutMs();
     }
 
-    /// Whether a voter has been silent for a fetch timeout, and a majority has gone on without it since.
+    /// Whether the voter has not fetched for a fetch timeout, and a majority has fetched since then.
     boolean doesWithout(int voter) {
         return voter != self
                 && hasMajoritySince(voterHeardMs.getOrDefault(voter, startMs) + settings.adaptiveTimeoutMs(slowestMs));
@@ -159,12 +159,12 @@ public final class LeaderState {
         return List.copyOf(progress.values());
     }
 
-    /// Whether no majority has fetched for too long: perhaps the others have elected another leader.
+    /// Whether the check-quorum timeout has expired, so that the others may have elected another leader.
     boolean hasLostItsMajority(long nowMs) {
         return !successors().isEmpty() && nowMs >= quorumDeadlineMs;
     }
 
-    /// The voters that must be told now that this node leads; those that fetch know it.
+    /// Returns the voters that are due a BeginQuorumEpoch request, because they have not fetched recently.
     List<Integer> toAnnounce(long nowMs) {
         if (nowMs < announceAtMs) {
             return List.of();

@@ -12,7 +12,7 @@ final class LocalReplica {
     private long highWatermark;
     private boolean hasCaughtUp;
 
-    /// The log at the start was read from the disk, so it is durable.
+    /// Treats the initial log as flushed, because it was read from disk.
     LocalReplica(ReplicaKey key, VoterSet configured, RaftLog log) {
         this.key = key;
         this.log = log;
@@ -49,9 +49,9 @@ final class LocalReplica {
         return voters().contains(key);
     }
 
-    /// Whether this replica may become the leader. A removed voter is still needed as long as the others may not
-    /// know of its removal, because only its log may be long enough (Ongaro 2014, §4.2.2). Not so one whose place
-    /// is kept for another disk: it would count as that one.
+    /// Whether this replica may become the leader. A removed voter may until its removal is committed, because only
+    /// its log may be long enough (Ongaro 2014, §4.2.2). It may not if its node id is still in the voter set for
+    /// another directory, because it would be counted as that voter.
     boolean mayLead() {
         return isVoter() || (!areVotersSettled() && voters.previous().contains(key) && !isNodeAVoter());
     }
@@ -60,7 +60,7 @@ final class LocalReplica {
         return voters().voter(key.id()).isPresent();
     }
 
-    /// While there is a quorum.
+    /// Returns the replica's standing, assuming that there is a quorum.
     Standing standing() {
         if (!hasCaughtUp) {
             return Standing.CATCHING_UP;
@@ -69,7 +69,7 @@ final class LocalReplica {
         return isNodeAVoter() && !hasVote ? Standing.AWAITING_VOTE : Standing.SOUND;
     }
 
-    /// Everything before it is on stable storage.
+    /// Returns the offset before which all records are on stable storage.
     long flushed() {
         return flushed;
     }
@@ -82,12 +82,12 @@ final class LocalReplica {
         return highWatermark;
     }
 
-    /// A flush may have begun before a truncation, and report records that are gone.
+    /// Records a flush. The offset is capped at the log end, because the flush may predate a truncation.
     void flushed(long nextOffset) {
         flushed = Math.max(flushed, Math.min(nextOffset, end().offset()));
     }
 
-    /// @return whether there was something to append
+    /// @return whether there were any records to append
     boolean append(Records records) {
         if (records.sizeInBytes() == 0) {
             return false;
@@ -106,7 +106,7 @@ final class LocalReplica {
         voters.add(new RaftLog.VotersAt(offset, changed));
     }
 
-    /// Cuts off records that the leader does not have. They are never committed.
+    /// Truncates records that the leader does not have. Such records are never committed.
     void truncateToHistoryOf(LogPosition leadersEnd) {
         LogPosition ours = log.endOf(leadersEnd.epoch());
         long offset = ours.epoch() == leadersEnd.epoch() ? Math.min(ours.offset(), leadersEnd.offset()) : ours.offset();
@@ -126,9 +126,9 @@ final class LocalReplica {
         highWatermark = Math.max(highWatermark, snapshot.offset());
     }
 
-    /// Everything before `offset` is committed, as far as this log has it.
+    /// Advances the high watermark to `offset`, but not beyond the log end.
     ///
-    /// @return whether this was not known before
+    /// @return whether the high watermark has advanced
     boolean commit(long offset) {
         long committed = Math.min(offset, end().offset());
         hasCaughtUp |= offset > 0 && committed == offset;

@@ -5,7 +5,7 @@ package io.highwater.broker.core.raft;
 /// @param offset the offset of the next record
 /// @param epoch the epoch of the preceding record; 0 at the start of an empty log
 public record LogPosition(long offset, int epoch) implements Comparable<LogPosition> {
-    /// The later epoch is further, whatever the offsets (Raft's election restriction).
+    /// Compares by epoch first, and then by offset (Raft's election restriction).
     @Override
     public int compareTo(LogPosition other) {
         int byEpoch = Integer.compare(epoch, other.epoch);

@@ -16,11 +16,12 @@ import java.util.random.RandomGenerator;
 ///
 /// Thread-safety: none; owned by the shard of the metadata log. Source: see the package.
 public final class Raft {
-    /// Eight times the configured waits are enough for any machine that still works.
+    /// Caps the back-off at eight times the configured timeouts, which suffices for any working machine.
     private static final int MOST_DOUBLINGS = 3;
 
-    /// Up to here a request may name any epoch, beyond it only the next. Epochs never go back, so one request with the
-    /// greatest would end all elections. A replica that is really behind learns the epoch from answers.
+    /// The highest epoch to which a request may jump; above it, only the next epoch is accepted. Epochs never
+    /// decrease, so one request with the maximum epoch would end all elections. A lagging replica learns the epoch
+    /// from responses.
     private static final int LAST_EPOCH_TO_LEAP_TO = Integer.MAX_VALUE / 2;
 
     private final ReplicaKey self;
@@ -29,14 +30,14 @@ public final class Raft {
     private final RandomGenerator random;
     private List<RaftEffect> effects = new ArrayList<>();
     private ElectionState election;
-    /// The newest epoch in which this replica led or was answered by the leader, plus those that it has skipped since.
+    /// The latest epoch in which this replica led or fetched from the leader, plus the epochs skipped since.
     private int ledEpoch;
-    /// How often an observer has given up a leader since then, without an answer from it.
+    /// How often this observer has timed out on a leader that never responded, since its last successful fetch.
     private int givenUp;
     private EpochState role;
 
-    /// @param configured the voters until the log names them
-    /// @param persisted  what [RaftEffect.Persist] said last, before this start
+    /// @param configured the voter set to use until the log contains one
+    /// @param persisted the state from the last [RaftEffect.Persist] before this start
     public Raft(
             ReplicaKey self,
             VoterSet configured,
@@ -55,11 +56,10 @@ public final class Raft {
         this.role = new EpochState.Unattached(nowMs + electionTimeoutMs());
     }
 
-    /// Begins; to be called once, before any event.
+    /// Starts the state machine. Must be called once, before any event.
     public List<RaftEffect> start(long nowMs) {
         if (election.isLedBy(self.id())) {
-            // Records of that epoch may have been lost with the page cache, so this replica cannot go on
-            // leading it.
+            // Records of that epoch may have been lost with the page cache, so leading it cannot resume.
             election = new ElectionState(election.epoch(), OptionalInt.empty(), election.votedFor());
         }
         if (election.leaderId().isPresent()) {
@@ -71,7 +71,7 @@ public final class Raft {
         return drain();
     }
 
-    /// Takes one event and returns what the host must do, in this order.
+    /// Handles one event, and returns the effects that the host must execute in order.
     public List<RaftEffect> on(RaftEvent event, long nowMs) {
         switch (event) {
             case RaftEvent.Tick _ -> {}
@@ -99,9 +99,9 @@ public final class Raft {
         effects.add(effect);
     }
 
-    // What time brings
+    // ---- timeouts
 
-    /// When [RaftEvent.Tick] is due, if nothing else happens before.
+    /// Returns when [RaftEvent.Tick] is due, unless another event arrives first.
     public long nextDeadlineMs() {
         return role.deadlineMs();
     }
@@ -137,7 +137,7 @@ public final class Raft {
             becomeProspective(nowMs);
             return;
         }
-        // An observer asks the nodes that it knows; any of them names the leader.
+        // An observer fetches from a random voter, whose response names the leader.
         role = new EpochState.Unattached(nowMs + settings.electionTimeoutMs());
         List<Integer> others = others();
         if (!others.isEmpty()) {
@@ -167,7 +167,7 @@ public final class Raft {
         }
     }
 
-    /// A leader that was silent for only a moment gets a second, short chance.
+    /// Ends a failed pre-vote: follows the known leader again for one election timeout, or else retries.
     private void giveUpProspect(long nowMs) {
         if (election.leaderId().isPresent() && !election.isLedBy(self.id())) {
             role = new EpochState.Follower(
@@ -187,13 +187,13 @@ public final class Raft {
         return random.nextInt(patient(settings.electionBackoffMaxMs()));
     }
 
-    /// Voters that are too slow to answer in time would lose one election after the other, and disturb each other.
-    /// So all waits double with each epoch without a leader.
+    /// Doubles a timeout for each epoch without a leader. Otherwise, voters that respond too slowly would lose one
+    /// election after another, and disrupt each other.
     private int patient(int ms) {
         return ms << Math.clamp(Math.max(election.epoch() - ledEpoch - 1L, givenUp), 0, MOST_DOUBLINGS);
     }
 
-    // What others ask
+    // ---- incoming requests
 
     private void onAsked(long token, RaftRequest request, long nowMs) {
         if (!isPossible(request)) {
@@ -211,7 +211,7 @@ public final class Raft {
         }
     }
 
-    /// Whether a replica that follows the protocol could have sent it.
+    /// Whether a replica that follows the protocol could have sent the request.
     private boolean isPossible(RaftRequest request) {
         if (request.epoch() > Math.max(LAST_EPOCH_TO_LEAP_TO, election.epoch() + 1L)) {
             return false;
@@ -248,7 +248,7 @@ public final class Raft {
         emit(new RaftEffect.Reply(token, new RaftResponse.Voted(election.epoch(), election.leaderId(), isGranted)));
     }
 
-    /// No other leader is needed while this one answers.
+    /// Decides a pre-vote. It is refused while this replica leads or has contact with the leader.
     private boolean wouldVoteFor(RaftRequest.Vote vote) {
         return switch (role) {
             case EpochState.Leader _ -> false;
@@ -291,7 +291,8 @@ public final class Raft {
         }
     }
 
-    /// The voter with the longest log becomes a candidate at once. The others wait for it, each a little longer.
+    /// Schedules the election after a resignation. The voter with the longest log starts at once; others wait by
+    /// rank.
     private void succeed(int rank, long nowMs) {
         if (rank == 0) {
             becomeProspective(nowMs);
@@ -301,7 +302,7 @@ public final class Raft {
         }
     }
 
-    /// The leader's side, if we lead in the epoch of the request; else the request has been refused.
+    /// Returns the leader logic if this replica leads in the request's epoch, and otherwise rejects the request.
     private Optional<RaftLeader> leadingFor(long token, RaftRequest request) {
         if (request.epoch() < election.epoch()) {
             fail(token, ErrorCode.FENCED_LEADER_EPOCH);
@@ -323,7 +324,7 @@ public final class Raft {
         emit(new RaftEffect.Reply(token, new RaftResponse.Noted(election.epoch(), election.leaderId())));
     }
 
-    // What others answer
+    // ---- responses
 
     private void onAnswered(int node, RaftRequest request, RaftResponse response, long nowMs) {
         learn(response.epoch(), response.leaderId(), nowMs);
@@ -331,7 +332,7 @@ public final class Raft {
             believe(node, nowMs);
         }
         if (request.epoch() != election.epoch() || response.epoch() != election.epoch()) {
-            return; // About an epoch that is over.
+            return; // The request or the response belongs to an earlier epoch.
         }
         switch (request) {
             case RaftRequest.Vote vote -> onVoted(node, vote, response, nowMs);
@@ -378,8 +379,8 @@ public final class Raft {
         }
     }
 
-    /// A process that dies closes its connections. The wait differs from voter to voter, so that they do not all
-    /// become candidates at once; voters that still hear the leader refuse their pre-vote.
+    /// Shortens the fetch timeout when the leader disconnects, as a dead process does. The delay is random, so that
+    /// the voters do not all become candidates at once; those still in contact with the leader refuse the pre-vote.
     private void onDisconnected(int node, long nowMs) {
         if (role instanceof EpochState.Follower(RaftFollower following, long silentAtMs, boolean hasHeard)
                 && following.leaderId() == node
@@ -389,7 +390,7 @@ public final class Raft {
         }
     }
 
-    // Our own disk, our own operator
+    // ---- flushes and voter changes
 
     private void onFlushed(long nextOffset) {
         replica.flushed(nextOffset);
@@ -404,13 +405,13 @@ public final class Raft {
                                 token, ErrorCode.NOT_LEADER_OR_FOLLOWER, "this node does not lead the quorum")));
     }
 
-    // From role to role
+    // ---- state transitions
 
-    /// Another node says that `epoch` is the newest, and perhaps names its leader.
+    /// Adopts a newer epoch, and its leader if known, from another node's request or response.
     private void learn(int epoch, OptionalInt leaderId, long nowMs) {
         if (epoch > election.epoch()) {
             endLeadership(epoch, leaderId);
-            // Skipped epochs do not show that elections are slow. Any client of the listener can name a far one.
+            // Skipped epochs do not indicate slow elections: any client of the listener can send a high epoch.
             ledEpoch += epoch - election.epoch() - 1;
             elect(ElectionState.of(epoch));
             role = new EpochState.Unattached(nowMs + electionTimeoutMs());
@@ -423,8 +424,8 @@ public final class Raft {
         }
     }
 
-    /// A node answers that it leads this epoch. That counts more than a request that has named another: any client
-    /// of the listener may have sent it.
+    /// Follows a node that responds that it leads this epoch. This overrides a request that named another leader,
+    /// which any client of the listener could have sent.
     private void believe(int leaderId, long nowMs) {
         if (!election.isLedBy(leaderId) && !election.isLedBy(self.id()) && leaderId != self.id()) {
             becomeUnattached(nowMs);
@@ -502,7 +503,7 @@ public final class Raft {
         emit(new RaftEffect.Leader(election.epoch(), election.leaderId()));
     }
 
-    /// Stops leading and says so, so that no follower has to wait for a timeout.
+    /// Resigns and sends EndQuorumEpoch, so that no follower has to wait for a timeout.
     private void resign(long nowMs) {
         if (!(role instanceof EpochState.Leader(RaftLeader leading))) {
             return;
@@ -526,7 +527,7 @@ public final class Raft {
         emit(new RaftEffect.Persist(decided));
     }
 
-    // What there is to see
+    // ---- queries
 
     private Optional<RaftLeader> leading() {
         return role instanceof EpochState.Leader(RaftLeader leading) ? Optional.of(leading) : Optional.empty();
@@ -537,37 +538,37 @@ public final class Raft {
         return leading().map(RaftLeader::leadership);
     }
 
-    /// The newest epoch known here, and its leader.
+    /// Returns the latest known epoch, with its leader and this replica's vote.
     public ElectionState election() {
         return election;
     }
 
-    /// Everything before it is committed.
+    /// Returns the offset before which all records are committed.
     public long highWatermark() {
         return replica.highWatermark();
     }
 
-    /// Whether this node leads and has committed nothing in its epoch yet. Its predecessor may have known a later
-    /// [#highWatermark].
+    /// Whether this node leads and has not yet committed a record of its epoch. The previous leader may then have
+    /// had a higher [#highWatermark].
     public boolean isNewLeader() {
         return leadership()
                 .filter(leading -> highWatermark() <= leading.startOffset())
                 .isPresent();
     }
 
-    /// Whether this replica does its part now.
+    /// Returns this replica's current health as a member of the quorum.
     public Standing standing() {
         boolean hasQuorum = role instanceof EpochState.Leader
                 || (role instanceof EpochState.Follower follower && follower.hasHeard());
         return hasQuorum ? replica.standing() : Standing.NO_QUORUM;
     }
 
-    /// The voters, as far as the log here tells.
+    /// Returns the latest voter set in the local log, even if it is not committed.
     public VoterSet voters() {
         return replica.voters();
     }
 
-    /// The voters according to the log before `offset`; for the header of a snapshot that ends there.
+    /// Returns the voter set before `offset`, for the header of a snapshot that ends there.
     public VoterSet votersAt(long offset) {
         return replica.votersAt(offset);
     }

@@ -34,7 +34,7 @@ final class RaftFollower {
         return inFlight == null && replica.isFlushed() ? notBeforeMs : Long.MAX_VALUE;
     }
 
-    /// How long the leader may be silent from now on.
+    /// Returns the current fetch timeout, adapted to the leader's recent response times.
     long adaptiveTimeoutMs() {
         return settings.adaptiveTimeoutMs(slowestMs);
     }
@@ -56,10 +56,10 @@ final class RaftFollower {
         return new RaftRequest.Fetch(epoch, replica.key(), end.offset(), end.epoch(), replica.highWatermark());
     }
 
-    /// Whether this answers the latest fetch. Answers to earlier fetches may come late, or twice. The leader
-    /// answers a waiting fetch as soon as the next one comes. If that answer counted for the new fetch, the
-    /// follower would ask again at once, and so on for ever.
-    @SuppressWarnings("ReferenceEquality") // the next question may well read the same
+    /// Whether this is the in-flight request. Responses to earlier fetches may arrive late or twice. The leader
+    /// completes a parked fetch as soon as the next one arrives; if that response counted for the new fetch, the
+    /// follower would fetch again at once, in an endless loop.
+    @SuppressWarnings("ReferenceEquality") // successive requests can be equal
     boolean isAwaiting(RaftRequest request) {
         return request == inFlight;
     }
@@ -72,15 +72,15 @@ final class RaftFollower {
         }
     }
 
-    /// An answer from the leader of this epoch to the latest fetch.
+    /// Handles the response of this epoch's leader to the in-flight fetch.
     ///
-    /// @return whether the leader has shown that it leads
+    /// @return whether the response confirms the leadership
     boolean onAnswer(RaftResponse response, long nowMs) {
         inFlight = null;
         slowestMs = Math.max(nowMs - askedAtMs, slowestMs / 2);
         switch (response) {
             case RaftResponse.Fetched fetched -> onFetched(fetched);
-            // The high watermark in this answer belongs to a history that this log does not have yet.
+            // Do not advance the high watermark: the leader's refers to records that this log does not have yet.
             case RaftResponse.Diverged diverged -> replica.truncateToHistoryOf(diverged.end());
             case RaftResponse.SnapshotFirst first ->
                 retry = new RaftRequest.FetchSnapshot(epoch, replica.key(), first.snapshot(), 0);

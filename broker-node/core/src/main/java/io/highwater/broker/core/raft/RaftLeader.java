@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The leader's logic for one epoch: serves fetches, advances the high watermark, and adds and removes voters.
 final class RaftLeader {
-    /// Instead of a token: no client has asked for the change.
+    /// The token of a voter change that the leader starts itself.
     private static final long NO_CLIENT = -1;
 
     private static final int MAX_ENDPOINTS = 16;
@@ -44,7 +44,7 @@ final class RaftLeader {
         return Math.min(leadership.deadlineMs(), parked.deadlineMs());
     }
 
-    /// Once the leader itself was voted out, and that is settled, another node has to lead.
+    /// Whether the leader's own removal from the voter set is committed, so that it must resign.
     boolean isDone() {
         return !replica.isVoter() && pending == null && replica.areVotersSettled();
     }
@@ -65,7 +65,7 @@ final class RaftLeader {
                         voter, new RaftRequest.BeginEpoch(epoch(), replica.key().id()))));
     }
 
-    /// The leader's log has grown. Followers may store the new records before they are on the leader's own disk.
+    /// Starts a flush and completes the parked fetches. Followers may store the records before the leader does.
     void onAppended() {
         effects.accept(new RaftEffect.Flush());
         parked.takeAll().forEach(this::answer);
@@ -78,7 +78,7 @@ final class RaftLeader {
     void onFetch(long token, RaftRequest.Fetch fetch, long nowMs) {
         LogPosition end = replica.end();
         if (isBehindTheStart(fetch)) {
-            // Its log may have another history, so it counts only after it has the snapshot.
+            // The replica's log may have diverged, so its offset counts only after it has the snapshot.
             hear(fetch.replica(), 0, nowMs);
             effects.accept(new RaftEffect.Reply(
                     token,
@@ -132,8 +132,8 @@ final class RaftLeader {
                 question.token(), epoch(), question.fetch().offset(), replica.highWatermark()));
     }
 
-    /// Records that a majority has on stable storage are committed, if one of them is of the leader's own epoch.
-    /// Older records alone could still be overwritten (Raft §5.4.2).
+    /// Advances the high watermark to the offset that a majority has flushed, once that includes a record of this
+    /// epoch. Records of older epochs alone could still be overwritten (Raft §5.4.2).
     private void advance() {
         long offset = leadership.majorityOffset(replica.flushed());
         if (offset <= leadership.startOffset() || !replica.commit(offset)) {
@@ -147,7 +147,7 @@ final class RaftLeader {
         }
     }
 
-    /// Adds or removes one voter, if no other change of the voters is in progress.
+    /// Adds, removes or updates one voter, unless another voter change is in progress.
     void onChangeVoters(long token, VoterChange change, long nowMs) {
         if (!maySettle()) {
             refuse(token, ErrorCode.REQUEST_TIMED_OUT, "another change of voters is under way; try again");
@@ -162,9 +162,8 @@ final class RaftLeader {
         }
     }
 
-    /// The configurations name the nodes that vote, not their disks. When all voters have shown their directory
-    /// ids, the log records them. From then on, a node that comes back with an empty disk is not taken for the one
-    /// that voted.
+    /// Writes the voters' directory ids to the log once all are known; the configuration has only node ids. From
+    /// then on, a node that returns with an empty disk is not mistaken for the replica that voted.
     private void nameDirectories() {
         if (replica.voters().namesDirectories() || !maySettle()) {
             return;
@@ -179,11 +178,12 @@ final class RaftLeader {
         }
     }
 
-    /// A voter that has come back with another disk gets its vote in two changes: the old disk goes, then the new
-    /// one comes. With one change, a majority with the old disk and one with the new need not overlap. The node
-    /// stays among the voters in between, so that the next leader finishes the work.
+    /// Restores the vote of a node that has returned with a new disk, in two changes: the old directory id is
+    /// removed, and then the new one is added. With a single change, the old and the new majority need not overlap.
+    /// The node stays in the voter set in between, so that the next leader can finish the change.
     ///
-    /// While the old disk still fetches, the newcomer is a second process with its id, and gets nothing.
+    /// While the old directory still fetches, the new replica is a second process with the same id, and gets no
+    /// vote.
     private void restoreVote(ReplicaKey returned, long nowMs) {
         Voter voter = replica.voters().voter(returned.id()).orElse(null);
         if (voter == null || voter.key().matches(returned) || !maySettle() || !leadership.isCaughtUp(returned, nowMs)) {
@@ -269,7 +269,7 @@ final class RaftLeader {
         onAppended();
     }
 
-    /// Is not the leader any more: waiting requests are redirected.
+    /// Ends the leadership, and fails the pending requests with `NOT_LEADER_OR_FOLLOWER`.
     void end(int newestEpoch, OptionalInt newLeader) {
         parked.takeAll()
                 .forEach(question -> effects.accept(new RaftEffect.Reply(

@@ -16,32 +16,31 @@ public interface RaftLog {
     /// snapshot's position, or offset 0 and epoch 0 if no epoch is that old.
     LogPosition endOf(int epoch);
 
-    /// The newest snapshot; position 0 of epoch 0 when there is none.
+    /// Returns the end position of the latest snapshot, or offset 0 in epoch 0 if there is none.
     LogPosition snapshot();
 
-    /// The sets of voters in the log and its snapshot, in order; none when the node knows none yet.
+    /// Returns the voter sets in the snapshot and the log, in order; empty if the node has none yet.
     List<VotersAt> voters();
 
-    /// Appends what the leader sent, as it is.
+    /// Appends records from the leader unchanged.
     ///
-    /// @return the sets of voters that were among the records, in order
+    /// @return the voter sets among the records, in order
     List<VotersAt> append(Records records);
 
     /// Appends the first record of a leader's epoch.
     void appendLeaderChange(int epoch, int leaderId, VoterSet voters, List<Integer> granting);
 
-    /// Appends a new set of voters.
     void appendVoters(int epoch, VoterSet voters);
 
-    /// Drops everything from `offset` on.
+    /// Removes all records from `offset` on.
     void truncateTo(long offset);
 
-    /// Keeps a part of a snapshot that is on its way from the leader; position 0 begins anew.
+    /// Stores a chunk of a snapshot that is being fetched from the leader. Position 0 restarts the transfer.
     void storeSnapshot(LogPosition snapshot, long position, Records bytes);
 
-    /// Puts the snapshot, now complete, in the place of everything in the log, durably.
+    /// Durably replaces the whole log with the completely fetched snapshot.
     ///
-    /// @return the voters according to it
+    /// @return the snapshot's voter set
     VoterSet installSnapshot(LogPosition snapshot);
 
     /// A voter set, which takes effect from its record on, whether or not that is committed.

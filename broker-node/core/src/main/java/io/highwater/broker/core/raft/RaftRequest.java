@@ -4,7 +4,7 @@ import java.util.List;
 
 /// A request between replicas of the quorum.
 public sealed interface RaftRequest {
-    /// The newest epoch that the sender knows.
+    /// Returns the sender's current epoch.
     int epoch();
 
     /// Requests a vote for `candidate`.

@@ -7,10 +7,10 @@ import java.util.OptionalInt;
 /// A response between replicas of the quorum. Each carries the responder's latest epoch, so that a requester with an
 /// older epoch can catch up.
 public sealed interface RaftResponse {
-    /// The newest epoch known there.
+    /// Returns the responder's current epoch.
     int epoch();
 
-    /// The leader, where known.
+    /// Returns the leader's id, if the responder knows it.
     OptionalInt leaderId();
 
     /// The request was rejected with an error.

@@ -21,8 +21,8 @@ public record RaftSettings(
         int disconnectGraceMs) {
     public static final RaftSettings DEFAULT = new RaftSettings(500, 300, 1_500, 500, 20, 100);
 
-    /// A node may take this many times as long as it did lately. A fetch without new records takes a third of the
-    /// default timeout, so this matters only where answers are late.
+    /// The timeout as a multiple of a node's recent response time. An empty fetch takes a third of the default
+    /// timeout, so this matters only if responses are late.
     private static final int TIMES_SLOWER = 3;
     /// The upper bound of the adaptive timeout, as a multiple of the fetch timeout.
     private static final int MAX_TIMEOUT_FACTOR = 8;
@@ -34,8 +34,8 @@ public record RaftSettings(
         }
     }
 
-    /// How long to wait for a node that lately needed `latelyMs` for an answer. On overloaded machines, living
-    /// nodes would otherwise be given up one after the other.
+    /// Returns the timeout for a node whose recent response time was `latelyMs`. With a fixed timeout, live nodes
+    /// on overloaded machines would time out one after another.
     long adaptiveTimeoutMs(long latelyMs) {
         return Math.clamp(TIMES_SLOWER * latelyMs, fetchTimeoutMs, MAX_TIMEOUT_FACTOR * (long) fetchTimeoutMs);
     }

@@ -8,7 +8,7 @@ import io.highwater.broker.protocol.Uuid;
 /// @param id the node id
 /// @param directoryId the id of the node's metadata directory; [Uuid#ZERO] while it is unknown
 public record ReplicaKey(int id, Uuid directoryId) {
-    /// Apache Kafka's reserved id of a lost directory. No disk has it.
+    /// Apache Kafka's reserved id for a lost directory, which no real directory has.
     private static final Uuid LOST = new Uuid(0, 1);
 
     /// Returns this node's key with a lost directory: it counts toward the quorum size, but never votes or
@@ -21,7 +21,7 @@ public record ReplicaKey(int id, Uuid directoryId) {
         return directoryId.equals(LOST);
     }
 
-    /// Whether both may be the same: an unknown directory matches every other.
+    /// Whether both keys may identify the same replica. An unknown directory id matches any other.
     public boolean matches(ReplicaKey other) {
         return id == other.id
                 && (directoryId.equals(other.directoryId)

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /// The voters of the quorum. If two sets differ in only one voter, any majorities of the two overlap, which is why
 /// voters are added and removed one at a time (KIP-853; Ongaro 2014, §4.1).
 public final class VoterSet {
-    /// Empty: a node that does not know the voters yet.
+    /// The voter set of a node that does not know the voters yet.
     public static final VoterSet EMPTY = new VoterSet(new TreeMap<>());
 
     private final SortedMap<Integer, Voter> voters;
@@ -61,12 +61,11 @@ public final class VoterSet {
                 .noneMatch(voter -> voter.key().directoryId().equals(Uuid.ZERO));
     }
 
-    /// How many make a majority.
     public int majority() {
         return voters.size() / 2 + 1;
     }
 
-    /// The set with one more, or with the same node at another place.
+    /// Returns a set with this voter added, replacing any voter with the same node id.
     public VoterSet with(Voter voter) {
         var changed = new TreeMap<>(voters);
         changed.put(voter.key().id(), voter);

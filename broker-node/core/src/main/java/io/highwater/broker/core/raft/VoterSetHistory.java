@@ -10,7 +10,7 @@ final class VoterSetHistory {
     private final VoterSet configured;
     private final TreeMap<Long, VoterSet> byOffset = new TreeMap<>();
 
-    /// @param configured the voters until the log names others
+    /// @param configured the voter set to use until the log contains one
     VoterSetHistory(VoterSet configured, List<RaftLog.VotersAt> inLog) {
         this.configured = configured;
         inLog.forEach(this::add);
@@ -24,11 +24,11 @@ final class VoterSetHistory {
         byOffset.tailMap(offset, true).clear();
     }
 
-    /// A snapshot took the log's place.
+    /// Resets the history after a snapshot has replaced the log.
     void startAnew(long offset, VoterSet voters) {
         byOffset.clear();
         if (!voters.isEmpty()) {
-            // Within the snapshot: they are committed, and no truncation takes them back.
+            // Use an offset inside the snapshot: the set is committed, and no truncation may remove it.
             byOffset.put(offset - 1, voters);
         }
     }
@@ -37,18 +37,18 @@ final class VoterSetHistory {
         return byOffset.isEmpty() ? configured : byOffset.lastEntry().getValue();
     }
 
-    /// Whether the set in force could still be taken back.
+    /// Whether the current voter set is committed, so that no truncation can revert it.
     boolean isSettled(long highWatermark) {
         return byOffset.isEmpty() || byOffset.lastKey() < highWatermark;
     }
 
-    /// The set before the one in force.
+    /// Returns the voter set before the current one.
     VoterSet previous() {
         Map.Entry<Long, VoterSet> last = byOffset.lastEntry();
         return last == null ? configured : at(last.getKey());
     }
 
-    /// The voters at an offset: what a snapshot that ends there has to tell.
+    /// Returns the last voter set before `offset`, which a snapshot that ends there must contain.
     VoterSet at(long offset) {
         Map.Entry<Long, VoterSet> before = byOffset.lowerEntry(offset);
         return before == null ? configured : before.getValue();

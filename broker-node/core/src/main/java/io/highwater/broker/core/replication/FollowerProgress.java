@@ -12,7 +12,8 @@ final class FollowerProgress {
     private long lastFetchMs;
     private long leaderEndAtLastFetch = Long.MAX_VALUE;
 
-    /// @param caughtUpMs when it is assumed to have had everything: now for an in-sync replica, else long ago
+    /// @param caughtUpMs the assumed last caught-up time: now for an in-sync replica, otherwise beyond the maximum
+    ///     lag
     FollowerProgress(long caughtUpMs) {
         this.caughtUpMs = caughtUpMs;
     }
@@ -21,20 +22,20 @@ final class FollowerProgress {
         if (offset >= leaderEnd) {
             caughtUpMs = Math.max(caughtUpMs, nowMs);
         } else if (offset >= leaderEndAtLastFetch) {
-            // Under steady load a follower never reaches the end of the log. But it reaches what was the
-            // end at its last fetch.
+            // Under steady load, a follower never reaches the log end, but it reaches the log end as of its previous
+            // fetch.
             caughtUpMs = Math.max(caughtUpMs, lastFetchMs);
         }
-        // A new process may have lost the end of its log, so its larger offset must not count any more. The
-        // same process loses nothing: if it asks for a smaller offset, a later request on another connection
-        // has overtaken this one.
+        // A restarted broker may have lost the tail of its log, so its earlier offset no longer counts. Within one
+        // broker epoch nothing is lost: a smaller offset means that a later request on another connection has overtaken
+        // this one.
         nextOffset = fromBrokerEpoch == brokerEpoch ? Math.max(nextOffset, offset) : offset;
         brokerEpoch = fromBrokerEpoch;
         lastFetchMs = nowMs;
         leaderEndAtLastFetch = leaderEnd;
     }
 
-    /// The follower had everything up to this moment, even if it has waited for new records for a long time.
+    /// Called before an append. A follower at the log end was caught up until now, however long it was idle.
     void leaderAppends(long leaderEnd, long nowMs) {
         if (nextOffset == leaderEnd) {
             caughtUpMs = Math.max(caughtUpMs, nowMs);
@@ -46,12 +47,12 @@ final class FollowerProgress {
         return nextOffset;
     }
 
-    /// The registration that it last fetched with; -1 before its first fetch.
+    /// Returns the broker epoch of the follower's last fetch, or -1 before its first.
     long brokerEpoch() {
         return brokerEpoch;
     }
 
-    /// Whether it had everything not longer ago than `maxLagMs`.
+    /// Whether the follower is at the log end, or was caught up within the last `maxLagMs`.
     boolean isInTime(long leaderEnd, long nowMs, long maxLagMs) {
         return nextOffset == leaderEnd || nowMs - caughtUpMs <= maxLagMs;
     }

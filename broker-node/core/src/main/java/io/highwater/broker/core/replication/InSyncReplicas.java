@@ -21,7 +21,7 @@ sealed interface InSyncReplicas {
     /// Returns the latest partition state from the controller.
     PartitionState decided();
 
-    /// The replicas that must have a record before it is acknowledged: the maximal in-sync set.
+    /// Returns the maximal ISR: the replicas that must have a record before it is acknowledged.
     default Set<Integer> counted() {
         return decided().inSync();
     }

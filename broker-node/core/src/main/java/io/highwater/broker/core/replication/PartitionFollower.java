@@ -17,8 +17,8 @@ public final class PartitionFollower {
     private final int leaderEpoch;
     private long highWatermark;
 
-    /// @param leaderEpoch   the epoch in which we follow
-    /// @param highWatermark where it stood as far as we know
+    /// @param leaderEpoch the epoch of the leader to follow
+    /// @param highWatermark the last known high watermark
     public PartitionFollower(int leaderEpoch, long highWatermark) {
         this.leaderEpoch = leaderEpoch;
         this.highWatermark = highWatermark;
@@ -29,9 +29,9 @@ public final class PartitionFollower {
         return new FollowerFetch(leaderEpoch, log.nextOffset(), log.lastEpoch());
     }
 
-    /// Decides what an answer means.
+    /// Returns the step to take for a fetch response.
     ///
-    /// @param asked what was asked for
+    /// @param asked the fetch to which the response belongs
     public FollowerStep on(FollowerFetch asked, LeaderAnswer answer, ReplicaLog log) {
         if (!asked.equals(next(log))) {
             return new FollowerStep.Ignore();
@@ -46,8 +46,9 @@ public final class PartitionFollower {
         };
     }
 
-    /// Each side may know epochs that the other does not. So the logs can agree at most up to the end of the newest
-    /// epoch that is not later than the one in the answer. If that is too far, the next answer says so.
+    /// Computes the truncation offset. Each log may have epochs that the other lacks, so they agree at most up to
+    /// the end of the latest local epoch that is not above the response's. If they diverge earlier, the next
+    /// response shows it.
     private FollowerStep truncate(LeaderAnswer.Diverging diverging, ReplicaLog log) {
         ReplicaLog.EpochEnd ours = log.endOf(diverging.epoch());
         long shared = ours.epoch() == diverging.epoch()
@@ -69,14 +70,14 @@ public final class PartitionFollower {
         return new FollowerStep.StartOver(offset);
     }
 
-    /// The log was cut, perhaps further than asked: it cannot end among records that are only in the object store.
+    /// Records a truncation. It may exceed the requested one, as a log cannot end among remote-only records.
     public void truncated(long logEnd) {
         highWatermark = Math.min(highWatermark, logEnd);
     }
 
-    /// The records of an answer are in the log.
+    /// Updates the high watermark after the records of a response have been appended.
     ///
-    /// @return whether the high watermark moved
+    /// @return whether the high watermark has advanced
     public boolean appended(long leaderHighWatermark, long logEnd) {
         long reached = Math.min(leaderHighWatermark, logEnd);
         if (reached <= highWatermark) {
@@ -86,12 +87,11 @@ public final class PartitionFollower {
         return true;
     }
 
-    /// Everything before it is acknowledged, as far as we know.
+    /// Returns the offset before which this follower knows all records to be committed.
     public long highWatermark() {
         return highWatermark;
     }
 
-    /// The epoch of the leader that it follows.
     public int leaderEpoch() {
         return leaderEpoch;
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionLeader {
     private static final short ALL_REPLICAS = -1;
     private static final short NO_REPLICA = 0;
-    /// The pause after a refusal: the newer state that the controller knows is on its way to this node.
+    /// The back-off after a rejected ISR change, while the controller's newer state propagates to this node.
     private static final long PAUSE_MS = 50;
 
     private final int self;
@@ -36,8 +36,8 @@ public final class PartitionLeader {
     private int minInSync;
     private Map<Integer, Long> brokers;
     private InSyncReplicas inSync;
-    /// Followers that are about to come into sync. The high watermark waits for them; under load they would never
-    /// reach it otherwise.
+    /// Followers that are about to join the ISR. The high watermark waits for them, because under load they would
+    /// otherwise never reach it.
     private Set<Integer> joining = Set.of();
     private long pausedUntilMs;
     private long durable;
@@ -90,7 +90,7 @@ public final class PartitionLeader {
         advance();
     }
 
-    /// The object store has shown that the records before `offset` are committed. The log may have moved there.
+    /// Raises the high watermark, and the log end if needed, to an offset that the object store shows is committed.
     public List<ReplicationEffect> committed(long offset, long nowMs) {
         if (offset <= highWatermark) {
             return List.of();
@@ -103,7 +103,7 @@ public final class PartitionLeader {
 
     // --- events
 
-    /// Takes one event and returns what the shard must do, in this order.
+    /// Handles one event, and returns the effects that the shard must execute in order.
     public List<ReplicationEffect> on(ReplicationEvent event) {
         return switch (event) {
             case ReplicationEvent.Appended(long nextOffset, long nowMs) -> onAppended(nextOffset, nowMs);
@@ -132,7 +132,7 @@ public final class PartitionLeader {
             throw new InvariantViolation(
                     "records up to %s are durable but the log ends at %s".formatted(nextOffset, logEnd));
         }
-        // Flushes may report out of order; what is durable stays durable.
+        // Flushes may complete out of order, and the durable offset must not decrease.
         durable = Math.max(durable, nextOffset);
         return advance();
     }
@@ -154,11 +154,11 @@ public final class PartitionLeader {
         if (fetched.leaderEpoch() < leaderEpoch()) {
             return ErrorCode.FENCED_LEADER_EPOCH;
         }
-        // An unknown follower knows a newer assignment than this node.
+        // An unknown follower has a newer replica assignment than this node.
         if (fetched.leaderEpoch() > leaderEpoch() || follower == null) {
             return ErrorCode.UNKNOWN_LEADER_EPOCH;
         }
-        // A request of an earlier process of the follower, whose log may have been different.
+        // The fetch is from an earlier process of the follower, whose log may have been different.
         if (fetched.brokerEpoch() < follower.brokerEpoch()) {
             return ErrorCode.STALE_BROKER_EPOCH;
         }
@@ -167,7 +167,7 @@ public final class PartitionLeader {
 
     private List<ReplicationEffect> onDecided(PartitionState state, long nowMs) {
         if (state.leaderEpoch() != leaderEpoch() || state.partitionEpoch() <= state().partitionEpoch()) {
-            return List.of(); // Of another leadership, or known already.
+            return List.of(); // The state belongs to another leader epoch, or is not new.
         }
         if (!state.inSync().contains(self)) {
             throw new InvariantViolation("node %s leads in epoch %s but was taken out of the in-sync replicas"
@@ -185,7 +185,7 @@ public final class PartitionLeader {
             return List.of();
         }
         if (inSync instanceof InSyncReplicas.Proposed change) {
-            // At once: until this is decided, producers wait for a replica that may be gone.
+            // Withdraw at once: until that is decided, producers wait for a replica that may be down.
             inSync = new InSyncReplicas.Withdrawn(decided, change.proposed());
             pausedUntilMs = refused.nowMs() + maxLagMs;
             return List.of(proposal(decided.inSync()));
@@ -206,14 +206,14 @@ public final class PartitionLeader {
         return reconsider(nowMs);
     }
 
-    // --- in-sync replicas
+    // --- ISR
 
     private void trackFollowers(long nowMs) {
         PartitionState state = inSync.decided();
         followers.keySet().retainAll(state.replicas());
         for (int replica : state.replicas()) {
             if (replica != self) {
-                // An in-sync replica has the whole allowed lag for its first fetch from a new leader.
+                // An in-sync replica gets the full maximum lag for its first fetch from a new leader.
                 followers.computeIfAbsent(
                         replica,
                         _ -> new FollowerProgress(state.inSync().contains(replica) ? nowMs : nowMs - maxLagMs - 1));
@@ -221,7 +221,7 @@ public final class PartitionLeader {
         }
     }
 
-    /// Looks at everything that depends on time and on the living brokers.
+    /// Re-evaluates the joining followers, the high watermark and the ISR, which depend on time and live brokers.
     private List<ReplicationEffect> reconsider(long nowMs) {
         joining = joining(nowMs);
         List<ReplicationEffect> moved = advance();
@@ -249,7 +249,7 @@ public final class PartitionLeader {
         return found;
     }
 
-    /// Whether the follower that fetched is the one that the controller would take in.
+    /// Whether the follower fetched with its current broker epoch, without which the controller would reject it.
     private boolean isSameProcess(int replica, FollowerProgress follower) {
         Long epoch = brokers.get(replica);
         return epoch != null && epoch == follower.brokerEpoch();
@@ -259,7 +259,7 @@ public final class PartitionLeader {
         return switch (inSync) {
             case InSyncReplicas.Proposed _ -> Optional.empty();
             case InSyncReplicas.Withdrawn withdrawn -> {
-                // Asked for already; a refusal has shortened the pause.
+                // Resend the withdrawal; a rejection has shortened the back-off.
                 pausedUntilMs = nowMs + maxLagMs;
                 yield Optional.of(proposal(withdrawn.decided().inSync()));
             }
@@ -308,7 +308,7 @@ public final class PartitionLeader {
 
     // --- high watermark
 
-    /// The slowest of the counted replicas decides. The high watermark never moves back.
+    /// Advances the high watermark to the lowest end offset of the counted replicas. It never decreases.
     private List<ReplicationEffect> advance() {
         if (isUnderMinInSync()) {
             return List.of();
@@ -335,27 +335,26 @@ public final class PartitionLeader {
         return slowest;
     }
 
-    /// Everything before it is on all in-sync replicas and visible to consumers.
+    /// Returns the offset before which all records are on all in-sync replicas and visible to consumers.
     public long highWatermark() {
         return highWatermark;
     }
 
-    /// Whether the high watermark has passed all records of earlier leaders. Before that, earlier leaders may have
-    /// shown consumers more than this one can confirm (KIP-207).
+    /// Whether the high watermark has reached this epoch's start offset. Until then, an earlier leader may have
+    /// exposed a higher one to consumers (KIP-207).
     public boolean hasReachedItsEpoch() {
         return highWatermark >= epochStart;
     }
 
-    // --- what producers are told
+    // --- produce responses
 
-    /// Another `min.insync.replicas` from now on.
+    /// Applies a new `min.insync.replicas`.
     public List<ReplicationEffect> reconfigure(int newMinInSync) {
         minInSync = newMinInSync;
         return advance();
     }
 
-    /// Whether fewer replicas are in sync than writes with acks=all demand. A partition is never asked for more
-    /// replicas than it has.
+    /// Whether the ISR is smaller than `min.insync.replicas`, which is capped at the number of replicas.
     public boolean isUnderMinInSync() {
         return inSync.decided().inSync().size() < Math.min(minInSync, followers.size() + 1);
     }
@@ -365,15 +364,15 @@ public final class PartitionLeader {
         return inSync.decided().inSync().size() == Math.min(minInSync, followers.size() + 1);
     }
 
-    /// Checks before an append whether a batch may be appended at all.
+    /// Checks whether a batch may be appended.
     ///
-    /// @param acks what the producer asked for: -1 all, 1 the leader, 0 none
+    /// @param acks the producer's `acks`: -1 for all in-sync replicas, 1 for the leader, 0 for none
     public ErrorCode checkProduce(short acks) {
         return acks == ALL_REPLICAS && isUnderMinInSync() ? ErrorCode.NOT_ENOUGH_REPLICAS : ErrorCode.NONE;
     }
 
-    /// The result for a producer whose batch ends before `nextOffset`; empty while it has to wait. Asked after the
-    /// append and after every effect.
+    /// Returns the result for a batch that ends before `nextOffset`, or empty while the producer must wait. Called
+    /// after the append and after every effect.
     public Optional<ErrorCode> outcome(short acks, long nextOffset) {
         return switch (acks) {
             case NO_REPLICA -> Optional.of(ErrorCode.NONE);
@@ -387,14 +386,14 @@ public final class PartitionLeader {
         };
     }
 
-    // --- plain facts
+    // --- accessors
 
-    /// How far our own log is durable.
+    /// Returns the offset up to which the leader's log is durable.
     public long durableOffset() {
         return durable;
     }
 
-    /// Our own node id.
+    /// Returns the leader's node id.
     public int self() {
         return self;
     }
@@ -408,13 +407,12 @@ public final class PartitionLeader {
         return inSync.decided();
     }
 
-    /// Whether other nodes have the partition as well.
     public boolean hasFollowers() {
         return !followers.isEmpty();
     }
 
-    /// The followers that have everything before `offset`, the most advanced first. Fenced ones are left out
-    /// (KAFKA-15390).
+    /// Returns the followers that have all records before `offset`, the most advanced first. Fenced brokers are
+    /// excluded (KAFKA-15390).
     public List<Integer> followersWith(long offset) {
         return followers.entrySet().stream()
                 .filter(follower -> follower.getValue().nextOffset() >= offset)
@@ -425,7 +423,7 @@ public final class PartitionLeader {
                 .toList();
     }
 
-    /// How many records each follower lacks, by its id; all of them before its first fetch.
+    /// Returns each follower's lag in offsets, by node id. Before its first fetch, that is the log end offset.
     public Map<Integer, Long> lags() {
         var lags = new HashMap<Integer, Long>();
         followers.forEach((replica, follower) -> lags.put(replica, logEnd - Math.max(0, follower.nextOffset())));

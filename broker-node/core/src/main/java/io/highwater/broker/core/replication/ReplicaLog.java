@@ -4,13 +4,13 @@ import java.util.Optional;
 
 /// The view of a replica's log that the replication logic needs.
 public interface ReplicaLog {
-    /// First offset that readers may ask for.
+    /// Returns the first offset that readers may fetch.
     long logStartOffset();
 
-    /// Offset of the next record.
+    /// Returns the log end offset.
     long nextOffset();
 
-    /// The epoch of the last record; -1 when there is none.
+    /// Returns the leader epoch of the last record, or -1 if there is none.
     int lastEpoch();
 
     /// Returns the end of the latest epoch that is not later than `epoch`.

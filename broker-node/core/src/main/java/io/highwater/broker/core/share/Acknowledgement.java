@@ -9,16 +9,16 @@ import java.util.stream.Stream;
 /// @param lastOffset the last offset, inclusive
 /// @param types the acknowledgement types (the constants of this class): one for all offsets, or one per offset
 public record Acknowledgement(long firstOffset, long lastOffset, List<Byte> types) {
-    /// There is no record at the offset.
+    /// The acknowledgement type for an offset without a record.
     public static final byte GAP = 0;
 
     public static final byte ACCEPT = 1;
     public static final byte RELEASE = 2;
     public static final byte REJECT = 3;
-    /// The member needs more time (KIP-1222).
+    /// The acknowledgement type that renews the acquisition lock (KIP-1222).
     public static final byte RENEW = 4;
 
-    /// Whether those of one partition ascend, do not overlap and have known types.
+    /// Whether one partition's acknowledgements ascend, do not overlap and have known types.
     public static boolean areWellFormed(List<Acknowledgement> all, boolean mayRenew) {
         long before = -1;
         for (var one : all) {

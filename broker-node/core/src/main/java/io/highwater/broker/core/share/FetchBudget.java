@@ -9,15 +9,15 @@ public final class FetchBudget {
     private int ceiling;
     private int taken;
 
-    /// @param session  holds the records afterwards
-    /// @param isStrict whether `maxRecords` holds even in the middle of a batch (KIP-1206)
+    /// @param session the share session that will hold the acquired records
+    /// @param isStrict whether `maxRecords` applies even in the middle of a batch (KIP-1206)
     public FetchBudget(long session, int maxRecords, boolean isStrict) {
         this.session = session;
         this.maxRecords = maxRecords;
         this.ceiling = isStrict ? maxRecords : Integer.MAX_VALUE;
     }
 
-    /// Whether no further batch is begun.
+    /// Whether the budget is used up, so that no further batch is started.
     public boolean isMet() {
         return taken >= Math.min(maxRecords, ceiling);
     }
@@ -26,7 +26,7 @@ public final class FetchBudget {
         return session;
     }
 
-    /// Takes as many as it can of some records that have been delivered equally often, and returns that number.
+    /// Takes as many as possible of `offered` records with the same delivery count, and returns that number.
     int take(int offered, int deliveries, DeliverySettings settings) {
         ceiling = Math.min(ceiling, settings.company(deliveries, maxRecords));
         var count = Math.clamp((long) ceiling - taken, 0, offered);

@@ -30,7 +30,7 @@ record InFlightState(Status status, short count, long session, long dueMs) {
         ARCHIVED
     }
 
-    /// Why a record was given up is not stored; its count tells that in most cases.
+    /// Restores a stored state. The reason for archiving is not stored, and is inferred from the delivery count.
     static InFlightState of(StateBatch stored, DeliverySettings settings) {
         var status = switch (stored.state()) {
             case StateBatch.ACKNOWLEDGED -> Status.ACCEPTED;
@@ -42,7 +42,7 @@ record InFlightState(Status status, short count, long session, long dueMs) {
         return new InFlightState(status, stored.deliveryCount(), 0, NEVER);
     }
 
-    /// A record that is acquired is stored as it was before.
+    /// Returns the state to persist. An acquired record is stored with its state from before the acquisition.
     StateBatch stored(long firstOffset, long lastOffset) {
         var state = switch (status) {
             case AVAILABLE, ACQUIRED, PAUSED -> StateBatch.AVAILABLE;

@@ -47,7 +47,8 @@ final class InFlightWindow {
         return runs.values().stream();
     }
 
-    /// Copies of the runs in a range, cut to fit. Offsets behind the end are new; those before the start are left out.
+    /// Returns copies of the runs, clipped to a range. Offsets past the end are new; those before the start are
+    /// omitted.
     List<Run> slice(long from, long to) {
         var slice = new ArrayList<Run>();
         var offset = Math.max(from, start);
@@ -65,7 +66,7 @@ final class InFlightWindow {
                 : new Run(end, Long.MAX_VALUE, InFlightState.NEW);
     }
 
-    /// Gives each run in a range its next delivery.
+    /// Applies a state transition to each run in a range.
     void update(long from, long to, UnaryOperator<InFlightState> step) {
         for (var run : slice(from, to)) {
             var next = step.apply(run.delivery);
@@ -101,7 +102,7 @@ final class InFlightWindow {
         }
     }
 
-    /// Makes one run of the two that meet at an offset, if they are alike.
+    /// Merges the two runs that meet at an offset, if they have the same state.
     private void join(long offset) {
         var after = runs.get(offset);
         if (after != null && offset > start && at(offset - 1).delivery.equals(after.delivery)) {
@@ -110,7 +111,7 @@ final class InFlightWindow {
         }
     }
 
-    // ---- what must be stored
+    // ---- change tracking
 
     void markChanged(long from, long to) {
         changedFrom = Math.min(changedFrom, from);

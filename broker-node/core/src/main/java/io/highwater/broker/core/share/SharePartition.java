@@ -27,8 +27,8 @@ public final class SharePartition {
     private final Supplier<DeliverySettings> settings;
     private final InFlightWindow window;
 
-    /// @param stored   with a start offset, and the epoch of this leader
-    /// @param settings those that count now
+    /// @param stored the persisted state, with a start offset and this leader's epoch
+    /// @param settings supplies the current settings
     public SharePartition(ShareState stored, Supplier<DeliverySettings> settings) {
         this.stateEpoch = stored.stateEpoch();
         this.leaderEpoch = stored.leaderEpoch();
@@ -45,7 +45,7 @@ public final class SharePartition {
         return window.start();
     }
 
-    /// The most that it can take on the heap before it delivers new records, in bytes.
+    /// Returns an upper bound for the heap usage in bytes, until new records are delivered.
     public long bytes() {
         return RECORD_BYTES
                 * window.runs()
@@ -67,20 +67,20 @@ public final class SharePartition {
                 .orElse(room > 0 && isInReach(window.end()) ? window.end() : NONE);
     }
 
-    /// Whether a batch that begins there may be delivered now.
+    /// Whether a batch that starts at this offset may be delivered now, within the limit of record locks.
     public boolean isInReach(long offset) {
         return offset < window.end() || offset - window.start() < settings.get().maxLocks();
     }
 
-    /// Behind the newest record that was delivered.
+    /// Returns the offset after the last delivered record.
     public long endOffset() {
         return window.end();
     }
 
-    /// Locks the available records of one batch, as far as the demand goes.
+    /// Acquires the available records of one batch, as far as the fetch budget allows.
     ///
-    /// @param acquired gets their ranges, behind those of earlier batches
-    /// @return whether there were any
+    /// @param acquired receives the acquired ranges, after those of earlier batches
+    /// @return whether any records were acquired
     public boolean acquire(long from, long to, FetchBudget demand, List<AcquiredRecords> acquired, long nowMs) {
         var rules = settings.get();
         var hasAcquired = false;
@@ -98,7 +98,7 @@ public final class SharePartition {
         return hasAcquired;
     }
 
-    /// A batch that begins within the limit of locks is delivered whole, unless it is huge.
+    /// Returns twice the lock limit, so that a batch that starts within it is delivered whole, unless it is huge.
     private long maxSpan() {
         return 2L * settings.get().maxLocks();
     }
@@ -114,17 +114,17 @@ public final class SharePartition {
         }
     }
 
-    /// The log has nothing to deliver there: the records are deleted, compacted away, aborted, or markers. Those that a
-    /// member still holds can be acknowledged.
+    /// Archives the available offsets of a range whose records are deleted, compacted, aborted or markers. Records
+    /// that a member still holds can still be acknowledged.
     public void skip(long from, long to) {
         window.update(from, to, delivery -> delivery.isAvailable() ? delivery.archived() : delivery);
     }
 
-    // ---- giving back
+    // ---- acknowledging and releasing
 
-    /// Takes all of the acknowledgements or none. Offsets before the start offset are passed over.
+    /// Applies all acknowledgements or none. Offsets before the start offset are ignored.
     ///
-    /// @param all see [Acknowledgement#areWellFormed]
+    /// @param all acknowledgements that satisfy [Acknowledgement#areWellFormed]
     public ErrorCode acknowledge(long session, List<Acknowledgement> all, long nowMs) {
         var rules = settings.get();
         for (var one : all) {
@@ -146,17 +146,17 @@ public final class SharePartition {
         return ErrorCode.NONE;
     }
 
-    /// A session has ended, and its locks with it.
+    /// Releases the acquisition locks of a share session that has ended.
     public void release(long session) {
         unlock(delivery -> delivery.isHeldBy(session));
     }
 
-    /// When [#expire] has something to do next, or [#NONE].
+    /// Returns when [#expire] is next due, or [#NONE].
     public long nextDueMs() {
         return window.runs().mapToLong(run -> run.delivery().dueMs()).min().orElse(NONE);
     }
 
-    /// Ends the locks and pauses whose time is up.
+    /// Ends the acquisition locks and back-offs that have expired.
     public void expire(long nowMs) {
         unlock(delivery -> delivery.dueMs() <= nowMs);
     }
@@ -170,7 +170,7 @@ public final class SharePartition {
 
     // ---- dead letters
 
-    /// The records that wait for their dead letters, in order.
+    /// Returns the records that have yet to be written to the dead letter topic, in offset order.
     public Stream<DeadLetter> deadLetters() {
         return window.runs()
                 .filter(run -> run.delivery().awaitsDeadLetter())
@@ -188,7 +188,7 @@ public final class SharePartition {
 
     // ---- storing
 
-    /// Whether there is something for [#takeChange].
+    /// Whether [#takeChange] has a change to return.
     public boolean hasChanged() {
         return window.hasChanged();
     }
@@ -203,7 +203,7 @@ public final class SharePartition {
                 window.takeChanges());
     }
 
-    /// Makes the next change the whole state: after a write that has failed, or to find out whether the stored state is
+    /// Makes the next change contain the whole state: after a failed write, or to check that the stored state is
     /// still this one.
     public void storeAgain() {
         window.markChanged(window.start(), window.end());

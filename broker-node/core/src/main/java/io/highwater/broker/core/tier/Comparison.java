@@ -17,7 +17,7 @@ final class Comparison {
         }
     }
 
-    /// Empty when [#shared] is certain.
+    /// Returns the next comparison step, or empty once the result of [#shared] is certain.
     Optional<TierStep> next(List<RemoteLogSegmentMetadata> segments, TieredLog log) {
         return shared(segments, log).reversed().stream()
                 .findFirst()
@@ -25,7 +25,7 @@ final class Comparison {
                 .map(last -> new TierStep.Compare(last, commonEnd(last, log) - 1));
     }
 
-    /// The first segments, as far as they agree with the log. The last of them may reach beyond its end.
+    /// Returns the leading segments that match the log. The last one may extend beyond the log end.
     List<RemoteLogSegmentMetadata> shared(List<RemoteLogSegmentMetadata> segments, TieredLog log) {
         int count = segments.size();
         while (count > 0 && !mayAgree(segments.get(count - 1), log)) {

@@ -40,17 +40,17 @@ public record Manifest(
         }
     }
 
-    /// The first offset that is still to be uploaded.
+    /// Returns the first offset that has yet to be uploaded.
     public long endOffset() {
         return segments.isEmpty() ? startOffset : segments.getLast().endOffset();
     }
 
-    /// Whether it has records beyond the end of a log.
+    /// Whether the manifest has records beyond the end of the log.
     public boolean isAheadOf(TieredLog log) {
         return !segments.isEmpty() && endOffset() > log.nextOffset();
     }
 
-    /// The segment that holds an offset.
+    /// Returns the segment that contains the offset.
     public Optional<RemoteLogSegmentMetadata> find(long offset) {
         if (offset < startOffset || offset >= endOffset()) {
             return Optional.empty();
@@ -61,8 +61,8 @@ public record Manifest(
         return Optional.of(segments.get(found >= 0 ? found : -found - 2));
     }
 
-    /// Up to where a replica may rely on the store. A segment counts only if the replica has all of it: should the
-    /// replica win an unclean election, it would have to give up the whole segment.
+    /// Returns the offset up to which a replica may rely on the store. A segment counts only if the replica has all
+    /// of it: otherwise, after winning an unclean election, it would have to abandon the whole segment.
     long safeEnd(TieredLog log) {
         long end = find(log.highWatermark())
                 .map(RemoteLogSegmentMetadata::baseOffset)
@@ -76,7 +76,6 @@ public record Manifest(
                 .sum();
     }
 
-    /// Reads what [#write] has written.
     public static Manifest read(ByteBuf in) {
         return new Manifest(
                 in.readLong(), in.readInt(), in.readLong(), in.readLong(), readSegments(in), readSegments(in));
@@ -88,7 +87,7 @@ public record Manifest(
                 .toList();
     }
 
-    /// The components in their order; each list begins with an i32 count.
+    /// Writes the components in declaration order. Each list starts with an int32 count.
     public void write(ByteBuf out) {
         out.writeLong(revision).writeInt(leaderEpoch).writeLong(startOffset).writeLong(discardedEnd);
         for (List<RemoteLogSegmentMetadata> list : List.of(segments, abandoned)) {

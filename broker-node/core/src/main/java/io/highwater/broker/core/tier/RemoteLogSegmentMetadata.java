@@ -32,14 +32,14 @@ public record RemoteLogSegmentMetadata(
                 .writeLong(newestMs);
     }
 
-    /// Whether it has the log's records before the local start. Leader epochs alone cannot tell, because they repeat
-    /// after a restore. But a segment that was uploaded after those records had left the disk comes from
-    /// another log.
+    /// Whether this segment holds the log's records from before the local start offset. Leader epochs alone do not
+    /// prove that, because they repeat after a restore. A segment that was uploaded after those records had left
+    /// the disk belongs to another log.
     public boolean hasColdRecordsOf(TieredLog log) {
         return revision < log.coldRevision() && fitsEpochsOf(log);
     }
 
-    /// False when the log has another leader epoch at the segment's end.
+    /// Returns false if the log has a different leader epoch at the segment's last offset.
     boolean fitsEpochsOf(TieredLog log) {
         int epoch = log.epochOf(endOffset - 1);
         return endOffset > log.nextOffset() || epoch == lastEpoch || epoch < 0 || lastEpoch < 0;

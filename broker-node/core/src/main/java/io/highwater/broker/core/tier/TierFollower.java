@@ -15,14 +15,14 @@ public final class TierFollower implements TierRole {
     private Manifest inComparison = Manifest.NONE;
     private long sameUpTo;
 
-    /// The end of the log when the leader said that the next records are in the store.
+    /// The log end offset at which the leader reported that the next records are only in the object store.
     private long refusedOffset = -1;
 
     public TierFollower(int leaderEpoch) {
         this.leaderEpoch = leaderEpoch;
     }
 
-    /// The leader does not send the records from `offset` on, because the store has them.
+    /// Records that the leader does not serve the records from `offset` on, because they are in the object store.
     public void refused(long offset) {
         refusedOffset = offset;
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// A restore or an unclean election can roll the log back. If the store has all the log's records and more, the log
 /// continues after them. If the two have diverged, the log wins, and the store's other segments are abandoned.
 public final class TierLeader implements TierRole {
-    /// A backlog is published in portions, because each write repeats the whole manifest.
+    /// The portion size in which an upload backlog is published, because each write repeats the whole manifest.
     private static final long PORTION_BYTES = 64L * 1024 * 1024;
 
     /// Bounds the manifest, which is held and written as a whole, to about 5 MB.
@@ -25,13 +25,13 @@ public final class TierLeader implements TierRole {
     private final int leaderEpoch;
     private final List<RemoteLogSegmentMetadata> unpublished = new ArrayList<>();
 
-    /// Found by a sweep, and still to be abandoned.
+    /// Segments that a sweep has found, and that have yet to be listed as abandoned.
     private final List<RemoteLogSegmentMetadata> strays = new ArrayList<>();
 
-    /// Null while it is unknown, as after a write without an answer.
+    /// The stored manifest; null while it is unknown, such as after a write without a response.
     private @Nullable Manifest manifest;
 
-    /// Null unless a write with new segments has yet to succeed.
+    /// The unconfirmed manifest write with new segments, or null if there is none.
     private @Nullable Attempt attempt;
 
     private Comparison comparison = new Comparison();
@@ -65,7 +65,7 @@ public final class TierLeader implements TierRole {
         comparison.compared(step, isSame);
     }
 
-    /// Whether this leader has written a manifest, which then agrees with its log.
+    /// Whether this leader has written a manifest, which therefore matches its log.
     public boolean hasClaimed() {
         return wasClaimed;
     }
@@ -128,7 +128,7 @@ public final class TierLeader implements TierRole {
                     + " remote.storage.enable=true, or delete the partition's folder in the store");
         }
         if (found.leaderEpoch() == leaderEpoch) {
-            // Followers would take that manifest for this leader's.
+            // Followers would mistake a manifest with the same epoch for this leader's.
             return new TierStep.RaiseEpoch(leaderEpoch);
         }
         boolean isOnlyBehind = shared.isEmpty()
@@ -145,21 +145,21 @@ public final class TierLeader implements TierRole {
             TieredLog log,
             long nowMs) {
         long localStart = log.localStartOffset();
-        // Without a shared segment the manifest's offsets may mean other records than those on the disk.
+        // Without a shared segment, the manifest's offsets may refer to other records than the local ones.
         long start = shared.isEmpty() ? Math.min(found.startOffset(), localStart) : found.startOffset();
         if (start > log.startOffset()) {
             return new TierStep.MoveStart(start);
         }
         long end = shared.isEmpty() ? log.startOffset() : shared.getLast().endOffset();
         if (end < localStart) {
-            // Without an auxiliary state, a crash has come between a deletion and its checkpoint.
+            // Without auxiliary state, the gap stems from a crash between a deletion and its checkpoint.
             return localStart <= found.discardedEnd() || (!log.hasAuxState() && others.isEmpty())
                     ? new TierStep.MoveStart(localStart)
                     : blocked(gap(end, localStart, !others.isEmpty()));
         }
         isSweepDue = true;
         long discardedEnd = Math.min(found.discardedEnd(), log.nextOffset());
-        // A deletion of this log's records does not mean those of another history.
+        // A diverged history is abandoned whole: this log's start offset does not apply to its records.
         List<RemoteLogSegmentMetadata> abandoned = shared.isEmpty() && !others.isEmpty() ? found.segments() : others;
         return publish(found, log, discardedEnd, shared, concat(found.abandoned(), abandoned), nowMs);
     }
@@ -175,7 +175,7 @@ public final class TierLeader implements TierRole {
                         end);
     }
 
-    // --- in office
+    // --- after the claim
 
     private TierStep maintain(Manifest own, TieredLog log, long nowMs) {
         long start = retainedFrom(own, log, nowMs);
@@ -213,7 +213,7 @@ public final class TierLeader implements TierRole {
                     "the store has %s segments of it; lower its retention, and let its segments grow larger"
                             .formatted(MAX_SEGMENTS));
         }
-        // While both are due they take turns: one may fail for want of a right, the other because the store is full.
+        // Alternate while both are due: a sweep may fail for lack of a permission, an upload on a full store.
         awaitsUpload = !isSweepDue || (!awaitsUpload && own.segments().size() < MAX_SEGMENTS);
         return awaitsUpload ? new TierStep.Upload(offset, own.revision()) : new TierStep.Sweep(own);
     }
@@ -228,7 +228,7 @@ public final class TierLeader implements TierRole {
                                 >= PORTION_BYTES);
     }
 
-    /// Retention over both tiers. What is to be uploaded does not expire before it has been.
+    /// Returns the start offset under retention across both tiers. Records never expire before their upload.
     private static long retainedFrom(Manifest own, TieredLog log, long nowMs) {
         TieredLog.Policy policy = log.policy();
         if (own.segments().isEmpty()) {
@@ -248,8 +248,8 @@ public final class TierLeader implements TierRole {
         return start;
     }
 
-    /// Tiering is switched off. The manifest stays: it fences, and tells a replica that missed this why records are
-    /// gone.
+    /// Discards the remote segments after tiering is disabled. The manifest stays, for fencing and so that a
+    /// replica that missed the change can see why records are missing.
     private TierStep discard(Manifest known, TieredLog log, long nowMs) {
         if (known.segments().isEmpty() && known.abandoned().isEmpty() && unpublished.isEmpty()) {
             return sweepOrRest(known);
@@ -267,7 +267,7 @@ public final class TierLeader implements TierRole {
             List<RemoteLogSegmentMetadata> segments,
             List<RemoteLogSegmentMetadata> abandoned,
             long nowMs) {
-        // The manifest may be an old copy. If a revision came again, uploads would overwrite objects.
+        // The manifest may be an old copy. If a revision were reused, uploads would overwrite objects.
         long revision = Math.max(before.revision() + 1, nowMs);
         long start = log.startOffset();
         var next = new Manifest(revision, leaderEpoch, start, discardedEnd, from(start, segments), abandoned);

@@ -15,29 +15,30 @@ public interface TieredLog {
 
     long startOffset();
 
-    /// First offset on the disk.
+    /// Returns the first offset on the local disk.
     long localStartOffset();
 
     long highWatermark();
 
     long nextOffset();
 
-    /// The leader epoch that wrote an offset; -1 when it is unknown.
+    /// Returns the leader epoch of an offset, or -1 if it is unknown.
     int epochOf(long offset);
 
-    /// The revision of a manifest that had this log's records before the local start. [Long#MAX_VALUE] when there are
-    /// none, or it is unknown.
+    /// Returns the revision of a manifest that held this log's records before the local start offset, or
+    /// [Long#MAX_VALUE] if there are none or it is unknown.
     long coldRevision();
 
-    /// Whether the records before the local start left the disk because the store had them. If not, they were deleted.
+    /// Whether the records before the local start offset were moved to the store, rather than deleted.
     boolean hasAuxState();
 
     /// Whether the offset lies in a closed segment whose records and transactions no clean election can change.
     boolean canUpload(long offset);
 
-    /// Bytes on the disk from an offset on.
+    /// Returns the size of the local log from an offset on, in bytes.
     long bytesFrom(long offset);
 
-    /// The beginning of the first segment that local retention keeps, or that is active or reaches beyond `limit`.
+    /// Returns the base offset of the first segment that is within local retention, active, or extends past
+    /// `limit`.
     long retainedFrom(long limit, long nowMs);
 }

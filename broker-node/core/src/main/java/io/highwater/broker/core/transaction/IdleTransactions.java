@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// entry: prefix shared with the preceding id │ the rest of the id │ which numbers differ │ their deltas
 /// ```
 final class IdleTransactions {
-    /// A block is unpacked for each look-up, and packed again for each change.
+    /// The maximum number of ids per block, which is unpacked for each look-up and repacked for each change.
     private static final int MAX_ENTRIES = 48;
 
     private static final int MAX_BYTES = 8 * 1024;
@@ -39,10 +39,10 @@ final class IdleTransactions {
 
     private final Budget budget;
 
-    /// Never changed, so any thread may unpack it.
+    /// A block of packed entries. It is immutable, so any thread may unpack it.
     ///
-    /// @param owners      of its entries; an entry names its owner by the index
-    /// @param ownersBytes the memory that counts for each of them
+    /// @param owners the owners of the entries, which refer to them by index
+    /// @param ownersBytes the memory charged to each owner
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Block(byte[] entries, List<String> owners, int[] ownersBytes) {}
 
@@ -50,7 +50,7 @@ final class IdleTransactions {
         this.budget = budget;
     }
 
-    /// A copy; to change it, [#remove] the id.
+    /// Returns a copy of the id's metadata, or null. To change it, [#remove] the id.
     @Nullable
     TransactionMetadata find(String id) {
         var block = blocks.floorEntry(id);
@@ -62,7 +62,7 @@ final class IdleTransactions {
                         .orElse(null);
     }
 
-    /// @param transaction with an id that is not here
+    /// @param transaction metadata whose transactional id is not stored yet
     void add(TransactionMetadata transaction) {
         var floor = blocks.floorKey(transaction.id());
         var key = floor == null ? blocks.ceilingKey(transaction.id()) : floor;
@@ -81,7 +81,7 @@ final class IdleTransactions {
         }
     }
 
-    /// The ids of this moment. They are unpacked while the stream is read, by any thread.
+    /// Returns a snapshot of all entries. They are unpacked lazily, and any thread may read the stream.
     Stream<TransactionMetadata> all() {
         return List.copyOf(blocks.values()).stream().flatMap(block -> unpack(block).stream());
     }

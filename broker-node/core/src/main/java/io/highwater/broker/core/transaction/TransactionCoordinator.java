@@ -46,8 +46,8 @@ public final class TransactionCoordinator {
         this(settings, ids, partitions, WallClock.NEVER_SET);
     }
 
-    /// @param ids        hears of the memory of the ids
-    /// @param partitions hears of the memory of open transactions
+    /// @param ids receives the memory usage of the transactional ids
+    /// @param partitions receives the memory usage of open transactions
     public TransactionCoordinator(TransactionSettings settings, Usage ids, Usage partitions, WallClock clock) {
         this.settings = settings;
         this.clock = clock;
@@ -75,11 +75,11 @@ public final class TransactionCoordinator {
         return initProducerId(id, Budget.ANONYMOUS, current, timeoutMs, context);
     }
 
-    /// Gives the id to a producer and fences the one before. An ongoing transaction is aborted first; until that is
-    /// complete the answer is `CONCURRENT_TRANSACTIONS`.
+    /// Assigns the transactional id to a producer, and fences the previous one. An ongoing transaction is aborted
+    /// first; until that is complete, the result is `CONCURRENT_TRANSACTIONS`.
     ///
-    /// @param user    gets `COORDINATOR_NOT_AVAILABLE` for a new id while that user's share of the table is full
-    /// @param current what the producer has used so far; [ProducerIdAndEpoch#NONE] for one that has just started
+    /// @param user the caller, who gets `COORDINATOR_NOT_AVAILABLE` for a new id while their memory share is full
+    /// @param current the producer's current id and epoch; [ProducerIdAndEpoch#NONE] if it has just started
     public ProducerIdResult initProducerId(
             String id, String user, ProducerIdAndEpoch current, int timeoutMs, Context context) {
         var transaction = table.find(id);
@@ -135,8 +135,7 @@ public final class TransactionCoordinator {
 
     // ---- AddPartitionsToTxn
 
-    /// Makes partitions part of the producer's transaction, which begins with the first. The host has checked that they
-    /// exist.
+    /// Adds partitions to the producer's transaction, starting it if needed. The host checks that they exist.
     public ErrorCode addPartitions(
             String id,
             ProducerIdAndEpoch producer,
@@ -161,7 +160,7 @@ public final class TransactionCoordinator {
         return ErrorCode.NONE;
     }
 
-    /// `NONE` if the partition is part of the producer's ongoing transaction, so that a marker will come.
+    /// Returns `NONE` if the partition is in the producer's ongoing transaction, and so will get a marker.
     public ErrorCode verify(String id, ProducerIdAndEpoch producer, TopicPartition partition) {
         var transaction = table.find(id);
         if (transaction == null) {
@@ -179,7 +178,7 @@ public final class TransactionCoordinator {
 
     // ---- EndTxn
 
-    /// Decides the end of the producer's transaction. A repeated request gets the answer of the first.
+    /// Prepares the commit or abort of the producer's transaction. A retry gets the same result.
     public ProducerIdResult end(
             String id, ProducerIdAndEpoch producer, boolean commits, TransactionVersion version, Context context) {
         var transaction = table.find(id);
@@ -199,7 +198,7 @@ public final class TransactionCoordinator {
         if (error != ErrorCode.NONE) {
             return ProducerIdResult.refused(error);
         }
-        // Where leaders add the partitions, a client that aborts cannot know whether its transaction has begun.
+        // In version 2, leaders add the partitions, so an aborting client cannot know whether its transaction began.
         if (state != TransactionState.ONGOING && (commits || !bumps)) {
             return ProducerIdResult.refused(ErrorCode.INVALID_TXN_STATE);
         }
@@ -223,7 +222,8 @@ public final class TransactionCoordinator {
                 transaction.id(), transaction.marker(), List.copyOf(transaction.partitions())));
     }
 
-    /// Every partition of a [TransactionEffects.Ending] has committed its marker.
+    /// Completes a transaction after all partitions of its [TransactionEffects.Ending] have committed their
+    /// markers.
     public void onMarkersWritten(String id, long nowMs) {
         var transaction = table.find(id);
         if (transaction == null || !transaction.state().isPrepared()) {
@@ -234,7 +234,7 @@ public final class TransactionCoordinator {
 
     // ---- time
 
-    /// The ids whose transactions have been ongoing for longer than their producers allowed.
+    /// Returns the transactional ids whose ongoing transactions have exceeded their timeouts.
     public List<String> timedOut(long nowMs) {
         return table.open()
                 .filter(known -> known.hasTimedOut(nowMs))
@@ -242,9 +242,9 @@ public final class TransactionCoordinator {
                 .toList();
     }
 
-    /// Aborts one of [#timedOut], unless it has ended meanwhile.
+    /// Aborts a transaction from [#timedOut], unless it has ended meanwhile.
     ///
-    /// @return whether it was aborted
+    /// @return whether the transaction was aborted
     public boolean abortTimedOut(String id, Context context) {
         var transaction = table.find(id);
         if (transaction == null || !transaction.hasTimedOut(context.nowMs())) {
@@ -254,14 +254,14 @@ public final class TransactionCoordinator {
         return true;
     }
 
-    /// Forgets the ids that have not been used for [TransactionSettings#idExpirationMs].
+    /// Removes the transactional ids that have been unused for [TransactionSettings#idExpirationMs].
     public void expireIds(long nowMs) {
         table.forgetIdleSince(clock.timestampMs(nowMs) - settings.idExpirationMs());
     }
 
     // ---- reads
 
-    /// Whether the end of this id's transaction is decided and not complete.
+    /// Whether the id's transaction is prepared to commit or abort, but not yet complete.
     public boolean isEnding(String id) {
         var transaction = table.find(id);
         return transaction != null && transaction.state().isPrepared();
@@ -276,9 +276,9 @@ public final class TransactionCoordinator {
         return stream(runningForMs, nowMs).toList();
     }
 
-    /// The ids of this moment. Any thread may read the stream, which takes memory only as it goes.
+    /// Returns a snapshot of the transactional ids. The stream is lazy, and any thread may read it.
     ///
-    /// @param runningForMs only ids whose last transaction began longer ago; negative for all
+    /// @param runningForMs selects ids whose last transaction began longer ago than this; negative for all
     public Stream<ListTransactionsResponse.TransactionState> stream(long runningForMs, long nowMs) {
         var timestampMs = clock.timestampMs(nowMs);
         return table.all(known -> Optional.of(known)
@@ -289,17 +289,17 @@ public final class TransactionCoordinator {
 
     // ---- loading
 
-    /// Folds one record; in the order of the log, before [#onLoaded].
+    /// Replays one record. Must be called in log order, before [#onLoaded].
     public void replay(TransactionRecord record, long nowMs) {
         table.replay(record, nowMs);
     }
 
-    /// The whole partition has been replayed. Transactions whose end an earlier coordinator decided are finished.
+    /// Called after replay. Requests the markers of transactions that an earlier coordinator prepared.
     public void onLoaded() {
         table.open().filter(known -> known.state().isPrepared()).forEach(this::askForMarkers);
     }
 
-    /// The coordinator is dropped: its memory does not count any more.
+    /// Releases the coordinator's memory from the budgets.
     public void close() {
         table.close();
     }

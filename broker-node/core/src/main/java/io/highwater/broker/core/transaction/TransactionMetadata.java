@@ -16,17 +16,17 @@ import java.util.Set;
 /// The state of one transactional id: its producer, and its current or last transaction. This class applies
 /// transitions; [TransactionCoordinator] decides which are allowed.
 final class TransactionMetadata {
-    /// How many [#numbers] there are.
+    /// The length of the [#numbers] array.
     static final int NUMBERS = 9;
 
     private static final short NONE = -1;
 
-    /// The highest epoch that a client gets. The one above it is left for the marker that fences it.
+    /// The highest producer epoch that a client gets. The next one is reserved for the marker that fences it.
     private static final short LAST_EPOCH = Short.MAX_VALUE - 1;
 
     private final String id;
 
-    /// The user whose share of the table it takes.
+    /// The user to whose memory share the id is charged.
     private String owner;
 
     private ProducerIdAndEpoch producer;
@@ -37,19 +37,19 @@ final class TransactionMetadata {
     private long startMs = NONE;
     private long updateMs;
 
-    /// Until when the ongoing transaction may run. Unlike the times above it is monotonic: a clock that is set must
-    /// neither abort a transaction nor prolong it.
+    /// The deadline of the ongoing transaction. Unlike the timestamps it uses the monotonic clock, so that a clock
+    /// adjustment neither aborts nor prolongs a transaction.
     private long deadlineMs;
 
-    /// The producer ids before and after the epochs of one have run out.
+    /// The producer ids before and after a rotation on epoch exhaustion.
     private long previousProducerId = NONE;
 
     private long nextProducerId = NONE;
 
-    /// The epoch with which the holder may repeat an InitProducerId. The log has no field for it.
+    /// The epoch with which the producer may retry InitProducerId. It is not persisted: the log has no such field.
     private short previousEpoch = NONE;
 
-    /// An id that no producer has held yet.
+    /// Creates the metadata of a new transactional id.
     TransactionMetadata(String id, String owner, long producerId) {
         this.id = id;
         this.owner = owner;
@@ -108,14 +108,14 @@ final class TransactionMetadata {
 
     // ---- transitions
 
-    /// An id without a known owner goes to the first user that takes it.
+    /// Makes the user the owner if the id has none.
     void adopt(String user) {
         owner = owner.equals(Budget.ANONYMOUS) ? user : owner;
     }
 
-    /// Gives the id to the next incarnation of its producer.
+    /// Bumps the producer epoch, or rotates the producer id if its epochs are exhausted.
     ///
-    /// @param byHolder whether the current holder asks, which may then repeat its request
+    /// @param byHolder whether the current producer requested the bump, in which case it may retry
     void bumpEpoch(boolean byHolder, long freshProducerId) {
         previousEpoch = byHolder ? producer.epoch() : NONE;
         if (isExhausted()) {
@@ -155,7 +155,8 @@ final class TransactionMetadata {
         }
     }
 
-    /// Aborts with a higher epoch in either protocol, so that the markers stop a producer that still writes.
+    /// Aborts with a bumped epoch in either protocol version, so that the markers fence a producer that still
+    /// writes.
     void fence(TransactionVersion ofCluster, long freshProducerId, long timestampMs) {
         if (ofCluster == TransactionVersion.V1) {
             previousEpoch = NONE;
@@ -188,9 +189,9 @@ final class TransactionMetadata {
         producer = new ProducerIdAndEpoch(producerId, (short) 0);
     }
 
-    // ---- which producer asks
+    // ---- producer validation
 
-    /// `NONE` for the holder of the id.
+    /// Returns `NONE` for the current producer id and epoch, and otherwise the error.
     ErrorCode check(ProducerIdAndEpoch asking) {
         if (asking.id() != producer.id()) {
             return ErrorCode.INVALID_PRODUCER_ID_MAPPING;
@@ -198,29 +199,29 @@ final class TransactionMetadata {
         return asking.epoch() == producer.epoch() ? ErrorCode.NONE : ErrorCode.PRODUCER_FENCED;
     }
 
-    /// Whether the producer holds the id or held it in an earlier epoch.
+    /// Whether the producer holds the transactional id, or held it in an earlier epoch.
     boolean knows(ProducerIdAndEpoch asking) {
         return asking.id() == producer.id() || (asking.id() == previousProducerId && asking.epoch() >= LAST_EPOCH);
     }
 
-    /// Whether the holder is the direct successor of this incarnation.
+    /// Whether the current producer id and epoch directly succeed `asking`.
     boolean follows(ProducerIdAndEpoch asking) {
         return asking.id() == producer.id()
                 ? asking.epoch() + 1 == producer.epoch()
                 : knows(asking) && producer.epoch() == 0;
     }
 
-    /// Whether the last bump of the epoch was for the producer with this epoch, which may not have heard of it.
+    /// Whether the last epoch bump was for the producer with this epoch, which may have missed the response.
     boolean wasBumpedFor(short epoch) {
         return epoch == previousEpoch;
     }
 
-    /// Whether the next incarnation needs another producer id.
+    /// Whether the next epoch bump needs a new producer id.
     boolean isExhausted() {
         return producer.epoch() >= LAST_EPOCH;
     }
 
-    // ---- facts
+    // ---- accessors
 
     String id() {
         return id;

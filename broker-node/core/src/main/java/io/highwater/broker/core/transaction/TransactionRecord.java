@@ -24,7 +24,7 @@ public record TransactionRecord(
     private static final short KEY_VERSION = 0;
     private static final short VALUE_VERSION = 1;
 
-    /// Without a known owner.
+    /// Creates a record without a known owner.
     public TransactionRecord(String transactionalId, @Nullable TransactionLogValue value) {
         this(transactionalId, value, Budget.ANONYMOUS);
     }
@@ -33,9 +33,9 @@ public record TransactionRecord(
         return new TransactionRecord(transactionalId, value, user);
     }
 
-    /// Empty for a kind of record that a later version may add.
+    /// Reads a record, or returns empty for an unknown type, which a later version may add.
     ///
-    /// @throws io.highwater.broker.protocol.wire.MalformedMessageException when the bytes are damaged
+    /// @throws io.highwater.broker.protocol.wire.MalformedMessageException if the bytes are corrupt
     public static Optional<TransactionRecord> read(ByteBuf key, @Nullable ByteBuf value) {
         if (key.readShort() != KIND) {
             return Optional.empty();
@@ -52,7 +52,7 @@ public record TransactionRecord(
         return MessageWriter.prefixed(KIND, new TransactionLogKey().transactionalId(transactionalId), KEY_VERSION);
     }
 
-    /// Null for a tombstone.
+    /// Serializes the record's value, or returns null for a tombstone.
     public byte @Nullable [] valueBytes() {
         return value == null ? null : MessageWriter.prefixed(VALUE_VERSION, value, VALUE_VERSION);
     }

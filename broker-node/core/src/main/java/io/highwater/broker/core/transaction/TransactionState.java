@@ -18,7 +18,7 @@ public enum TransactionState {
     COMPLETE_COMMIT(4, "CompleteCommit"),
     COMPLETE_ABORT(5, "CompleteAbort");
 
-    /// Apache Kafka has these in memory only. Tools may ask for them.
+    /// States that Apache Kafka has only in memory. Tools may still filter by them.
     private static final Set<String> TRANSIENT = Set.of("Dead", "PrepareEpochFence");
 
     private final byte id;
@@ -38,7 +38,7 @@ public enum TransactionState {
         throw new MalformedMessageException("a transaction has the unknown state " + id);
     }
 
-    /// Whether the protocol knows a state of this name.
+    /// Whether the protocol defines a state with this name.
     public static boolean isLabel(String name) {
         return TRANSIENT.contains(name) || Arrays.stream(values()).anyMatch(state -> state.label.equals(name));
     }
@@ -53,7 +53,7 @@ public enum TransactionState {
         return label;
     }
 
-    /// Whether the end is decided and markers are still to be written.
+    /// Whether the commit or abort is decided, and markers have yet to be written.
     boolean isPrepared() {
         return this == PREPARE_COMMIT || this == PREPARE_ABORT;
     }

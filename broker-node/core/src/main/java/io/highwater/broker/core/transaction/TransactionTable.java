@@ -35,8 +35,8 @@ final class TransactionTable {
     private final IdleTransactions idle;
     private List<TransactionRecord> unwritten = new ArrayList<>();
 
-    /// @param ids        for all ids
-    /// @param partitions for what open transactions take beside
+    /// @param ids the memory budget for all transactional ids
+    /// @param partitions the budget for the additional memory of open transactions
     TransactionTable(Budget ids, Budget partitions, WallClock clock) {
         this.ids = ids;
         this.partitions = partitions;
@@ -70,7 +70,7 @@ final class TransactionTable {
         }
     }
 
-    /// Carries out a transition of a known or new id.
+    /// Applies a transition to an existing or new transactional id, and queues its record.
     void change(TransactionMetadata transaction, long nowMs, Runnable transition) {
         remove(transaction.id());
         transition.run();
@@ -79,7 +79,7 @@ final class TransactionTable {
         unwritten.add(transaction.record());
     }
 
-    /// Forgets the ids without an open transaction that have not changed after `ms`.
+    /// Removes the ids without an open transaction that have not changed after `ms`.
     void forgetIdleSince(long ms) {
         var expired = all(known -> Optional.of(known.id()).filter(_ -> known.isIdleSince(ms)))
                 .flatMap(Optional::stream)
@@ -90,13 +90,13 @@ final class TransactionTable {
         }
     }
 
-    /// Whether a user may have another id.
+    /// Whether the user's memory share admits another transactional id.
     boolean admits(String user, String id) {
         return ids.admits(user, bytes(id));
     }
 
-    /// Whether a transaction may take more partitions. Its own do not count, and a user's only transaction may always,
-    /// so one of any size can be finished.
+    /// Whether a transaction may add partitions. Its own partitions do not count, and a user's only transaction
+    /// always may, so that a transaction of any size can complete.
     boolean mayGrow(TransactionMetadata transaction) {
         long own = openBytes(transaction);
         var owner = transaction.owner();

@@ -4,8 +4,8 @@ package io.highwater.broker.core.transaction;
 public enum TransactionVersion {
     /// The client adds partitions before it writes to them, and keeps its epoch.
     V1(0),
-    /// Leaders add their partitions, and each transaction has its own epoch. So a late request cannot reach the next
-    /// transaction.
+    /// Leaders add their partitions, and each transaction has its own epoch, so that a late request cannot affect
+    /// the next transaction.
     V2(2);
 
     private final byte level;
@@ -19,7 +19,7 @@ public enum TransactionVersion {
         return level >= V2.level ? V2 : V1;
     }
 
-    /// The lowest level of the feature with this protocol.
+    /// Returns the lowest `transaction.version` level with this protocol.
     public byte level() {
         return level;
     }

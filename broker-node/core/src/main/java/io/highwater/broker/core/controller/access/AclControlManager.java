@@ -43,7 +43,7 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
     private static final int MAX_ACLS = 100_000;
     private static final int MAX_CHARACTERS = 2_000;
 
-    /// Each filter is compared with each ACL, on a thread that all tenants share.
+    /// The ACL limit of a tenant. Each filter is compared with each ACL, on a thread that all tenants share.
     private static final int MAX_TENANT_ACLS = 10_000;
 
     private static final int MAX_TENANT_FILTERS = 1_000;
@@ -53,9 +53,9 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
             "A request changes at most %s ACLs, and a cluster has at most %s."
                     .formatted(MetadataRecord.MAX_PER_BATCH, MAX_ACLS));
 
-    /// CreateAcls. Creating an ACL that exists succeeds and changes nothing.
+    /// Handles CreateAcls. Creating an existing ACL succeeds and changes nothing.
     ///
-    /// @param namespace that the request's names are in
+    /// @param namespace the namespace of the request's resource names
     public ControllerResult<CreateAclsResponse> create(
             MetadataImage image, Namespace namespace, CreateAclsRequest request) {
         var existing = new HashSet<>(image.security().acls().byId().values());
@@ -100,7 +100,7 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
                 .map(problem -> new ApiError(ErrorCode.INVALID_REQUEST, problem));
     }
 
-    /// @param added how many ACLs the request would have created with this one
+    /// @param added the number of ACLs that the request would create, including this one
     private static Optional<ApiError> checkTenant(MetadataImage image, Namespace namespace, Acl acl, long added) {
         if (namespace.equals(Namespace.ROOT)) {
             return Optional.empty();
@@ -124,7 +124,7 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
                         ErrorCode.POLICY_VIOLATION, "The tenant has used its share of the cluster's ACLs."));
     }
 
-    /// The ACLs of a namespace, under the names that its clients use.
+    /// Returns the ACLs of a namespace, with the resource names that its clients use.
     private static Acls visible(MetadataImage image, Namespace namespace) {
         return namespace.equals(Namespace.ROOT)
                 ? image.security().acls()
@@ -168,7 +168,7 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
                 : null;
     }
 
-    /// DeleteAcls. Each filter takes all of its ACLs or none.
+    /// Handles DeleteAcls. Each filter deletes all of its matching ACLs or none.
     public static ControllerResult<DeleteAclsResponse> delete(
             MetadataImage image, Namespace namespace, DeleteAclsRequest request) {
         var removed = new ArrayList<Uuid>();
@@ -219,7 +219,6 @@ public record AclControlManager(Predicate<String> isRange, RandomGenerator rando
         return result;
     }
 
-    /// DescribeAcls.
     public static DescribeAclsResponse describe(MetadataImage image, Namespace namespace, DescribeAclsRequest request) {
         var filter = AclFilter.of(request);
         if (filter.hasUnknownCode()) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// @param expiryMs how long a token is valid without a renewal
 /// @param random the source of token ids
 public record DelegationTokenControlManager(long maxLifetimeMs, long expiryMs, RandomGenerator random) {
-    /// Room for 10,000 ordinary tokens of one user. The same on every node, because each holds all tokens.
+    /// Capacity for 10,000 typical tokens of one user. It is the same on every node, as each holds all tokens.
     public static final long MAX_BYTES = 8 * 1024 * 1024;
 
     /// Heap overhead of a token in bytes, excluding the names of its principals.
@@ -37,10 +37,10 @@ public record DelegationTokenControlManager(long maxLifetimeMs, long expiryMs, R
         }
     }
 
-    /// Issues a token, and removes those that have expired. Empty when its requester has no room for it.
+    /// Issues a token and removes expired ones. The response is empty if the requester's memory share is full.
     ///
-    /// @param parties    has the owner, the requester and the renewers; becomes the token
-    /// @param lifetimeMs what the client asks for; the longest unless it is positive
+    /// @param parties a record with the owner, the requester and the renewers, which is completed to the token
+    /// @param lifetimeMs the requested lifetime; zero or less selects the maximum
     public ControllerResult<Optional<DelegationTokenRecord>> create(
             MetadataImage image, DelegationTokenRecord parties, long lifetimeMs, long nowMs) {
         var tokens = image.security().tokens().values();
@@ -65,12 +65,12 @@ public record DelegationTokenControlManager(long maxLifetimeMs, long expiryMs, R
         return new ControllerResult<>(records, Optional.of(token));
     }
 
-    /// @param periodMs from now on; the longest unless it is positive
+    /// @param periodMs the time from now until expiry; zero or less selects the maximum
     public ControllerResult<Expiry> renew(DelegationTokenRecord token, String principal, long periodMs, long nowMs) {
         return expire(token, principal, atMost(periodMs, expiryMs), nowMs);
     }
 
-    /// @param periodMs from now on; a negative one removes the token
+    /// @param periodMs the time from now until expiry; a negative value removes the token
     public ControllerResult<Expiry> expire(DelegationTokenRecord token, String principal, long periodMs, long nowMs) {
         if (!token.owner().equals(principal) && !token.renewers().contains(principal)) {
             return new ControllerResult<>(List.of(), Expiry.refused(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH));

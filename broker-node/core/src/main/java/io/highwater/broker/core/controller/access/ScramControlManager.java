@@ -31,7 +31,7 @@ public record ScramControlManager(Function<ScramCredentialUpsertion, UserScramCr
     private static final int MAX_NAME_AND_SALT = 512;
     private static final List<Byte> MECHANISMS = List.of((byte) 1, (byte) 2);
 
-    /// AlterUserScramCredentials: one change for each user.
+    /// Handles AlterUserScramCredentials. A request may change each user only once.
     public ControllerResult<AlterUserScramCredentialsResponse> alter(
             MetadataImage image, AlterUserScramCredentialsRequest request) {
         var stored = image.security().credentials();
@@ -112,7 +112,7 @@ public record ScramControlManager(Function<ScramCredentialUpsertion, UserScramCr
         return Optional.of(new ApiError(error, message));
     }
 
-    /// DescribeUserScramCredentials: mechanisms and iterations, never salts or keys.
+    /// Handles DescribeUserScramCredentials. Returns mechanisms and iterations, never salts or keys.
     public static DescribeUserScramCredentialsResponse describe(
             MetadataImage image, DescribeUserScramCredentialsRequest request) {
         var isRepeated = new LinkedHashMap<String, Boolean>();

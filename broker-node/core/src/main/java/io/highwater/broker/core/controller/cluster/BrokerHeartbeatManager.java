@@ -25,12 +25,12 @@ import java.util.OptionalLong;
 /// A controller that was suspended or starved of CPU must not expire sessions whose heartbeats it could not receive. If
 /// [#expired] is called late, each due session is therefore extended once, by about that delay.
 public final class BrokerHeartbeatManager {
-    /// A broker counts as dead, not as slow, when its silence is this many times its longest pause.
+    /// A broker counts as dead, rather than slow, after this multiple of its longest recent heartbeat gap.
     private static final int TIMES_SLOWER = 3;
     /// Decay divisor: each heartbeat reduces the remembered longest gap by `1 / FORGOTTEN`.
     private static final int FORGOTTEN = 32;
 
-    /// Long, because each renewal of a kept session wakes an idle node.
+    /// The session length of the co-located broker. It is long because each renewal wakes an idle node.
     private static final long KEPT_MS = 3_600_000;
 
     private final long timeoutMs;
@@ -52,25 +52,25 @@ public final class BrokerHeartbeatManager {
         DISCONNECTED
     }
 
-    /// @param timeoutMs silence after which any broker counts as dead
-    /// @param graceMs   silence after which it does when its connection broke
+    /// @param timeoutMs the time without a heartbeat after which any session expires
+    /// @param graceMs the time after a lost connection within which a heartbeat must arrive
     public BrokerHeartbeatManager(long timeoutMs, long graceMs) {
         this.timeoutMs = timeoutMs;
         this.graceMs = graceMs;
     }
 
-    /// Forgets everything and expects to hear of these brokers.
+    /// Discards all sessions and starts new ones for these brokers.
     public void begin(Collection<Integer> brokers, long nowMs) {
         sessions.clear();
         brokers.forEach(broker -> expect(broker, nowMs));
     }
 
-    /// The broker has a whole time-out to be heard.
+    /// Starts a session that gives the broker the full timeout to send a heartbeat.
     public void expect(int broker, long nowMs) {
         sessions.put(broker, unknown(State.EXPECTED, nowMs));
     }
 
-    /// The broker gave a sign of life.
+    /// Records a heartbeat.
     void heard(int broker, long nowMs) {
         var session = sessions.get(broker);
         if (session == null || session.state() == State.EXPECTED) {
@@ -91,7 +91,7 @@ public final class BrokerHeartbeatManager {
         return new Session(nowMs + sessionMs, State.ALIVE, true, nowMs, pauseMs);
     }
 
-    /// A connection between the controller and the broker broke.
+    /// Shortens the broker's session to the grace period, after its connection to the controller was lost.
     public void disconnected(int broker, long nowMs) {
         sessions.computeIfPresent(
                 broker,
@@ -99,7 +99,7 @@ public final class BrokerHeartbeatManager {
                         Math.min(session.deadlineMs(), nowMs + graceMs), State.DISCONNECTED, session.isExcusable()));
     }
 
-    /// The broker is on this very node: its session goes on without heartbeats, which may be stuck behind other work.
+    /// Extends the session of the broker on this node, whose heartbeats may be queued behind other work.
     public void keep(int broker, long nowMs) {
         sessions.computeIfPresent(broker, (_, session) -> session.until(nowMs + KEPT_MS, session.state(), true));
     }
@@ -108,18 +108,18 @@ public final class BrokerHeartbeatManager {
         sessions.remove(broker);
     }
 
-    /// Whether the process gave a sign of life, and its connection has not broken since.
+    /// Whether the broker has sent a heartbeat and has not disconnected since.
     boolean isAlive(int broker) {
         var session = sessions.get(broker);
         return session != null && session.state() == State.ALIVE;
     }
 
-    /// When the next broker expires unless it is heard before.
+    /// Returns the earliest session deadline, or empty if there are no sessions.
     public OptionalLong nextDeadlineMs() {
         return sessions.values().stream().mapToLong(Session::deadlineMs).min();
     }
 
-    /// Takes out the brokers that were silent for too long.
+    /// Removes the expired sessions and returns their broker ids.
     public List<Integer> expired(long nowMs) {
         var due = sessions.entrySet().stream()
                 .filter(session -> session.getValue().deadlineMs() <= nowMs)

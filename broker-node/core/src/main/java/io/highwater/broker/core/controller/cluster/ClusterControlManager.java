@@ -55,7 +55,7 @@ public final class ClusterControlManager {
         return register(image, request, brokerEpoch, true);
     }
 
-    /// [#register] and [#unfence] at once, for the broker beside its controller.
+    /// Combines [#register] and [#unfence], for the broker on the controller's own node.
     public ControllerResult<BrokerRegistrationResponse> enter(
             MetadataImage image, BrokerRegistrationRequest request, long brokerEpoch) {
         var former = image.brokers().get(request.brokerId());
@@ -83,7 +83,7 @@ public final class ClusterControlManager {
         }
         var record = record(request);
         if (known != null && isSameProcess) {
-            // The first answer was lost, or the registration has new details: the broker keeps its state.
+            // The first response was lost, or the registration has new details: the broker keeps its state.
             record.brokerEpoch(known.epoch()).fenced(known.fenced()).inControlledShutdown(known.inControlledShutdown());
             return new ControllerResult<>(
                     List.of(new MetadataRecord(record, REGISTRATION_VERSION)),
@@ -105,8 +105,8 @@ public final class ClusterControlManager {
         return new ControllerResult<>(List.of(), new BrokerRegistrationResponse().errorCode(error.code()));
     }
 
-    /// Whether the new process knows the epoch of the previous one, and has all its log directories. Then it has
-    /// everything that the previous one acknowledged.
+    /// Whether the new process has the previous broker epoch and all previous log directories, and therefore every
+    /// record that the previous process acknowledged.
     private static boolean isClean(BrokerRegistrationRequest request, BrokerImage former) {
         return request.previousBrokerEpoch() == former.epoch() && hasAllDirectories(request, former);
     }
@@ -115,7 +115,7 @@ public final class ClusterControlManager {
         return request.logDirs().containsAll(former.logDirs());
     }
 
-    /// A new process takes the place of one that is gone.
+    /// Returns the partition changes for a new broker process that replaces a terminated one.
     private List<MetadataRecord> replace(MetadataImage image, BrokerImage former, BrokerRegistrationRequest request) {
         var changes = leave(image, former, request);
         var records = new ArrayList<>(changes);
@@ -151,15 +151,15 @@ public final class ClusterControlManager {
         return record;
     }
 
-    /// A broker that does not know tenants would take their users for users of the whole cluster.
+    /// Checks tenant support, without which a broker would treat the tenants' users as cluster-wide users.
     private static boolean supportsTenants(MetadataImage image, BrokerRegistrationRequest request) {
         return image.tenants().active().isEmpty()
                 || request.features().stream()
                         .anyMatch(feature -> feature.name().equals(Features.TENANTS));
     }
 
-    /// A broker must be able to run every feature at the level that the cluster has agreed on. What only Apache Kafka
-    /// has is not run.
+    /// Whether the broker supports the finalized level of every feature. Features that only Apache Kafka implements
+    /// are ignored.
     private static boolean supportsFeatures(MetadataImage image, BrokerRegistrationRequest request) {
         return image.features().entrySet().stream()
                 .filter(agreed -> Features.supported().containsKey(agreed.getKey()))
@@ -184,12 +184,12 @@ public final class ClusterControlManager {
         var records = new ArrayList<MetadataRecord>();
         records.add(new MetadataRecord(
                 new UnregisterBrokerRecord().brokerId(broker.id()).brokerEpoch(broker.epoch()), (short) 0));
-        // A broker that registers with this id later may begin with an empty disk.
+        // A broker that registers with this id later may start with an empty disk.
         records.addAll(replicationControl.leaveUncleanly(image.apply(records), broker.id(), false));
         return new ControllerResult<>(records, new UnregisterBrokerResponse());
     }
 
-    // ---- signs of life
+    // ---- heartbeats
 
     public ControllerResult<BrokerHeartbeatResponse> heartbeat(
             MetadataImage image, BrokerHeartbeatRequest request, long nowMs) {
@@ -225,7 +225,7 @@ public final class ClusterControlManager {
                 : List.of(record(change(broker).cordonedLogDirs(cordoned)));
     }
 
-    /// First other brokers must lead its partitions, and this must be in force, so it takes two heartbeats.
+    /// Performs a controlled shutdown. A leader needs two heartbeats, as its leader changes must take effect first.
     private ControllerResult<BrokerHeartbeatResponse> shutDown(
             MetadataImage image, BrokerImage broker, BrokerHeartbeatRequest request, BrokerHeartbeatResponse response) {
         if (broker.isActive() && !request.wantFence() && ReplicationControlManager.leadsAny(image, broker.id())) {
@@ -247,7 +247,7 @@ public final class ClusterControlManager {
         return new ControllerResult<>(broker.fenced() ? unfence(image, broker) : List.of(), ErrorCode.NONE);
     }
 
-    /// The broker leads partitions without a leader, if it has all their records.
+    /// Unfences the broker, and elects it for the leaderless partitions of which it has all records.
     private List<MetadataRecord> unfence(MetadataImage image, BrokerImage broker) {
         var records = new ArrayList<MetadataRecord>();
         records.add(record(change(broker).fenced(UNFENCED)));
@@ -278,8 +278,8 @@ public final class ClusterControlManager {
 
     // ---- disks
 
-    /// The epoch is checked because an earlier process of the broker may have lost replicas that the present one
-    /// has found again.
+    /// Marks replicas as offline. Checks the broker epoch, because an earlier process of the broker may have lost
+    /// replicas that the current one has found again.
     public ControllerResult<ErrorCode> takeOffline(
             MetadataImage image, int brokerId, long brokerEpoch, Collection<TopicPartition> partitions) {
         var error = checkEpoch(image, brokerId, brokerEpoch);

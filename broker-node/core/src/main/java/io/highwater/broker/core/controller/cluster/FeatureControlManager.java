@@ -30,7 +30,7 @@ public final class FeatureControlManager {
     private static final byte UNSAFE_DOWNGRADE = 3;
     private static final String FAILED =
             "The update failed for all features since the following feature had an error: ";
-    /// The levels of `metadata.version` that have added something: what it says would be lost in a lower one.
+    /// The `metadata.version` levels that added metadata, which a downgrade below them would lose.
     private static final Set<Integer> WITH_NEW_METADATA = Set.of(17, 23, 30, 32, 33);
 
     public ControllerResult<UpdateFeaturesResponse> update(

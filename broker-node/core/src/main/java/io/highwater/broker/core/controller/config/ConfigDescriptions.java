@@ -35,7 +35,7 @@ public final class ConfigDescriptions {
     private final ConfigResource self;
     private final Map<String, String> staticConfig;
 
-    /// @param staticConfig what the node's configuration sets, by key; only what is really set
+    /// @param staticConfig the values that the node's configuration sets explicitly, by key
     public ConfigDescriptions(int nodeId, Map<String, String> staticConfig) {
         this.nodeId = nodeId;
         this.self = ConfigResource.broker(nodeId);
@@ -47,7 +47,7 @@ public final class ConfigDescriptions {
         return effective(image, ConfigResource.topic(topic)).topic();
     }
 
-    /// `min.insync.replicas` of a topic, as the controller counts.
+    /// Returns a topic's `min.insync.replicas` as the controller resolves it.
     public int minInSync(MetadataImage image, String topic) {
         return ElectionConfig.of(image, topic, staticConfig).minInSync();
     }
@@ -109,7 +109,7 @@ public final class ConfigDescriptions {
         return setting.in(all.containsKey(setting.name()) ? all : staticConfig);
     }
 
-    /// ListConfigResources: what there is to configure. Before version 1 that was subscriptions to client metrics only.
+    /// Handles ListConfigResources. Version 0 lists only client metrics subscriptions.
     public static ListConfigResourcesResponse list(
             MetadataImage image, ListConfigResourcesRequest request, short version) {
         var listable = version == 0
@@ -298,7 +298,7 @@ public final class ConfigDescriptions {
                 : history.getFirst().source();
     }
 
-    /// The client knows no default of a subscription: what is not set is shown with it, but without a history.
+    /// Describes a client metrics config. An unset key is shown with its default value, but without synonyms.
     private static Entry clientMetricsEntry(Setting<?> setting, Map<String, String> own) {
         var set = own.get(setting.name());
         if (set == null) {

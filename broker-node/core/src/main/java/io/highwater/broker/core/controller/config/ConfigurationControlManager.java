@@ -51,7 +51,7 @@ public final class ConfigurationControlManager {
         }
     }
 
-    // ---- key by key
+    // ---- IncrementalAlterConfigs
 
     public ControllerResult<IncrementalAlterConfigsResponse> alter(
             MetadataImage image, IncrementalAlterConfigsRequest request) {
@@ -135,7 +135,7 @@ public final class ConfigurationControlManager {
         return String.join(",", elements);
     }
 
-    // ---- all at once
+    // ---- AlterConfigs
 
     public ControllerResult<AlterConfigsResponse> replace(MetadataImage image, AlterConfigsRequest request) {
         var records = new ArrayList<MetadataRecord>();
@@ -173,14 +173,14 @@ public final class ConfigurationControlManager {
                 return repetition(config.name());
             }
         }
-        // A client that replaces the defaults of brokers does not mean to remove the tenants.
+        // A client that replaces the cluster-wide broker defaults does not intend to remove the tenants.
         image.config(resource).keySet().stream()
                 .filter(name -> !TenantKeys.contains(name))
                 .forEach(name -> values.putIfAbsent(name, null));
         return new Change(values, Optional.empty());
     }
 
-    // ---- both
+    // ---- shared by both requests
 
     private static ConfigResource resource(byte type, String name) {
         return new ConfigResource(ConfigResource.Type.of(type), name);

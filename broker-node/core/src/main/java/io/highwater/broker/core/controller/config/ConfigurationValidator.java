@@ -38,7 +38,7 @@ public final class ConfigurationValidator {
 
     private ConfigurationValidator() {}
 
-    /// The settings of a kind of resource.
+    /// Returns the config definitions of a resource type, or empty if it has none here.
     static Optional<SettingTable> table(ConfigResource.Type type) {
         return switch (type) {
             case TOPIC -> Optional.of(Settings.ofTopics());
@@ -51,7 +51,7 @@ public final class ConfigurationValidator {
 
     /// Checks that the resource exists.
     ///
-    /// @param controllers ids of nodes that have settings without being registered as brokers
+    /// @param controllers the ids of nodes that can be configured without being registered as brokers
     static Optional<ApiError> checkResource(MetadataImage image, Set<Integer> controllers, ConfigResource resource) {
         return switch (resource.type()) {
             case TOPIC -> checkTopic(image, resource.name());
@@ -98,10 +98,10 @@ public final class ConfigurationValidator {
                 : Optional.empty();
     }
 
-    /// Checks new values, null meaning back to the default.
+    /// Validates new values. A null value resets its key to the default.
     ///
-    /// @param current what is set now: some values must fit together
-    /// @param node    what the controller's configuration sets: it has the defaults and ranges for groups
+    /// @param current the current values, for constraints that involve several keys
+    /// @param node the controller's static configuration, which has the defaults and ranges for groups
     public static Optional<ApiError> checkValues(
             ConfigResource.Type type,
             Map<String, String> current,
@@ -167,7 +167,7 @@ public final class ConfigurationValidator {
                 : Optional.empty();
     }
 
-    /// Brokers that do not understand what is cordoned must have left the cluster.
+    /// Validates `cordoned.log.dirs`, which may be set only if all brokers support cordoning.
     static Optional<ApiError> checkCordoned(
             MetadataImage image, ConfigResource resource, Map<String, @Nullable String> values) {
         var wanted =
@@ -193,7 +193,7 @@ public final class ConfigurationValidator {
         return name.startsWith("listener.name.") || name.equals(Settings.CORDONED_LOG_DIRS.name());
     }
 
-    /// A broker's setting may be one of a plugin or a monitoring agent: it is kept and shown.
+    /// Rejects an unknown key, except on a broker, where it may belong to a plugin or a monitoring agent.
     private static Optional<ApiError> checkUnknown(ConfigResource.Type type, String name, String value) {
         return type == ConfigResource.Type.BROKER
                 ? checkLength(ErrorCode.INVALID_REQUEST, name, value)
@@ -248,7 +248,7 @@ public final class ConfigurationValidator {
                 : ErrorCode.INVALID_CONFIG;
     }
 
-    // ---- values that must fit together
+    // ---- constraints across keys
 
     static Map<String, String> after(Map<String, String> current, Map<String, ? extends @Nullable String> values) {
         var after = new HashMap<>(current);
@@ -295,9 +295,9 @@ public final class ConfigurationValidator {
         return Long.parseLong(text.trim());
     }
 
-    // ---- what follows
+    // ---- records
 
-    /// The records that change the resource from its present values to the new ones; only real changes.
+    /// Returns the records that apply the new values to the resource, omitting unchanged values.
     public static List<MetadataRecord> records(
             MetadataImage image, ConfigResource resource, Map<String, @Nullable String> values) {
         var current = image.config(resource);

@@ -59,7 +59,7 @@ public record ControllerSettings(
         staticBrokerConfig = Map.copyOf(staticBrokerConfig);
     }
 
-    /// Whether a broker that is in sync again leads before the next round. Not where the operator has set the interval.
+    /// Whether a broker regains its leaderships soon after it is back in sync. False if the interval is configured.
     public boolean balancesPromptly() {
         return !staticBrokerConfig.containsKey("leader.imbalance.check.interval.seconds");
     }

@@ -57,8 +57,7 @@ public record EffectiveConfig(
         return settings(List.of(name)).stream().findFirst();
     }
 
-    /// Everything that is set for the broker under these names: strongest source first, and within a source strongest
-    /// name first.
+    /// Returns all broker values for these keys in order of precedence: by source, and then by key.
     public List<Value> settings(List<String> names) {
         var settings = new ArrayList<Value>();
         addSettings(settings, names, broker, ConfigSource.DYNAMIC_BROKER_CONFIG);

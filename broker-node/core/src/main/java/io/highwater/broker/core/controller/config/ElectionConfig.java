@@ -15,7 +15,7 @@ import java.util.Set;
 /// @param uncleanElection `unclean.leader.election.enable`
 /// @param keepsEligible whether the cluster-wide feature for eligible leader replicas (ELR) is enabled
 public record ElectionConfig(int minInSync, boolean uncleanElection, boolean keepsEligible) {
-    /// The names of the settings.
+    /// The config keys that affect elections.
     public static final Set<String> KEYS =
             Set.of(Settings.MIN_INSYNC_REPLICAS.name(), Settings.UNCLEAN_LEADER_ELECTION.name());
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param random source of prefixes
 record TenantControlManager(ControllerSettings settings, RandomGenerator random) {
-    /// A deletion is one batch of the metadata log. What does not fit waits for the next request.
+    /// The size limit of a tenant deletion, which is one metadata batch. The rest needs another request.
     private static final int MAX_DELETION_BYTES = 256 * 1024;
 
     private static final int MAX_FORMER_PREFIXES = 100;
@@ -47,7 +47,7 @@ record TenantControlManager(ControllerSettings settings, RandomGenerator random)
         return problem.map(text -> new ApiError(ErrorCode.INVALID_CONFIG, text));
     }
 
-    /// The records that follow those of valid new values.
+    /// Returns the additional records that create or delete tenants, for values that are already validated.
     List<MetadataRecord> consequences(
             MetadataImage image, ConfigResource resource, Map<String, @Nullable String> values) {
         var records = new ArrayList<MetadataRecord>();
@@ -74,7 +74,7 @@ record TenantControlManager(ControllerSettings settings, RandomGenerator random)
         return changes;
     }
 
-    /// The groups and transactional ids of a predecessor take days to expire, and stay closed meanwhile.
+    /// Creates a tenant. Former prefixes stay blocked, as their groups and transactional ids take days to expire.
     private List<MetadataRecord> create(MetadataImage image, String name, Set<String> givenKeys) {
         var records = new ArrayList<MetadataRecord>();
         image.tenants().named(name).ifPresent(predecessor -> {
@@ -94,7 +94,7 @@ record TenantControlManager(ControllerSettings settings, RandomGenerator random)
         return records;
     }
 
-    /// Random, so that the tenant inherits nothing: neither from other users, nor from a former tenant of its name.
+    /// Returns a random prefix, so that the tenant inherits nothing from other users or a former tenant.
     private String newPrefix(MetadataImage image, String name) {
         return Stream.generate(() -> name + "." + HexFormat.of().toHexDigits(random.nextInt()) + ".")
                 .filter(prefix ->
@@ -103,7 +103,7 @@ record TenantControlManager(ControllerSettings settings, RandomGenerator random)
                 .orElseThrow();
     }
 
-    /// The prefix stays, so that a request that is under way cannot create a topic in it.
+    /// Deletes a tenant but keeps its prefix, so that an in-flight request cannot create a topic under it.
     private static List<MetadataRecord> delete(MetadataImage image, Tenant tenant) {
         var records = new ArrayList<MetadataRecord>();
         int bytes = 0;

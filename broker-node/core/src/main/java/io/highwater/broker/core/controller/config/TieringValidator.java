@@ -17,8 +17,8 @@ public final class TieringValidator {
 
     private TieringValidator() {}
 
-    /// @param values the changes, each of them valid by itself; null means back to the default
-    /// @param node   what the controller's configuration sets
+    /// @param values the changes, each already validated on its own; null resets a key to the default
+    /// @param node the controller's static configuration
     public static Optional<ApiError> check(
             MetadataImage image,
             ConfigResource resource,

@@ -41,12 +41,12 @@ public record BrokerImage(
     /// The range of a feature's levels that a broker supports.
     public record SupportedLevels(short min, short max) {}
 
-    /// True when it may hold new replicas and lead.
+    /// Whether the broker may lead and be assigned new replicas.
     public boolean isActive() {
         return !fenced && !inControlledShutdown;
     }
 
-    /// False when all of its log directories are cordoned (KIP-1066).
+    /// Returns false if all of the broker's log directories are cordoned (KIP-1066).
     public boolean takesNewReplicas() {
         return logDirs.isEmpty() || !cordoned.containsAll(logDirs);
     }

@@ -43,12 +43,11 @@ public final class ClientQuotasImage {
         this.quotas = quotas;
     }
 
-    /// Whether there are no quotas at all.
     public boolean isEmpty() {
         return quotas.isEmpty();
     }
 
-    /// The quota of a client for one key.
+    /// Returns the most specific quota that applies to a client for one key.
     public Optional<QuotaLimit> limit(QuotaKey key, String user, String clientId) {
         var exactUser = new Exact(user);
         var exactClient = new Exact(clientId);
@@ -65,14 +64,14 @@ public final class ClientQuotasImage {
         return Optional.empty();
     }
 
-    /// How many connections per second may come from an address.
+    /// Returns the connection rate quota of an IP address, in connections per second.
     public OptionalDouble connectionRate(String address) {
         var value = value(QuotaEntity.address(new Exact(address)), QuotaKey.CONNECTION_CREATION_RATE);
         value = value == null ? value(QuotaEntity.address(Default.DEFAULT), QuotaKey.CONNECTION_CREATION_RATE) : value;
         return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
     }
 
-    /// The addresses that have a quota of their own, as they were named: numbers or host names.
+    /// Returns the addresses that have their own quota, as configured: IP addresses or host names.
     public Set<String> addresses() {
         var names = new TreeSet<String>();
         for (var entity : quotas.keySet()) {

@@ -23,7 +23,7 @@ public record ConfigResource(Type type, String name) {
             return id;
         }
 
-        /// The kind with this number, [#UNKNOWN] if there is none.
+        /// Returns the type with this id, or [#UNKNOWN] if there is none.
         public static Type of(byte id) {
             for (var type : values()) {
                 if (type.id == id) {
@@ -42,7 +42,7 @@ public record ConfigResource(Type type, String name) {
         return new ConfigResource(Type.BROKER, Integer.toString(nodeId));
     }
 
-    /// Defaults of all brokers.
+    /// Returns the resource of the cluster-wide broker defaults.
     public static ConfigResource allBrokers() {
         return new ConfigResource(Type.BROKER, "");
     }

@@ -26,7 +26,7 @@ final class ControllerRegistrations {
         return Collections.unmodifiableCollection(byKey.values());
     }
 
-    /// Takes note of a record. Kinds that say nothing lasting change nothing.
+    /// Applies a controller's registration or unregistration, and ignores other records.
     void apply(ApiMessage record) {
         switch (record) {
             case RegisterControllerRecord node -> byKey.put(node.controllerId(), node);

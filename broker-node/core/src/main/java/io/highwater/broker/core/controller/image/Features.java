@@ -18,19 +18,19 @@ public final class Features {
     /// The feature that determines the record format of the metadata log.
     public static final String METADATA = "metadata.version";
 
-    /// Level of `metadata.version` that a new cluster begins with: Apache Kafka 4.4-IV2.
+    /// The `metadata.version` level of a new cluster: Apache Kafka 4.4-IV2.
     public static final short METADATA_VERSION = 33;
 
-    /// Whether replicas that are not in sync stay eligible to lead (KIP-966).
+    /// The feature that lets replicas outside the ISR stay eligible to lead (KIP-966).
     public static final String ELIGIBLE_LEADER_REPLICAS = "eligible.leader.replicas.version";
 
-    /// The protocol of transactions that clients may use (KIP-890).
+    /// The feature that selects the transaction protocol that clients may use (KIP-890).
     public static final String TRANSACTIONS = "transaction.version";
 
-    /// Whether consumers may use the protocol in which the broker assigns partitions (KIP-848).
+    /// The feature that enables the consumer protocol, in which the broker assigns partitions (KIP-848).
     public static final String GROUPS = "group.version";
 
-    /// Whether there are share groups (1, KIP-932), and dead letters for them (2, KIP-1191).
+    /// The feature that enables share groups (level 1, KIP-932) and their dead letters (level 2, KIP-1191).
     public static final String SHARES = "share.version";
 
     /// A registration-only feature, never finalized: the broker reports its logs of leaderless partitions.
@@ -86,12 +86,12 @@ public final class Features {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /// The level of the metadata that a cluster has agreed on.
+    /// Returns the cluster's finalized `metadata.version`.
     public static short metadataVersion(MetadataImage image) {
         return image.features().getOrDefault(METADATA, METADATA_VERSION);
     }
 
-    /// Whether every broker understands cordoned log directories. Version 0.1 does not, whatever the level says.
+    /// Whether every broker supports cordoned log directories. Version 0.1 does not, regardless of the level.
     public static boolean hasCordonedDirectories(MetadataImage image) {
         return metadataVersion(image) >= WITH_CORDONED_DIRECTORIES
                 && !image.features().equals(OF_VERSION_0_1);
@@ -102,12 +102,12 @@ public final class Features {
         return allKnow(image, TRANSACTIONS);
     }
 
-    /// Whether consumer groups are switched on, and every broker can load them.
+    /// Whether the consumer protocol is enabled and every broker supports it.
     public static boolean hasConsumerGroups(MetadataImage image) {
         return image.features().containsKey(GROUPS) && allKnow(image, GROUPS);
     }
 
-    /// The level of [#SHARES]; 0 unless every broker can serve share groups.
+    /// Returns the level of [#SHARES], or 0 unless every broker supports share groups.
     public static int shareVersion(MetadataImage image) {
         return allKnow(image, SHARES) ? image.features().getOrDefault(SHARES, (short) 0) : 0;
     }
@@ -127,7 +127,7 @@ public final class Features {
         return new MetadataRecord(new FeatureLevelRecord().name(feature).featureLevel(level), (short) 0);
     }
 
-    /// Whether replicas that are not in sync stay eligible to lead.
+    /// Whether eligible leader replicas (ELR) are enabled.
     public static boolean keepsEligible(MetadataImage image) {
         return image.features().containsKey(ELIGIBLE_LEADER_REPLICAS)
                 || image.features().equals(OF_VERSION_0_1);

@@ -6,21 +6,21 @@ import java.util.List;
 
 /// The names of the broker's internal topics.
 public final class InternalTopics {
-    /// Committed offsets and members of groups.
+    /// The topic for committed offsets and group metadata.
     public static final String CONSUMER_OFFSETS = "__consumer_offsets";
 
-    /// The state of each transactional id.
+    /// The topic for the state of each transactional id.
     public static final String TRANSACTION_STATE = "__transaction_state";
 
     /// The topic that stores the delivery state of each share group's records.
     public static final String SHARE_GROUP_STATE = "__share_group_state";
 
-    /// The log of the cluster's metadata; not a topic that clients can create or delete.
+    /// The metadata log, which clients cannot create or delete.
     public static final String CLUSTER_METADATA = "__cluster_metadata";
 
     private InternalTopics() {}
 
-    /// How to create the topic of committed offsets: compacted, because only the newest offset counts.
+    /// Returns the definition of the offsets topic. It is compacted, because only the latest offset is needed.
     public static CreatableTopic consumerOffsets(int partitions, short replicationFactor, int segmentBytes) {
         var topic = new CreatableTopic()
                 .name(CONSUMER_OFFSETS)
@@ -32,8 +32,8 @@ public final class InternalTopics {
         return topic;
     }
 
-    /// How to create the topic of transactions. A lost decision would tear a transaction, so only a replica with all
-    /// records may lead.
+    /// Returns the definition of the transaction state topic. Unclean elections are disabled, because a lost commit
+    /// or abort decision would break atomicity.
     public static CreatableTopic transactionState(
             int partitions, short replicationFactor, int minInSync, int segmentBytes) {
         return new CreatableTopic()
@@ -48,8 +48,8 @@ public final class InternalTopics {
                         config("unclean.leader.election.enable", "false")));
     }
 
-    /// How to create the topic of share groups. Its records are changes, so it is not compacted: its coordinators
-    /// delete what lies before their snapshots.
+    /// Returns the definition of the share group state topic. Its records are deltas, so it is not compacted; the
+    /// share coordinators delete the records before their snapshots.
     public static CreatableTopic shareGroupState(
             int partitions, short replicationFactor, int minInSync, int segmentBytes) {
         return new CreatableTopic()

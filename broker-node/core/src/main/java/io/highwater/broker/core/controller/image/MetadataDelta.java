@@ -57,12 +57,12 @@ final class MetadataDelta {
     private final List<ApiMessage> securityRecords = new ArrayList<>();
     private TenantsImage tenants = TenantsImage.EMPTY;
 
-    /// The settings that this batch has copied, and may change.
+    /// The configs that this batch has copied, and may therefore modify.
     private final Map<ConfigResource, NavigableMap<String, String>> changedConfigs = new HashMap<>();
 
     private final TreeMap<String, TopicImage> topics;
 
-    /// Partitions of topics that this batch has touched; a topic with thousands of them is built once.
+    /// The partitions of the topics that this batch has changed, so that a large topic is rebuilt only once.
     private final Map<String, List<PartitionImage>> touched = new HashMap<>();
 
     MetadataDelta() {
@@ -90,7 +90,7 @@ final class MetadataDelta {
         this.deletedBefore = image.deletedTieredTopics();
     }
 
-    /// The topics with all changes of this batch.
+    /// Returns the topics with all changes of this batch applied.
     NavigableMap<String, TopicImage> topics() {
         touched.forEach((name, partitions) ->
                 topics.computeIfPresent(name, (_, topic) -> new TopicImage(name, topic.id(), partitions)));
@@ -116,7 +116,7 @@ final class MetadataDelta {
         return security.with(securityRecords);
     }
 
-    /// @param acls with all changes of this batch
+    /// @param acls the ACLs with all changes of this batch applied
     TenantsImage tenants(Acls acls) {
         if (securityRecords.isEmpty() && !changedConfigs.containsKey(ConfigResource.allBrokers())) {
             return tenants;
@@ -193,7 +193,7 @@ final class MetadataDelta {
                 change.partitionId(), partitions.get(change.partitionId()).with(change));
     }
 
-    /// @param name of the topic, empty for all
+    /// @param name the topic name, or an empty string for all topics
     private void clearEligible(String name) {
         var cleared =
                 new PartitionChangeRecord().eligibleLeaderReplicas(List.of()).lastKnownElr(List.of());

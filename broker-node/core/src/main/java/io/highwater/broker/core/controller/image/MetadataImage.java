@@ -59,8 +59,8 @@ public final class MetadataImage {
         this.deletedTieredTopics = whole.deletedTieredTopics;
     }
 
-    /// A view in which only the topics of a namespace exist, by name and by id. It copies nothing. Records must not be
-    /// applied to it.
+    /// Returns a view with only the topics of a namespace, by name and by id. Nothing is copied. Records must not
+    /// be applied to the view.
     public MetadataImage withTopicsOf(Namespace namespace) {
         String prefix = namespace.prefix();
         return prefix.isEmpty()
@@ -68,12 +68,11 @@ public final class MetadataImage {
                 : new MetadataImage(this, topics.subMap(prefix, true, prefix + Character.MAX_VALUE, false));
     }
 
-    /// The image after one more record.
     public MetadataImage apply(MetadataRecord record) {
         return apply(List.of(record));
     }
 
-    /// The image after these records. Folding many at once is much cheaper than one by one.
+    /// Returns a new image with these records applied. This is much cheaper than applying them one by one.
     public MetadataImage apply(List<MetadataRecord> records) {
         if (records.isEmpty()) {
             return this;
@@ -83,12 +82,12 @@ public final class MetadataImage {
         return new MetadataImage(fold);
     }
 
-    /// Registered brokers by id.
+    /// Returns the registered brokers by id.
     public NavigableMap<Integer, BrokerImage> brokers() {
         return brokers;
     }
 
-    /// Brokers that may hold new replicas and lead.
+    /// Returns the brokers that may lead and be assigned new replicas.
     public List<BrokerImage> activeBrokers() {
         return brokers.values().stream().filter(BrokerImage::isActive).toList();
     }
@@ -103,8 +102,8 @@ public final class MetadataImage {
         return topics().stream().mapToLong(topic -> topic.partitions().size()).sum();
     }
 
-    /// The topics that `other` does not have, or has in another state, sorted by name. From one image to the next
-    /// nearly all topics stay the same objects; so this is much cheaper than to compare them.
+    /// Returns the topics that are missing or different in `other`, sorted by name. Successive images share nearly
+    /// all topic instances, so this is much cheaper than comparing their contents.
     @SuppressWarnings("ReferenceEquality")
     public List<TopicImage> topicsNotIn(MetadataImage other) {
         var found = new ArrayList<TopicImage>();
@@ -131,27 +130,27 @@ public final class MetadataImage {
         return Optional.ofNullable(topicNames.get(id)).map(topics::get);
     }
 
-    /// The topics that are tiered, or were until that was switched off.
+    /// Returns the topics that have tiered storage enabled, or had it until it was disabled.
     public List<TopicImage> tieredTopics() {
         return topics().stream()
                 .filter(topic -> TopicImage.usesStore(config(ConfigResource.topic(topic.name()))))
                 .toList();
     }
 
-    /// The latest [#tieredTopics] whose deletion was folded, without partitions. They are not part of the state: a
-    /// snapshot and [#equals] leave them out.
+    /// Returns the most recently deleted [#tieredTopics], without partitions. They are not part of the state:
+    /// snapshots and [#equals] omit them.
     public List<TopicImage> deletedTieredTopics() {
         return deletedTieredTopics;
     }
 
-    /// The replicas that cannot be reached: their broker is gone or fenced, or the disk under them failed.
+    /// Returns the replicas whose broker is unregistered or fenced, or whose log directory has failed.
     public List<Integer> offlineReplicas(PartitionImage partition) {
         return partition.replicas().stream()
                 .filter(broker -> isFenced(broker) || partition.isLost(broker))
                 .toList();
     }
 
-    /// Whether a broker runs and can reach its replica.
+    /// Whether the broker is active and its replica's log directory has not failed.
     public boolean mayLead(PartitionImage partition, int broker) {
         var registered = brokers.get(broker);
         return registered != null && registered.isActive() && !partition.isLost(broker);
@@ -167,27 +166,26 @@ public final class MetadataImage {
         return configs.getOrDefault(resource, Collections.emptyNavigableMap());
     }
 
-    /// Everything that was set.
+    /// Returns all dynamic configs by resource.
     public Map<ConfigResource, NavigableMap<String, String>> configs() {
         return configs;
     }
 
-    /// Finalized feature levels.
+    /// Returns the finalized feature levels.
     public NavigableMap<String, Short> features() {
         return features;
     }
 
-    /// The levels that all brokers can run.
+    /// Returns the feature levels that all brokers support.
     public NavigableMap<String, BrokerImage.SupportedLevels> supportedFeatures() {
         return Features.supportedByAll(this);
     }
 
-    /// Quotas of clients and addresses.
     public ClientQuotasImage quotas() {
         return quotas;
     }
 
-    /// ACLs, credentials and delegation tokens.
+    /// Returns the ACLs, credentials and delegation tokens.
     public SecurityImage security() {
         return security;
     }
@@ -196,7 +194,7 @@ public final class MetadataImage {
         return tenants;
     }
 
-    /// First producer id that no broker has been given.
+    /// Returns the first producer id that has not been allocated to a broker.
     public long nextProducerId() {
         return nextProducerId;
     }

@@ -10,11 +10,11 @@ import io.highwater.broker.protocol.wire.ApiMessage;
 ///
 /// @param version the schema version in which the message is written
 public record MetadataRecord(ApiMessage message, short version) {
-    /// Most partitions that one request may create, and most settings that it may change: one decision is one batch in
-    /// the metadata log. Apache Kafka has the same limit.
+    /// The maximum number of partitions that one request may create, and of configs that it may change, because its
+    /// records form one batch in the metadata log. Apache Kafka has the same limit.
     public static final int MAX_PER_BATCH = 10_000;
 
-    /// A kind of record that has one version only.
+    /// Wraps a message whose record type has only version 0.
     public static MetadataRecord of(ApiMessage message) {
         return new MetadataRecord(message, (short) 0);
     }
@@ -35,7 +35,6 @@ public record MetadataRecord(ApiMessage message, short version) {
         return version <= highest ? this : new MetadataRecord(message, (short) highest);
     }
 
-    /// The number of this kind of record.
     public short apiKey() {
         return message.apiKey();
     }

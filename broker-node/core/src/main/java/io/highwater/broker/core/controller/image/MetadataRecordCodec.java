@@ -17,7 +17,6 @@ public final class MetadataRecordCodec {
 
     private MetadataRecordCodec() {}
 
-    /// The record's bytes.
     public static byte[] bytes(MetadataRecord record) {
         var buffer = Unpooled.buffer();
         var out = new MessageWriter(buffer);
@@ -30,7 +29,7 @@ public final class MetadataRecordCodec {
         return bytes;
     }
 
-    /// The number of the record's kind; reads no further.
+    /// Reads only the frame version and the API key, and returns the API key.
     public static short apiKey(ByteBuf bytes) {
         var in = new MessageReader(bytes);
         in.readUnsignedVarint();
@@ -39,7 +38,7 @@ public final class MetadataRecordCodec {
 
     /// Reads a record.
     ///
-    /// @throws MalformedMessageException when the bytes are damaged or of a kind or frame we do not know
+    /// @throws MalformedMessageException if the bytes are corrupt, or the record type or frame version is unknown
     public static MetadataRecord read(ByteBuf bytes) {
         var in = new MessageReader(bytes);
         var frame = in.readUnsignedVarint();

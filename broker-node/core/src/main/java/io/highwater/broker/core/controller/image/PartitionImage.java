@@ -73,7 +73,7 @@ public record PartitionImage(
                 record.leaderRecoveryState() == RECOVERING);
     }
 
-    /// The record that [#of] reads as this.
+    /// Converts this partition to a record; the inverse of [#of].
     public PartitionRecord record(Uuid topicId) {
         var record = new PartitionRecord()
                 .topicId(topicId)
@@ -91,7 +91,7 @@ public record PartitionImage(
                 .lastKnownElr(lastKnownElr.isEmpty() ? null : lastKnownElr);
     }
 
-    /// Naming a leader, even the same one, begins a new leader epoch; every change begins a new partition epoch.
+    /// Applies a change and bumps the partition epoch. Any named leader, even the same, bumps the leader epoch.
     public PartitionImage with(PartitionChangeRecord change) {
         var sameLeader = change.leader() == SAME_LEADER;
         return new PartitionImage(
@@ -113,12 +113,11 @@ public record PartitionImage(
         return now == null ? before : now;
     }
 
-    /// Whether it has a leader.
     public boolean hasLeader() {
         return leader != NO_LEADER;
     }
 
-    /// Whether the disk under a replica failed.
+    /// Whether the log directory of the broker's replica has failed.
     public boolean isLost(int broker) {
         var index = replicas.indexOf(broker);
         return index >= 0
@@ -126,12 +125,12 @@ public record PartitionImage(
                 && directories.get(index).equals(LOST_DIRECTORY);
     }
 
-    /// Whether it is on its way to other brokers.
+    /// Whether a reassignment is in progress.
     public boolean isMoving() {
         return !adding.isEmpty() || !removing.isEmpty();
     }
 
-    /// The replicas that may lead without an unclean election. Without them the partition is lost.
+    /// Returns the replicas that may lead without an unclean election. Without them, the partition is lost.
     public List<Integer> candidates() {
         if (!isr.isEmpty()) {
             return isr;
@@ -139,7 +138,7 @@ public record PartitionImage(
         return elr.isEmpty() ? lastKnownElr : elr;
     }
 
-    /// The replicas without those that only a reassignment under way brings.
+    /// Returns the replicas, excluding those that an ongoing reassignment is adding.
     public List<Integer> settledReplicas() {
         return replicas.stream().filter(broker -> !adding.contains(broker)).toList();
     }

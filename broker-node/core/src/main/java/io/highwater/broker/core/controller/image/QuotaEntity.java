@@ -36,7 +36,6 @@ public record QuotaEntity(Name user, Name clientId, Name ip) {
         }
     }
 
-    /// A user and a client id.
     public static QuotaEntity client(Name user, Name clientId) {
         return new QuotaEntity(user, clientId, Name.Absent.ABSENT);
     }
@@ -59,7 +58,7 @@ public record QuotaEntity(Name user, Name clientId, Name ip) {
         return type.equals(USER) || type.equals(CLIENT_ID) || type.equals(IP);
     }
 
-    /// The part of a type, [Name.Absent] when there is none.
+    /// Returns the name for an entity type, or [Name.Absent] if there is none.
     public Name part(String type) {
         return switch (type) {
             case USER -> user;
@@ -69,7 +68,7 @@ public record QuotaEntity(Name user, Name clientId, Name ip) {
         };
     }
 
-    /// The parts that are there, in the order user, client id, address.
+    /// Returns the parts that are present, in the order user, client id, IP address.
     public List<Part> parts() {
         var parts = new ArrayList<Part>(3);
         for (var type : List.of(USER, CLIENT_ID, IP)) {

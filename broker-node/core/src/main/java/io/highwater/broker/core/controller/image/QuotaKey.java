@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /// The client quota types, with their config keys.
 public enum QuotaKey {
-    /// Bytes per second that a client sends to be appended.
+    /// Bytes per second that a client produces.
     PRODUCER_BYTE_RATE("producer_byte_rate", Long.MAX_VALUE, true),
     /// Bytes per second that a client fetches.
     CONSUMER_BYTE_RATE("consumer_byte_rate", Long.MAX_VALUE, true),
@@ -27,14 +27,13 @@ public enum QuotaKey {
         this.whole = whole;
     }
 
-    /// The key with this name, if there is one.
     public static Optional<QuotaKey> named(String configName) {
         return Arrays.stream(values())
                 .filter(key -> key.configName.equals(configName))
                 .findFirst();
     }
 
-    /// The names of those that belong to addresses, or of the others.
+    /// Returns the comma-separated names of the keys for IP addresses, or of the keys for users and client ids.
     public static String names(boolean forAddresses) {
         return Arrays.stream(values())
                 .filter(key -> key.isForAddresses() == forAddresses)
@@ -42,17 +41,17 @@ public enum QuotaKey {
                 .collect(Collectors.joining(", "));
     }
 
-    /// The name in requests and records.
+    /// Returns the key's name in requests and records.
     public String configName() {
         return configName;
     }
 
-    /// Whether it belongs to addresses; the others belong to users and client ids.
+    /// Whether the key applies to IP addresses rather than to users and client ids.
     public boolean isForAddresses() {
         return this == CONNECTION_CREATION_RATE;
     }
 
-    /// Says what is wrong with a value.
+    /// Returns why a value is invalid, or empty if it is valid.
     public Optional<String> violation(double value) {
         if (!(value > 0)) {
             return Optional.of("Quota %s must be greater than 0".formatted(configName));

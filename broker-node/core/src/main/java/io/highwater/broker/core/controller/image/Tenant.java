@@ -12,8 +12,8 @@ import java.util.Optional;
 /// @param limits the limits that are configured
 /// @param acls the tenant's ACLs, with the resource names that its clients use
 public record Tenant(String name, Namespace namespace, boolean isActive, Map<TenantLimit, Long> limits, Acls acls) {
-    /// The tenant of users whose own was deleted, or has removed them. No topic can have its prefix. They connect
-    /// only to hear that they have no rights.
+    /// The tenant of users who were removed from their tenant, or whose tenant was deleted. No topic can have its
+    /// prefix. These users can connect, but have no permissions.
     static final Tenant LOCKED =
             new Tenant("(locked)", new Namespace("locked:"), false, Map.of(TenantLimit.CONNECTIONS, 100L), Acls.NONE);
 
@@ -28,7 +28,7 @@ public record Tenant(String name, Namespace namespace, boolean isActive, Map<Ten
         limits = Map.copyOf(limits);
     }
 
-    /// The name under which all of its users together hold a part of a [Budget].
+    /// Returns the owner name under which all the tenant's users are charged to a [Budget].
     public String owner() {
         return namespace.prefix();
     }
@@ -49,7 +49,7 @@ public record Tenant(String name, Namespace namespace, boolean isActive, Map<Ten
                 value -> new QuotaLimit(new QuotaLimit.Sharers(key, owner(), value.toString()), value.doubleValue()));
     }
 
-    /// The most that it may hold of a table.
+    /// Returns the tenant's maximum share of a table with this capacity.
     public long shareOf(long capacity) {
         return isActive
                 ? (long) ((double) capacity
@@ -58,7 +58,7 @@ public record Tenant(String name, Namespace namespace, boolean isActive, Map<Ten
                 : 0;
     }
 
-    /// Whether `held` is within its share, and leaves room for others; see [Budget#isFair].
+    /// Whether `held` is within the tenant's share and leaves capacity for others; see [Budget#isFair].
     public boolean mayHold(long capacity, long used, long held) {
         return held <= shareOf(capacity) && Budget.isFair(capacity, used, held);
     }

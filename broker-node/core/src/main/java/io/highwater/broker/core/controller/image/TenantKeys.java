@@ -48,7 +48,7 @@ public final class TenantKeys {
         return USER + user;
     }
 
-    /// Empty for a key that is not about a tenant.
+    /// Parses a tenant's config key, or returns empty for any other key.
     public static Optional<Property> property(String key) {
         if (!key.startsWith(TENANT)) {
             return Optional.empty();
@@ -57,12 +57,12 @@ public final class TenantKeys {
         return Optional.of(new Property(parts[0], parts.length > 1 ? parts[1] : ""));
     }
 
-    /// Empty for a key that is not about a user.
+    /// Returns the user name in a user's config key, or empty for any other key.
     public static Optional<String> user(String key) {
         return key.startsWith(USER) ? Optional.of(key.substring(USER.length())) : Optional.empty();
     }
 
-    /// Empty for a value that names no tenant.
+    /// Parses the value of a user's config key, or returns empty if it names no tenant.
     public static Optional<Assignment> assignment(String value) {
         Matcher parts = ASSIGNMENT.matcher(value);
         return parts.matches()
@@ -74,12 +74,12 @@ public final class TenantKeys {
         return prefix.matches(Pattern.quote(tenant) + "\\.[0-9a-f]{8}\\.");
     }
 
-    /// The prefix of a stored name if it has the form of a tenant's, whether or not that tenant exists.
+    /// Returns the prefix of a stored name if it has the tenant format, whether or not that tenant exists.
     public static Optional<String> prefixOf(String name) {
         return Optional.of(prefixIn(name)).filter(prefix -> isPrefixOf(prefix.split("\\.", 2)[0], prefix));
     }
 
-    /// The part of a stored name that could be a tenant's prefix: up to its second dot, or empty.
+    /// Returns a stored name up to and including its second dot, or an empty string if it has none.
     static String prefixIn(String name) {
         return name.substring(0, name.indexOf('.', name.indexOf('.') + 1) + 1);
     }

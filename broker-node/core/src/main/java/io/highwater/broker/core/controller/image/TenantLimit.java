@@ -7,7 +7,7 @@ import java.util.Optional;
 public enum TenantLimit {
     PARTITIONS("max.partitions", 0, Integer.MAX_VALUE),
     CONNECTIONS("max.connections", 0, Integer.MAX_VALUE),
-    /// The segments of all its replicas, without what is only in the object store.
+    /// The size of the segments of all the tenant's replicas, excluding those only in the object store.
     STORED_BYTES("max.stored.bytes", 0, Long.MAX_VALUE),
     PRODUCER_BYTE_RATE("producer.byte.rate", 1, Long.MAX_VALUE),
     CONSUMER_BYTE_RATE("consumer.byte.rate", 1, Long.MAX_VALUE),
@@ -28,12 +28,12 @@ public enum TenantLimit {
         return Arrays.stream(values()).filter(limit -> limit.key.equals(key)).findFirst();
     }
 
-    /// The end of its setting's name.
+    /// Returns the suffix of the limit's config key.
     public String key() {
         return key;
     }
 
-    /// Empty for a text that is not [#allowed].
+    /// Parses a value, or returns empty if it is not [#allowed].
     public Optional<Long> parse(String text) {
         try {
             return Optional.of(Long.parseLong(text.strip())).filter(value -> value >= min && value <= max);
@@ -42,7 +42,7 @@ public enum TenantLimit {
         }
     }
 
-    /// The valid values, in words.
+    /// Describes the valid values, for error messages.
     public String allowed() {
         return "a whole number from %s to %s".formatted(min, max);
     }

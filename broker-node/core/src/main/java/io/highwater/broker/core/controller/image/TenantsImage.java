@@ -20,9 +20,9 @@ public final class TenantsImage {
     private final Map<String, Tenant> byPrefix = new HashMap<>();
     private final Map<String, Tenant.Member> members = new HashMap<>();
 
-    /// Apache Kafka stores these settings unchecked, so an invalid tenant is left out, and its users are locked.
+    /// Skips invalid tenants and locks their users, because Apache Kafka stores these configs unvalidated.
     ///
-    /// @param settings the defaults of all brokers
+    /// @param settings the cluster-wide broker defaults
     TenantsImage(Map<String, String> settings, Acls acls) {
         List<String> names = settings.entrySet().stream()
                 .flatMap(setting -> TenantKeys.property(setting.getKey())
@@ -73,7 +73,7 @@ public final class TenantsImage {
         return byName.isEmpty();
     }
 
-    /// Sorted by name.
+    /// Returns the active tenants, sorted by name.
     public List<Tenant> active() {
         return byName.values().stream().filter(Tenant::isActive).toList();
     }
@@ -83,7 +83,7 @@ public final class TenantsImage {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /// The tenant, active or deleted, of a stored topic name, group id or transactional id.
+    /// Returns the active or deleted tenant of a stored topic name, group id or transactional id.
     public Optional<Tenant> containing(String stored) {
         return byPrefix.isEmpty() ? Optional.empty() : withOwner(TenantKeys.prefixIn(stored));
     }
@@ -93,12 +93,12 @@ public final class TenantsImage {
         return containing(stored).map(Tenant::namespace).orElse(Namespace.ROOT);
     }
 
-    /// The reverse of [Tenant#owner].
+    /// Returns the tenant with this [Tenant#owner].
     public Optional<Tenant> withOwner(String owner) {
         return Optional.ofNullable(byPrefix.get(owner));
     }
 
-    /// Empty for a user outside the tenants.
+    /// Returns the user's tenant membership, or empty for a cluster-wide user.
     public Optional<Tenant.Member> member(String user) {
         return Optional.ofNullable(members.get(user));
     }

@@ -14,12 +14,11 @@ public record TopicImage(String name, Uuid id, List<PartitionImage> partitions) 
         partitions = List.copyOf(partitions);
     }
 
-    /// The partition with this number.
     public Optional<PartitionImage> partition(int number) {
         return number >= 0 && number < partitions.size() ? Optional.of(partitions.get(number)) : Optional.empty();
     }
 
-    /// Whether a topic with these settings of its own is tiered, or was until that was switched off.
+    /// Whether a topic with these config overrides has tiered storage enabled, or had it until it was disabled.
     static boolean usesStore(Map<String, String> topic) {
         return Settings.REMOTE_STORAGE.in(topic) || Settings.REMOTE_DELETE_ON_DISABLE.in(topic);
     }

@@ -5,14 +5,14 @@ import java.util.Optional;
 
 /// Validates topic names.
 public final class TopicNames {
-    /// A folder is named after topic and partition; 255 bytes are what file systems allow.
+    /// The maximum name length. A log's directory is named after topic and partition, within 255 bytes.
     public static final int MAX_LENGTH = 249;
 
     private static final String ALLOWED = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
 
     private TopicNames() {}
 
-    /// Says what is wrong with a name.
+    /// Returns why a topic name is invalid, or empty if it is valid.
     public static Optional<String> problem(String name) {
         return problem(name, Namespace.ROOT);
     }

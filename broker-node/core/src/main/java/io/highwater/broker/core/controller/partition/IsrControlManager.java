@@ -74,8 +74,7 @@ public final class IsrControlManager {
         if (wanted.leaderRecoveryState() == PartitionImage.RECOVERED) {
             change.recovered();
         }
-        // A leader may ask for the present state. The new partition epoch then makes an earlier, delayed
-        // request invalid.
+        // A leader may propose the current ISR. The new partition epoch then invalidates an earlier, delayed request.
         var record = change.decideAnew();
         records.add(record);
         var after = partition.with((PartitionChangeRecord) record.message());

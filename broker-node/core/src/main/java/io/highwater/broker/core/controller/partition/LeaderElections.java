@@ -74,7 +74,7 @@ public final class LeaderElections {
         return response.errorCode(ErrorCode.INVALID_REQUEST.code());
     }
 
-    /// A request for all partitions is answered only with those that had to change.
+    /// Runs the election for all partitions of a topic. The result omits those that needed none.
     private ReplicaElectionResult electAll(
             MetadataImage image, TopicImage topic, byte type, List<MetadataRecord> records) {
         var all = IntStream.range(0, topic.partitions().size()).boxed().toList();

@@ -13,7 +13,7 @@ import java.util.function.IntPredicate;
 /// Each leader change delays clients. If a broker fails again within one interval of regaining its leaderships, its
 /// delay is therefore doubled, at most until the next round.
 public final class LeaderRebalanceSchedule {
-    /// Long enough for the replicas of one broker to come back together.
+    /// The initial election delay, long enough for all replicas of one broker to rejoin their ISRs.
     public static final long FIRST_WAIT_MS = 2_000;
 
     private final long intervalMs;
@@ -32,13 +32,13 @@ public final class LeaderRebalanceSchedule {
     /// @param hasFailedSince whether the broker has been inactive since
     private record Return(long atMs, long waitMs, boolean hasFailedSince) {}
 
-    /// @param intervalMs between two rounds, 0 for never
+    /// @param intervalMs the time between two full rounds; 0 disables the elections
     public LeaderRebalanceSchedule(long intervalMs, boolean isPrompt) {
         this.intervalMs = intervalMs;
         this.isPrompt = isPrompt && intervalMs > 0;
     }
 
-    /// Forgets everything; the first round is one interval from now.
+    /// Resets the schedule. The first round is due one interval from now.
     public void begin(long nowMs) {
         dueMs.clear();
         lastReturns.clear();
@@ -46,9 +46,9 @@ public final class LeaderRebalanceSchedule {
         nextRoundMs = intervalMs == 0 ? Long.MAX_VALUE : nowMs + intervalMs;
     }
 
-    /// Notes which brokers could lead again, and which have failed.
+    /// Records which brokers could regain leaderships, and which have failed.
     @SuppressWarnings("ReferenceEquality")
-    public // every heartbeat looks, and most of them at the same image
+    public // called for every heartbeat, mostly with the same image
     void look(MetadataImage image, long nowMs) {
         if (!isPrompt || image == seen) {
             return;
@@ -74,12 +74,12 @@ public final class LeaderRebalanceSchedule {
         return last.hasFailedSince() ? Math.min(2 * last.waitMs(), intervalMs) : last.waitMs();
     }
 
-    /// [Long#MAX_VALUE] for never.
+    /// Returns when the next election is due, or [Long#MAX_VALUE] for never.
     public long nextDeadlineMs() {
         return dueMs.values().stream().reduce(nextRoundMs, Math::min);
     }
 
-    /// Takes out the brokers that get their leaderships back now: in a round, all.
+    /// Removes the due brokers and returns a predicate for them. In a full round, it matches every broker.
     public IntPredicate takeDue(long nowMs) {
         boolean isRound = nowMs >= nextRoundMs;
         if (isRound) {
@@ -91,7 +91,7 @@ public final class LeaderRebalanceSchedule {
             dueMs.remove(broker);
             lastReturns.put(broker, new Return(nowMs, waitMs(broker, nowMs), false));
         }
-        // If the elections come to nothing, the image stays the same and its brokers wait again.
+        // If the elections change nothing, the image stays the same and must be checked again.
         seen = MetadataImage.EMPTY;
         return broker -> isRound || due.containsKey(broker);
     }

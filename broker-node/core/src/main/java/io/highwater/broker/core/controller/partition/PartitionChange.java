@@ -53,7 +53,7 @@ final class PartitionChange {
 
     /// The election type, which determines the replicas that may become leader.
     enum Election {
-        /// The leader stays if it can; else the next replica that has everything.
+        /// Keeps the leader if possible, and otherwise elects the first replica with all committed records.
         ANY,
         /// Like [#ANY], but the preferred replica takes precedence over the current leader.
         PREFERRED,
@@ -64,7 +64,7 @@ final class PartitionChange {
     /// @param isUnclean whether the new leader may lack committed records
     private record Winner(int broker, boolean isUnclean) {}
 
-    /// @param mayLead   whether a broker runs and can reach its replica
+    /// @param mayLead tests whether a broker is active and its replica is online
     PartitionChange(Uuid topicId, PartitionImage before, IntPredicate mayLead, ElectionConfig rules) {
         this.topicId = topicId;
         this.before = before;
@@ -122,16 +122,16 @@ final class PartitionChange {
         return this;
     }
 
-    /// The replica to elect when none is known to have all committed records.
+    /// Sets the replica to elect if none is known to have all committed records.
     ///
-    /// @param isBestOfAll false while some logs are unknown
+    /// @param isBestOfAll false while some replicas have not reported their logs
     PartitionChange bestLog(int broker, boolean isBestOfAll) {
         bestLog = Optional.of(broker);
         areAllLogsKnown = isBestOfAll;
         return this;
     }
 
-    /// The leader has everything that was committed, or has reported what was lost.
+    /// Ends the recovery state: the leader has all committed records, or has reported the loss.
     PartitionChange recovered() {
         isRecovering = false;
         return this;
@@ -143,11 +143,11 @@ final class PartitionChange {
         return this;
     }
 
-    /// Other replicas; those that go stay until the new ones are in sync.
+    /// Reassigns the partition. Removed replicas stay until the added ones are in sync.
     ///
-    /// @param nowAdding   the part of `wanted` that has yet to copy the log
-    /// @param nowRemoving the part of `wanted` that goes then
-    /// @param directories log directories of new replicas
+    /// @param nowAdding the replicas in `wanted` that have yet to copy the log
+    /// @param nowRemoving the replicas in `wanted` that are removed on completion
+    /// @param directories the log directories of the new replicas
     PartitionChange replicas(
             List<Integer> wanted, List<Integer> nowAdding, List<Integer> nowRemoving, Map<Integer, Uuid> directories) {
         replicas = wanted;
@@ -157,7 +157,7 @@ final class PartitionChange {
         return this;
     }
 
-    /// The record; empty when everything stays as it is.
+    /// Returns the change record, or empty if nothing changes.
     Optional<MetadataRecord> decide() {
         completeReassignment();
         if (rules.keepsEligible()) {
@@ -186,8 +186,8 @@ final class PartitionChange {
         return decide().orElseGet(() -> new MetadataRecord(unchanged(), VERSION));
     }
 
-    /// Complete when all added replicas are in sync, and at least one stays. With fewer replicas than before all that
-    /// stay must be in sync: otherwise the last copies could be those that go.
+    /// Completes a reassignment once all added replicas, and at least one remaining replica, are in sync. If the
+    /// replica count shrinks, all remaining ones must be in sync, or the removed ones could hold the last copies.
     private void completeReassignment() {
         var isMoving = !adding.isEmpty() || !removing.isEmpty();
         var staying = without(replicas, removing);
@@ -255,7 +255,7 @@ final class PartitionChange {
     }
 
     private PartitionChangeRecord record(int leader) {
-        // A replica that is gone must not be able to write as a leader of this epoch, nor fetch as its follower.
+        // Bump the leader epoch, so that a removed replica can neither write as leader nor fetch as follower.
         var replicasLeft = !replicas.containsAll(before.replicas());
         var record = unchanged()
                 .leader(leader == before.leader() && !replicasLeft ? PartitionImage.SAME_LEADER : leader)
@@ -280,7 +280,7 @@ final class PartitionChange {
         if (leader != PartitionImage.NO_LEADER || !rules.keepsEligible()) {
             return List.of();
         }
-        // If the last leader is no replica any more, another replica that could have led takes its place.
+        // If the last leader is no longer a replica, use another replica that could have led.
         var last = new ArrayList<Integer>();
         last.add(before.leader());
         last.addAll(before.lastKnownElr());

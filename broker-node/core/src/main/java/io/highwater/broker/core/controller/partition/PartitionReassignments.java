@@ -100,7 +100,8 @@ public final class PartitionReassignments {
                                 .formatted(count, replicas.size()));
     }
 
-    /// Replicas that an earlier reassignment was still adding are removed at once, unless only they may lead.
+    /// Starts a reassignment. Replicas that an earlier one was still adding are removed at once, unless only they
+    /// may lead.
     private Optional<MetadataRecord> move(
             MetadataImage image, TopicImage topic, PartitionImage partition, List<Integer> target) {
         var settled = partition.settledReplicas();
@@ -158,7 +159,7 @@ public final class PartitionReassignments {
         return Optional.of(new ApiError(error, message));
     }
 
-    // ---- what is under way
+    // ---- listing
 
     public static ListPartitionReassignmentsResponse list(
             MetadataImage image, ListPartitionReassignmentsRequest request) {

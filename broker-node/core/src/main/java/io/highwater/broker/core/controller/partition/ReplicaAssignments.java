@@ -17,9 +17,9 @@ public final class ReplicaAssignments {
 
     private ReplicaAssignments() {}
 
-    /// Checks replicas that were chosen by hand.
+    /// Validates a manual replica assignment.
     ///
-    /// @param replicationFactor how many there must be, 0 if that is open
+    /// @param replicationFactor the required number of replicas, or 0 for any
     public static Optional<ApiError> check(
             MetadataImage image, int partition, List<Integer> replicas, int replicationFactor) {
         var refusal = checkBrokers(image, partition, replicas);
@@ -74,7 +74,7 @@ public final class ReplicaAssignments {
         return Optional.of(new ApiError(ErrorCode.INVALID_REPLICA_ASSIGNMENT, message));
     }
 
-    /// A new partition; the first of its replicas that runs leads it.
+    /// Returns the record of a new partition, whose first active replica is the leader.
     public static MetadataRecord record(MetadataImage image, Uuid topicId, int partition, List<Integer> replicas) {
         var isr = inSync(image, replicas);
         var record = new PartitionRecord()
@@ -99,7 +99,7 @@ public final class ReplicaAssignments {
                 .toList();
     }
 
-    /// A broker with one log directory leaves no choice; otherwise the broker chooses and tells.
+    /// Returns the broker's only log directory, or the zero id if the broker has to choose one and report it.
     static Uuid directory(MetadataImage image, int broker) {
         var registered = image.brokers().get(broker);
         return registered != null && registered.logDirs().size() == 1

@@ -41,9 +41,9 @@ final class ReplicaLogReports {
         }
     }
 
-    /// The replicas that may have a better log than those that could lead now. One that was out of sync counts, too:
-    /// the others may have lost more than it has missed. An unregistered broker will not come back.
-    /// One of an earlier release cannot report, and is waited for only if there is no last leader to rely on.
+    /// Returns the replicas that have not reported, and may have a better log. Out-of-sync replicas count too,
+    /// because the others may have lost more than they missed; unregistered brokers do not. A broker of an earlier
+    /// release cannot report, and is awaited only if there is no last known leader.
     List<Integer> awaited(MetadataImage image, Uuid topicId, PartitionImage partition) {
         var known = reports(image, topicId, partition);
         var excused = partition.lastKnownElr().isEmpty() ? List.of() : ofEarlierReleases(image, partition);
@@ -53,8 +53,8 @@ final class ReplicaLogReports {
                 .toList();
     }
 
-    /// Among the replicas that could lead now; of equal logs the first replica's. A log that its broker cannot report
-    /// is taken for the best if it is the last leader's, and otherwise for better than an empty one.
+    /// Returns the online replica with the best log; the first one wins a tie. A log that its broker cannot report
+    /// ranks highest if it is the last leader's, and otherwise only above an empty log.
     Optional<Integer> best(MetadataImage image, Uuid topicId, PartitionImage partition) {
         var unknown = ofEarlierReleases(image, partition);
         return unknown.stream()
@@ -66,7 +66,7 @@ final class ReplicaLogReports {
                 .or(() -> unknown.stream().findFirst());
     }
 
-    /// The replicas that could lead now, but will never report.
+    /// Returns the online replicas whose brokers do not support log reports.
     private static List<Integer> ofEarlierReleases(MetadataImage image, PartitionImage partition) {
         return partition.replicas().stream()
                 .filter(replica -> image.mayLead(partition, replica))
@@ -89,7 +89,7 @@ final class ReplicaLogReports {
         return known;
     }
 
-    /// The highest epoch wins, and then the length, unless a high watermark proves that wrong.
+    /// Selects the log with the highest epoch and then the highest end offset, excluding outdated logs.
     private static Optional<Map.Entry<Integer, LeaderlessLog>> bestOf(
             Map<Integer, LeaderlessLog> logs, PartitionImage partition) {
         return logs.entrySet().stream()
@@ -97,8 +97,8 @@ final class ReplicaLogReports {
                 .max(Map.Entry.comparingByValue(BY_EPOCH_AND_LENGTH));
     }
 
-    /// Whether a log is better than another one in spite of a lower epoch. One whose records have all expired has none.
-    /// And a leader can commit records of an old epoch without writing any, while a deposed one has
+    /// Whether `log` is better than `other` despite a lower last epoch. A log whose records have all expired has no
+    /// epoch. Also, a leader can commit records of an old epoch without writing any, while a deposed leader has
     /// uncommitted records of a later epoch at the same offsets.
     private static boolean outdates(LeaderlessLog log, LeaderlessLog other, PartitionImage partition) {
         if (log.epochs().isEmpty()) {

@@ -30,12 +30,12 @@ public final class ReplicationControlManager {
     private final Map<String, String> staticConfig;
     private final ReplicaLogReports logs = new ReplicaLogReports();
 
-    /// @param staticConfig what the node's own configuration sets for topics
+    /// @param staticConfig the node's static configuration, which has defaults for topics
     public ReplicationControlManager(Map<String, String> staticConfig) {
         this.staticConfig = staticConfig;
     }
 
-    /// A change of one partition by the rules of its topic.
+    /// Starts a change of one partition, with its topic's election config.
     PartitionChange change(MetadataImage image, TopicImage topic, PartitionImage partition) {
         return change(image, topic, partition, ElectionConfig.of(image, topic.name(), staticConfig));
     }
@@ -59,8 +59,8 @@ public final class ReplicationControlManager {
                 (_, change) -> change.leave(brokers));
     }
 
-    /// A broker came back from a stop that may have cost it the end of its logs. The only replica cannot
-    /// be behind another one.
+    /// Removes a broker from the ISR and the ELR after an unclean shutdown, which may have lost the tail of its
+    /// logs. A partition's only replica stays eligible, because it cannot be behind another one.
     public List<MetadataRecord> leaveUncleanly(MetadataImage image, int broker, boolean hasAllDirectories) {
         return changes(image, partition -> partition.replicas().contains(broker), (partition, change) -> {
             if (partition.replicas().size() > 1) {
@@ -71,9 +71,9 @@ public final class ReplicationControlManager {
         });
     }
 
-    /// A new process of the broker has all that the last one had, and is in service at once. It goes on leading the
-    /// same partitions: in the same epoch where it is the only replica, because no other log can differ; else in a
-    /// new epoch. As a follower it must catch up again.
+    /// Puts a cleanly restarted broker into service at once. It keeps its leaderships: in the same leader epoch
+    /// where it is the only replica, because no other log can diverge, and otherwise in a new one. As a follower,
+    /// it must catch up again.
     public List<MetadataRecord> takeOver(MetadataImage image, int broker) {
         var records = changes(
                 image,
@@ -95,12 +95,12 @@ public final class ReplicationControlManager {
         return partition.leader() == broker || partition.isr().contains(broker);
     }
 
-    /// A possible leader may have come: elects leaders for partitions without one.
+    /// Elects leaders for leaderless partitions, where a candidate has become available.
     public List<MetadataRecord> fill(MetadataImage image) {
         return changes(image, partition -> !partition.hasLeader(), (_, _) -> {});
     }
 
-    /// The rules of topics changed: eligible replicas may not be eligible any more, and others may lead now.
+    /// Re-evaluates the ELR and the leader of each partition of these topics, after a config change.
     public List<MetadataRecord> review(MetadataImage image, Predicate<TopicImage> topics) {
         var records = new ArrayList<MetadataRecord>();
         image.topics().stream()
@@ -109,10 +109,10 @@ public final class ReplicationControlManager {
         return records;
     }
 
-    /// Gives leaderships back to preferred replicas that can take them.
+    /// Moves leaderships back to preferred replicas that are able to lead.
     ///
-    /// @param brokers those that get theirs
-    /// @param limit   most leaderships that move
+    /// @param brokers selects the brokers that regain their leaderships
+    /// @param limit the maximum number of leader changes
     public List<MetadataRecord> balance(MetadataImage image, IntPredicate brokers, int limit) {
         var changes = changes(
                 image,
@@ -122,7 +122,7 @@ public final class ReplicationControlManager {
         return changes.subList(0, Math.min(limit, changes.size()));
     }
 
-    /// The brokers that [#balance] would give something to.
+    /// Returns the brokers to which [#balance] would move a leadership.
     static Set<Integer> waitingToLead(MetadataImage image) {
         return image.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
@@ -138,14 +138,13 @@ public final class ReplicationControlManager {
                 && partition.isr().contains(preferred);
     }
 
-    /// Whether a broker leads anything.
     public static boolean leadsAny(MetadataImage image, int broker) {
         return image.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(partition -> partition.leader() == broker);
     }
 
-    // ---- what brokers say about their logs
+    // ---- log reports from brokers
 
     /// Returns the records that follow from a registered broker's heartbeat: elections that were waiting for its
     /// log reports, and the leader epoch bumps that it requests.
@@ -197,8 +196,8 @@ public final class ReplicationControlManager {
 
     // ---- disks
 
-    /// The disk under these replicas of a broker failed: others lead. If no other replica can, this one stays
-    /// eligible for the time when its disk is back.
+    /// Marks a broker's replicas as offline after a disk failure, and moves their leaderships. If no other replica
+    /// can lead, this one stays eligible for when its disk returns.
     public List<MetadataRecord> loseDirectories(MetadataImage image, int broker, Set<TopicPartition> lost) {
         var records = new ArrayList<MetadataRecord>();
         for (var id : lost) {
@@ -222,7 +221,7 @@ public final class ReplicationControlManager {
         return records;
     }
 
-    /// A new process of the broker looks for its replicas again.
+    /// Clears the offline marks of a restarted broker, which looks for its replicas again.
     public List<MetadataRecord> directoriesAreBack(MetadataImage image, int broker) {
         return changes(
                 image,

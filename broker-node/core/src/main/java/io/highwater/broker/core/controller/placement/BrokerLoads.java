@@ -9,7 +9,7 @@ final class BrokerLoads {
     private final Map<Integer, Integer> replicas = new HashMap<>();
     private final Map<Integer, Integer> leaderships = new HashMap<>();
 
-    /// Adds a partition; its preferred leader is the first.
+    /// Counts a partition's replicas. The first broker is the preferred leader.
     void add(List<Integer> brokers) {
         brokers.forEach(broker -> replicas.merge(broker, 1, Integer::sum));
         leaderships.merge(brokers.getFirst(), 1, Integer::sum);

@@ -31,8 +31,8 @@ final class PreferredLeaders {
         this.ofCluster = ofCluster;
     }
 
-    /// @param partitions the replicas of each
-    /// @return the leader of each
+    /// @param partitions the replicas of each partition
+    /// @return the preferred leader of each partition
     List<Integer> choose(List<List<Integer>> partitions) {
         var brokers = partitions.stream().flatMap(List::stream).distinct().toList();
         for (var partition = 0; partition < partitions.size(); partition++) {
@@ -75,7 +75,7 @@ final class PreferredLeaders {
         return offers;
     }
 
-    /// @return the leader until now
+    /// @return the partition's previous leader
     private int lead(int leader, int partition, List<Integer> replicas) {
         int before = leaders.set(partition, leader);
         counts.merge(leader, 1, Integer::sum);

@@ -69,7 +69,7 @@ final class RackAwareAssignment {
         }
     }
 
-    /// Brokers for each of `partitions`, in no order.
+    /// Returns the brokers for each partition, in no particular order.
     List<List<Integer>> spread(int partitions, int replicationFactor) {
         Collections.shuffle(candidates, random);
         share(partitions, replicationFactor);
@@ -82,7 +82,7 @@ final class RackAwareAssignment {
     }
 
     private void share(int partitions, int replicationFactor) {
-        // Of brokers that are alike, one in a large rack comes first: small racks are needed by other partitions.
+        // Among equally loaded brokers, prefer one in a large rack: other partitions need the small racks.
         var queue = new PriorityQueue<Candidate>(
                 Math.max(1, candidates.size()),
                 Comparator.<Candidate>comparingInt(candidate -> candidate.ofTopic + candidate.share)
@@ -103,7 +103,7 @@ final class RackAwareAssignment {
         }
     }
 
-    /// @param left partitions without replicas, this one included
+    /// @param left the number of partitions still to be assigned, including this one
     private List<Integer> take(int left, int replicationFactor) {
         var taken = new ArrayList<Candidate>();
         var usedRacks = new HashSet<Rack>();

@@ -47,9 +47,9 @@ public final class ReplicaPlacer {
         return !active.isEmpty();
     }
 
-    /// Replicas of the next partitions of a topic, the preferred leader first.
+    /// Returns the replicas for new partitions of a topic, each with the preferred leader first.
     ///
-    /// @param present the partitions that the topic has already
+    /// @param present the topic's existing partitions
     public List<List<Integer>> place(List<PartitionImage> present, int count, int replicationFactor) {
         var ofTopic = new BrokerLoads();
         present.forEach(partition -> ofTopic.add(partition.replicas()));
@@ -69,8 +69,8 @@ public final class ReplicaPlacer {
         return inTurns(placed);
     }
 
-    /// Orders partitions so that their leaders take turns, by id. Topics with equally many partitions then have a key
-    /// on the same broker, and what a client writes or reads for that key fits into one request.
+    /// Orders partitions round-robin by leader id. Topics with the same partition count then map a key to the same
+    /// broker, so a client's writes or reads for that key fit into one request.
     private static List<List<Integer>> inTurns(List<List<Integer>> partitions) {
         var byLeader = new TreeMap<Integer, Queue<List<Integer>>>();
         partitions.forEach(replicas -> byLeader.computeIfAbsent(replicas.getFirst(), _ -> new ArrayDeque<>())

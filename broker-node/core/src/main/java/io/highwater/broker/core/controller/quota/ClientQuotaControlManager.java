@@ -35,7 +35,7 @@ public final class ClientQuotaControlManager {
         }
     }
 
-    /// @param isHost whether a name stands for an address; only asked for what is no literal address
+    /// @param isHost tests whether a host name resolves; not called for literal IP addresses
     public static ControllerResult<AlterClientQuotasResponse> alter(
             MetadataImage image, AlterClientQuotasRequest request, Predicate<String> isHost) {
         var wanted =
@@ -129,7 +129,7 @@ public final class ClientQuotaControlManager {
         return Optional.empty();
     }
 
-    /// Nothing is recorded that would change nothing.
+    /// Returns the records for one entity, omitting operations that change nothing.
     private static List<MetadataRecord> records(
             MetadataImage image, QuotaEntity entity, AlterClientQuotasRequest.EntryData entry) {
         Map<String, Double> current = new HashMap<>(image.quotas().of(entity));

@@ -28,8 +28,8 @@ public final class QuotaDescriptions {
 
     private QuotaDescriptions() {}
 
-    /// DescribeClientQuotas: the entities with all the parts that the request describes and, if it is strict,
-    /// no others.
+    /// Handles DescribeClientQuotas. Returns the entities that match all components of the filter and, if it is
+    /// strict, have no others.
     public static DescribeClientQuotasResponse describe(ClientQuotasImage quotas, DescribeClientQuotasRequest request) {
         var refusal = refuse(request);
         if (refusal.isPresent()) {

@@ -58,7 +58,7 @@ public record Acl(
         return permission == Permission.ALLOW;
     }
 
-    /// Whether the rule says anything about an operation of a client.
+    /// Whether this ACL applies to the client and the operation.
     boolean concerns(Acls.Client client, AclOperation wanted) {
         return (operation == wanted || operation == AclOperation.ALL || (allows() && operation.implies(wanted)))
                 && (principal.equals(client.principal()) || principal.equals(ALL_USERS))

@@ -20,7 +20,7 @@ public enum AclOperation {
     DESCRIBE_TOKENS,
     TWO_PHASE_COMMIT;
 
-    /// Whether the right to do this includes another one. A denial implies nothing.
+    /// Whether allowing this operation also allows `other`. A denial implies nothing.
     boolean implies(AclOperation other) {
         return switch (this) {
             case READ, WRITE, DELETE, ALTER -> other == DESCRIBE;

@@ -24,10 +24,10 @@ public final class Acls {
 
     /// The client whose request is being authorized.
     public interface Client {
-        /// `User:name`
+        /// Returns the principal, in the form `User:name`.
         String principal();
 
-        /// Whether it connects from this address or CIDR range.
+        /// Whether the client connects from this address or CIDR range.
         boolean isAt(String host);
     }
 
@@ -49,8 +49,8 @@ public final class Acls {
         return byId;
     }
 
-    /// The rules for topics, groups and transactional ids by the prefix of their resource, and without it. Rules with
-    /// the empty prefix are left out.
+    /// Groups the ACLs for topics, groups and transactional ids by the prefix of their resource name, and strips
+    /// that prefix. ACLs with an empty prefix are omitted.
     public Map<String, Acls> splitBy(UnaryOperator<String> prefixOf) {
         var parts = new HashMap<String, Map<Uuid, Acl>>();
         byId.forEach((id, acl) -> {
@@ -65,7 +65,7 @@ public final class Acls {
                 .collect(Collectors.toMap(Map.Entry::getKey, part -> new Acls(part.getValue())));
     }
 
-    /// The rule that decides: one that denies, else one that allows. Empty when no rule concerns the operation.
+    /// Returns the deciding ACL: one that denies, else one that allows. Empty if none applies.
     public Optional<Acl> decisive(Client client, AclOperation operation, ResourceType type, String name) {
         Acl allowing = null;
         for (Acl acl : covering(type, name)) {
@@ -79,14 +79,14 @@ public final class Acls {
         return Optional.ofNullable(allowing);
     }
 
-    /// Whether any rule covers a resource, for any user.
+    /// Whether any ACL, for any principal, matches the resource.
     public boolean cover(ResourceType type, String name) {
         return !covering(type, name).isEmpty();
     }
 
-    /// Whether there could be a resource of this type on which the client may do the operation (KIP-679).
+    /// Whether the client is allowed the operation on at least one possible resource of this type (KIP-679).
     public boolean allowAny(Client client, AclOperation operation, ResourceType type) {
-        // One denial for each pattern, so that the work does not grow with the square of the rules.
+        // Keep one denial per pattern, so that the work is not quadratic in the number of ACLs.
         var patterns = new HashSet<ResourcePattern>();
         var denials = new Acls(byId.entrySet().stream()
                 .filter(rule -> !rule.getValue().allows()
@@ -95,7 +95,7 @@ public final class Acls {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
         return byId.values().stream()
                 .filter(acl -> acl.allows() && acl.pattern().type() == type && acl.concerns(client, operation))
-                // A name under the prefix that only a denial of the whole prefix covers.
+                // Use a name under the prefix that only a denial of the whole prefix matches.
                 .map(acl -> acl.pattern().name() + (acl.pattern().patternType() == PatternType.PREFIXED ? "\0" : ""))
                 .anyMatch(name -> !denials.cover(type, name));
     }

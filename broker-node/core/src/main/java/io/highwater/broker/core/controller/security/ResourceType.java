@@ -33,7 +33,7 @@ public enum ResourceType {
         return this == TOPIC || this == GROUP || this == TRANSACTIONAL_ID;
     }
 
-    /// The operations that clients can ask their rights for (KIP-430).
+    /// Returns the operations that can be reported to clients as authorized operations (KIP-430).
     public List<AclOperation> operations() {
         return switch (this) {
             case TOPIC -> List.of(READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS);

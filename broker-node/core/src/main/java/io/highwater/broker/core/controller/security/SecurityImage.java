@@ -23,7 +23,7 @@ public record SecurityImage(
     /// @param mechanism 1 for SCRAM-SHA-256, 2 for SCRAM-SHA-512
     public record ScramUser(String name, byte mechanism) {}
 
-    /// The image after these records.
+    /// Returns an image with these records applied.
     public SecurityImage with(List<ApiMessage> records) {
         if (records.isEmpty()) {
             return this;
@@ -47,7 +47,7 @@ public record SecurityImage(
                 new Acls(rules), Collections.unmodifiableMap(users), Collections.unmodifiableMap(issued));
     }
 
-    /// The shortest list of records that folds to this image.
+    /// Returns the minimal list of records that rebuilds this image.
     public List<ApiMessage> records() {
         var records = new ArrayList<ApiMessage>();
         acls.byId().forEach((id, acl) -> records.add(acl.record(id)));
@@ -56,7 +56,7 @@ public record SecurityImage(
         return records;
     }
 
-    /// Without the keys.
+    /// Returns only counts, never the secret keys.
     @Override
     public String toString() {
         return "%s ACLs, %s credentials, %s tokens".formatted(acls.byId().size(), credentials.size(), tokens.size());

@@ -3,9 +3,8 @@ package io.highwater.broker.core.controller.topic;
 /// Limits the number of partitions that a client may create and delete.
 @FunctionalInterface
 public interface ControllerMutationQuota {
-    /// There is no limit.
     ControllerMutationQuota UNLIMITED = _ -> true;
 
-    /// Counts the partitions; or refuses them, and counts nothing.
+    /// Charges the partitions to the quota, or returns false and charges nothing.
     boolean admits(int partitions);
 }

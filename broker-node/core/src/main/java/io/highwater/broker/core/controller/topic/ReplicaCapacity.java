@@ -39,7 +39,7 @@ final class ReplicaCapacity {
         this.left = capacity - Count.of(image).replicas();
     }
 
-    /// Takes the room, unless there is too little.
+    /// Reserves capacity for the replicas, or returns an error if there is too little.
     Optional<ApiError> take(String topic, int partitions, int replicas) {
         if (replicas > left) {
             return refuse(

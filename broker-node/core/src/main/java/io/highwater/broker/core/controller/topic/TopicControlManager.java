@@ -106,7 +106,7 @@ public final class TopicControlManager {
                 .orElse(outcome);
     }
 
-    /// Empty when the quota admits so many more partitions; none at all need no quota.
+    /// Charges the partitions to the quota, or returns an error. Zero partitions are always admitted.
     private static Optional<ApiError> within(ControllerMutationQuota quota, int partitions) {
         return partitions == 0 || quota.admits(partitions)
                 ? Optional.empty()
@@ -116,7 +116,7 @@ public final class TopicControlManager {
                                 + " now; try again after the throttle time.");
     }
 
-    /// How often the request names what it names.
+    /// Counts how often each name occurs in a request.
     private static <T, K> Map<K, Long> mentions(List<T> items, Function<T, K> name) {
         return items.stream().collect(Collectors.groupingBy(name, Collectors.counting()));
     }
@@ -135,7 +135,7 @@ public final class TopicControlManager {
                 .count();
     }
 
-    /// An upper bound of what a request creates, from what it says.
+    /// Returns an upper bound for the number of partitions that a request creates.
     private long partitions(CreateTopicsRequest request) {
         return request.topics().stream()
                 .mapToLong(topic -> topic.assignments().isEmpty()
@@ -145,7 +145,7 @@ public final class TopicControlManager {
                 .sum();
     }
 
-    /// Too much for one request, all of which is refused then: one decision is one batch in the metadata log.
+    /// Rejects a whole request with too many partitions, because its records must fit into one metadata batch.
     private static Optional<ApiError> excess(long partitions) {
         return partitions > MetadataRecord.MAX_PER_BATCH
                 ? refuse(
@@ -219,7 +219,7 @@ public final class TopicControlManager {
         return name == null ? topic.topicId() : name;
     }
 
-    /// Named once by name and once by id.
+    /// Rejects a topic that the request lists both by name and by id.
     private static Optional<ApiError> byNameAndId(Map<Object, Long> mentions, TopicImage topic) {
         return mentions.containsKey(topic.name()) && mentions.containsKey(topic.id())
                 ? refuse(
@@ -228,7 +228,7 @@ public final class TopicControlManager {
                 : Optional.empty();
     }
 
-    // ---- growing
+    // ---- adding partitions
 
     public ControllerResult<CreatePartitionsResponse> grow(
             MetadataImage image, CreatePartitionsRequest request, ControllerMutationQuota quota) {

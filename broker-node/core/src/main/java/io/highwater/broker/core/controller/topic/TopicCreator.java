@@ -63,7 +63,7 @@ final class TopicCreator {
         });
     }
 
-    // ---- refusals
+    // ---- validation
 
     private Optional<ApiError> refuse(ReplicaPlacer placement) {
         return refuseName()
@@ -213,7 +213,7 @@ final class TopicCreator {
         return values;
     }
 
-    // ---- the answer
+    // ---- the response
 
     private CreatableTopicResult result(Uuid id, List<List<Integer>> replicas, short version) {
         var result = new CreatableTopicResult().name(topic.name()).topicId(id).errorMessage(null);

@@ -18,7 +18,7 @@ final class TopicNameCollisions {
         byMetricName.putIfAbsent(metricName(name), name);
     }
 
-    /// The topic, of this or another name, that stands in the way of a new one.
+    /// Returns the existing topic whose name equals or collides with this one.
     Optional<String> like(String name) {
         return Optional.ofNullable(byMetricName.get(metricName(name)));
     }

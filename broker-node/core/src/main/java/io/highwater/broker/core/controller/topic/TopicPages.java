@@ -29,16 +29,16 @@ public final class TopicPages {
     private final Predicate<String> isVisible;
     private final ToIntFunction<String> topicOperations;
 
-    /// @param maxPartitions   most partitions of one page; `max.request.partition.size.limit`
-    /// @param isVisible       whether the client may know of a topic
-    /// @param topicOperations what a client may do with a topic, as Kafka's bits
+    /// @param maxPartitions the maximum number of partitions per page; `max.request.partition.size.limit`
+    /// @param isVisible tests whether the client may see a topic
+    /// @param topicOperations returns the client's authorized operations on a topic, as Kafka's bit field
     public TopicPages(int maxPartitions, Predicate<String> isVisible, ToIntFunction<String> topicOperations) {
         this.isVisible = isVisible;
         this.maxPartitions = maxPartitions;
         this.topicOperations = topicOperations;
     }
 
-    /// Why the cursor of a request is invalid; the response has no field for this.
+    /// Returns why the request's cursor is invalid, if it is. The response has no field for this error.
     public static Optional<String> problem(DescribeTopicPartitionsRequest request) {
         var cursor = request.cursor();
         if (cursor == null) {

@@ -11,20 +11,20 @@ import java.util.function.BiConsumer;
 
 /// The server-side assignors that consumers can select with `group.remote.assignor`.
 public enum Assignor {
-    /// Gives all members about as many partitions, and moves as few as that allows.
+    /// Balances the partitions evenly across the members, and moves as few as possible.
     UNIFORM,
 
-    /// Gives each member one range of each topic. Partitions with the same number go to the same member, if their
-    /// topics have the same subscribers and as many partitions. Static members keep their ranges over restarts.
+    /// Gives each member one range of each topic. Partitions with the same index go to the same member if their
+    /// topics have the same subscribers and partition count. Static members keep their ranges across restarts.
     RANGE;
 
-    /// The name that clients use.
+    /// Returns the assignor's name in the protocol.
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// The target of every member, by its id. Each subscribed partition is in exactly one. The same arguments give the
-    /// same result.
+    /// Returns the target assignment of each member, by member id. Each subscribed partition is assigned to exactly
+    /// one member. The result is deterministic.
     public Map<String, SortedSet<Partition>> assign(List<SubscriptionGroup> subscriptionGroups) {
         var targets = new LinkedHashMap<String, SortedSet<Partition>>();
         subscriptionGroups.forEach(subscriptionGroup ->

@@ -18,7 +18,7 @@ public record Partition(Uuid topicId, int index) implements Comparable<Partition
         return byTopic != 0 ? byTopic : Integer.compare(index, other.index);
     }
 
-    /// The indexes of these partitions by topic, in their order, as messages list them.
+    /// Groups the partition indexes by topic, keeping their order, as protocol messages list them.
     public static <T> List<T> byTopic(Collection<Partition> partitions, BiFunction<Uuid, List<Integer>, T> topic) {
         var indexes = new LinkedHashMap<Uuid, List<Integer>>();
         partitions.forEach(one ->

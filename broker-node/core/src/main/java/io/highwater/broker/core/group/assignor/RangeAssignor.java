@@ -7,7 +7,7 @@ import java.util.function.BiConsumer;
 
 /// Computes the assignment of [Assignor#RANGE].
 final class RangeAssignor {
-    /// Apache Kafka's order, so that nothing moves when a group goes from one broker to the other.
+    /// Apache Kafka's member order, so that no partition moves when a group migrates from or to Kafka.
     private static final Comparator<SubscriptionGroup.Candidate> STATIC_FIRST = Comparator.comparing(
                     SubscriptionGroup.Candidate::instanceId, Comparator.nullsLast(Comparator.<String>naturalOrder()))
             .thenComparing(SubscriptionGroup.Candidate::id);

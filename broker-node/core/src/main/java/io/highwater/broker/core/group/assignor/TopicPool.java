@@ -36,7 +36,7 @@ record TopicPool(List<Topic> topics, BitSet subscriptionGroups) {
                 .flatMap(subscriptionGroup -> subscriptionGroup.members().stream());
     }
 
-    /// Topic by topic.
+    /// Returns all partitions of the pool, topic by topic.
     Stream<Partition> partitions() {
         return topics.stream()
                 .flatMap(topic ->

@@ -19,13 +19,13 @@ import java.util.function.BiConsumer;
 ///
 /// If all members have the same subscription, no balanced assignment needs fewer moves.
 final class UniformAssignor {
-    /// A move in one pool can call for one in another. The rounds end by themselves; this bounds their time.
+    /// Bounds the balancing time. A move in one pool can require one in another, but the rounds do converge.
     private static final int MAX_ROUNDS = 20;
 
     private static final Comparator<MemberAssignment> BY_LOAD =
             Comparator.comparingInt((MemberAssignment seat) -> seat.load).thenComparing(seat -> seat.memberId);
 
-    /// A member gives up partitions of each of its topics, not all of one topic.
+    /// Orders by descending index, so that a member loses partitions of each topic rather than a whole topic.
     private static final Comparator<Partition> HIGHEST_FIRST = Comparator.comparingInt(Partition::index)
             .thenComparing(Partition::topicId)
             .reversed();
@@ -60,7 +60,7 @@ final class UniformAssignor {
     }
 
     void assign(BiConsumer<Partition, String> give) {
-        // Pools with little choice come first, so that the others can make up for them.
+        // Pools with few subscription groups come first, so that the others can compensate for them.
         var pools = TopicPool.of(subscriptionGroups).stream()
                 .sorted(Comparator.comparingInt(
                         pool -> pool.subscriptionGroups().cardinality()))
@@ -94,7 +94,7 @@ final class UniformAssignor {
                 .forEach(partition -> giveToFirst(subscribers, partition));
     }
 
-    /// Returns whether anything has moved.
+    /// Balances one pool, and returns whether any partition has moved.
     private boolean balance(TopicPool pool) {
         var held = new HashMap<MemberAssignment, PriorityQueue<Partition>>();
         pool.partitions()
@@ -108,7 +108,7 @@ final class UniformAssignor {
         while (!donors.isEmpty() && donors.last().load - subscribers.first().load > 1) {
             var donor = donors.removeLast();
             var partitions = Objects.requireNonNull(held.get(donor));
-            // A member that takes one has the fewest, and gives nothing in this round.
+            // The receiving member has the fewest partitions, and donates none in this round.
             donors.remove(subscribers.first());
             subscribers.remove(donor);
             giveToFirst(subscribers, partitions.remove());

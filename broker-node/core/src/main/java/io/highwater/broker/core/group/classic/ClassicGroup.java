@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// Sections: memory; identity and state; joining and leaving members; static members; the join phase; protocols; the
 /// next generation; member validation; offsets; deletion.
 public final class ClassicGroup implements GroupKind {
-    /// The protocol type of consumers, whose subscriptions we can read.
+    /// The protocol type of consumers, whose subscriptions the coordinator can parse.
     public static final String CONSUMER = "consumer";
 
     private final Group group;
@@ -53,10 +53,10 @@ public final class ClassicGroup implements GroupKind {
     private @Nullable String leader;
     private @Nullable Set<String> subscribedTopics;
 
-    /// Negative while it has to be counted again.
+    /// The cached heap size of the members; negative when it must be recomputed.
     private long membersBytes;
 
-    /// A group that has had no members yet.
+    /// Creates an empty group.
     public ClassicGroup(Group group, Effects effects, long nowMs) {
         this.group = group;
         this.effects = effects;
@@ -78,7 +78,7 @@ public final class ClassicGroup implements GroupKind {
         return membersBytes;
     }
 
-    /// Members have come, gone or brought something else.
+    /// Invalidates the cached size after members have joined, left or changed their metadata.
     void membersChanged() {
         membersBytes = -1;
         group.changed();
@@ -103,7 +103,7 @@ public final class ClassicGroup implements GroupKind {
         return state;
     }
 
-    /// When the group came into its state by the wall clock, -1 when that was not recorded.
+    /// Returns the wall-clock time of the last state change, or -1 if it was not recorded.
     long stateSinceMs() {
         return stateSinceMs;
     }
@@ -114,7 +114,7 @@ public final class ClassicGroup implements GroupKind {
         stateSinceMs = effects.timestampMs(nowMs);
     }
 
-    /// Replaces what is known in the current state without leaving it.
+    /// Replaces the data of the current state, without a state transition.
     void amend(ClassicGroupState sameState) {
         state = sameState;
     }
@@ -158,7 +158,7 @@ public final class ClassicGroup implements GroupKind {
                 .groupType("classic");
     }
 
-    // ---- members coming and going
+    // ---- joining and leaving members
 
     public Collection<ClassicMember> members() {
         return members.values();
@@ -191,7 +191,7 @@ public final class ClassicGroup implements GroupKind {
         pendingJoins.remove(member.id());
     }
 
-    /// Forgets a member or a pending one; another member becomes leader if it led.
+    /// Removes a member or a pending member. If it was the leader, another member becomes the leader.
     void remove(String memberId) {
         membersChanged();
         var removed = members.remove(memberId);
@@ -205,7 +205,7 @@ public final class ClassicGroup implements GroupKind {
         pendingSyncs.remove(memberId);
     }
 
-    /// How many bytes all members but this one have brought along.
+    /// Returns the size of the protocol metadata of all other members, in bytes.
     long metadataSizeWithout(String memberId) {
         return members.values().stream()
                 .filter(member -> !member.id().equals(memberId))
@@ -213,7 +213,7 @@ public final class ClassicGroup implements GroupKind {
                 .sum();
     }
 
-    /// Longest time that a member wants to be waited for.
+    /// Returns the longest rebalance timeout of any member.
     int rebalanceTimeoutMs() {
         return members.values().stream()
                 .mapToInt(ClassicMember::rebalanceTimeoutMs)
@@ -227,7 +227,7 @@ public final class ClassicGroup implements GroupKind {
         return instanceId == null ? Optional.empty() : Optional.ofNullable(staticMembers.get(instanceId));
     }
 
-    /// Gives a static member its new id. It keeps its place, its assignment and its leadership.
+    /// Gives a static member its new member id. It keeps its membership, assignment and leadership.
     ClassicMember replaceStaticMember(String instanceId, String oldId, String newId) {
         var old = members.remove(oldId);
         if (old == null) {
@@ -246,7 +246,7 @@ public final class ClassicGroup implements GroupKind {
         return renamed;
     }
 
-    // ---- the joining phase
+    // ---- the join phase
 
     boolean isPending(String memberId) {
         return pendingJoins.contains(memberId);
@@ -275,7 +275,7 @@ public final class ClassicGroup implements GroupKind {
                 .toList();
     }
 
-    /// Makes sure that the leader is one that has joined; false when no member has.
+    /// Ensures that the leader is a member that has rejoined. Returns false if none has.
     boolean electJoinedLeader() {
         if (leader != null && member(leader).map(ClassicMember::isAwaitingJoin).orElse(false)) {
             return true;
@@ -298,8 +298,7 @@ public final class ClassicGroup implements GroupKind {
 
     // ---- protocols
 
-    /// True when a client with these protocols could join: the type is the group's and there is a protocol that
-    /// all other members support too.
+    /// Whether a client can join: its protocol type is the group's, and all members support one of its protocols.
     boolean supports(String memberProtocolType, List<JoinGroupRequestProtocol> protocols) {
         if (isEmpty()) {
             return !memberProtocolType.isEmpty() && !protocols.isEmpty();
@@ -312,8 +311,8 @@ public final class ClassicGroup implements GroupKind {
         return members.values().stream().allMatch(member -> member.supports(name));
     }
 
-    /// The protocol with the most votes among those that all members support. A tie goes to the one that was voted for
-    /// first, in the order in which the members came.
+    /// Selects the protocol with the most votes among those that all members support. A tie goes to the one that
+    /// was voted for first, in the members' join order.
     String selectProtocol() {
         var candidates = members.values().stream()
                 .flatMap(member -> member.protocols().stream())
@@ -347,7 +346,7 @@ public final class ClassicGroup implements GroupKind {
         return CONSUMER.equals(protocolType);
     }
 
-    /// A group of consumers with an unreadable subscription counts as reading every topic.
+    /// Treats a group of consumers with an unparsable subscription as subscribed to every topic.
     @Override
     public boolean isSubscribedTo(String topic) {
         return subscribedTopics == null ? isConsumerGroup() : subscribedTopics.contains(topic);
@@ -380,7 +379,7 @@ public final class ClassicGroup implements GroupKind {
         become(members.isEmpty() ? new Empty() : new ClassicGroupState.CompletingRebalance(false), nowMs);
     }
 
-    /// Takes what a record in the log says; the members are added afterwards.
+    /// Restores the group-level fields from a log record.
     void restore(
             int recordedGeneration,
             @Nullable String recordedProtocolType,
@@ -400,7 +399,7 @@ public final class ClassicGroup implements GroupKind {
         subscribedTopics = readSubscriptions();
     }
 
-    /// The members with their metadata, as the leader needs them.
+    /// Returns the members with their metadata, for the leader's JoinGroup response.
     List<JoinGroupResponseMember> memberMetadata() {
         return members.values().stream()
                 .map(member -> new JoinGroupResponseMember()
@@ -420,10 +419,10 @@ public final class ClassicGroup implements GroupKind {
         return assignments;
     }
 
-    // ---- checks of a member's claims
+    // ---- member validation
 
-    /// Checks the identity of a member. A static member is known by its instance id. A client that uses this id
-    /// with another member id has been replaced.
+    /// Validates a member's identity. A static member is identified by its instance id; a client that sends it with
+    /// another member id is fenced.
     ErrorCode check(String memberId, @Nullable String instanceId) {
         if (instanceId != null) {
             var current = staticMembers.get(instanceId);
@@ -441,7 +440,6 @@ public final class ClassicGroup implements GroupKind {
         return state instanceof PreparingRebalance;
     }
 
-    /// The member has given a sign of life.
     void extendSession(ClassicMember member, long nowMs) {
         effects.schedule(Deadline.session(id(), member.id()), nowMs + member.sessionTimeoutMs());
     }
@@ -455,7 +453,7 @@ public final class ClassicGroup implements GroupKind {
             return ErrorCode.NONE;
         }
         if (isSimple && request.memberId().isEmpty() && request.groupInstanceId() == null) {
-            // Offsets of a group at work belong to its members. Producers before KIP-447 cannot name one.
+            // Only members may commit for a non-empty group, but producers before KIP-447 cannot name a member.
             return isTransactional ? ErrorCode.NONE : ErrorCode.UNKNOWN_MEMBER_ID;
         }
         var error = checkCommitter(request, isTransactional);
@@ -473,8 +471,8 @@ public final class ClassicGroup implements GroupKind {
         if (request.generationIdOrMemberEpoch() != generation) {
             return ErrorCode.ILLEGAL_GENERATION;
         }
-        // While members join they may still commit what they read before; once a new generation exists they may not.
-        // A transaction may: the next owner of the partition waits for its end.
+        // Members may commit during the join phase, but not while a new generation awaits its assignment. A transaction
+        // may, because the partition's next owner waits for it to end.
         return state instanceof ClassicGroupState.CompletingRebalance && !isTransactional
                 ? ErrorCode.REBALANCE_IN_PROGRESS
                 : ErrorCode.NONE;
@@ -509,7 +507,7 @@ public final class ClassicGroup implements GroupKind {
         return subscribedTopics != null && isAtWork() ? OptionalLong.of(commitTimestampMs) : OptionalLong.empty();
     }
 
-    // ---- the end
+    // ---- deletion
 
     @Override
     public boolean isAbandoned() {
@@ -532,7 +530,7 @@ public final class ClassicGroup implements GroupKind {
             remove(pending);
             effects.cancel(Deadline.session(id(), pending));
         }
-        // The time stays: if the deletion fails, the retention of the empty group is counted from it.
+        // Keep the state's timestamp: if the deletion fails, the empty group's retention counts from it.
         amend(new Dead());
     }
 

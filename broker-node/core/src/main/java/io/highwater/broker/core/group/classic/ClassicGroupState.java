@@ -20,10 +20,10 @@ package io.highwater.broker.core.group.classic;
 /// `Stable` and `CompletingRebalance` do not return to `Empty` directly when the last member leaves: they prepare a
 /// rebalance, which completes without members and creates a new, empty generation.
 sealed interface ClassicGroupState {
-    /// The name that clients and tools see.
+    /// Returns the state's name as clients and tools see it.
     String displayName();
 
-    /// True in the states from which a rebalance may start.
+    /// Whether a rebalance may start from this state.
     default boolean canRebalance() {
         return switch (this) {
             case Empty _, CompletingRebalance _, Stable _ -> true;

@@ -47,7 +47,7 @@ public final class ClassicMember {
         this.protocols = List.copyOf(protocols);
     }
 
-    /// A member that has just asked to join.
+    /// Creates a member from its JoinGroup request.
     static ClassicMember joining(String id, JoinGroupRequest request, Caller caller) {
         var member = new ClassicMember(
                 id,
@@ -69,19 +69,19 @@ public final class ClassicMember {
         return member;
     }
 
-    /// Version 0 of the request has no rebalance timeout; the session timeout serves as one.
+    /// Returns the request's rebalance timeout, or its session timeout in version 0, which has none.
     public static int rebalanceTimeoutMs(JoinGroupRequest request, short version) {
         return version == 0 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs();
     }
 
-    /// Takes what a repeated join says about the member.
+    /// Updates the member from a repeated JoinGroup request.
     void update(List<JoinGroupRequestProtocol> newProtocols, int newRebalanceTimeoutMs, int newSessionTimeoutMs) {
         protocols = List.copyOf(newProtocols);
         rebalanceTimeoutMs = newRebalanceTimeoutMs;
         sessionTimeoutMs = newSessionTimeoutMs;
     }
 
-    /// The first of the member's protocols, in its own order of preference, that is among the candidates.
+    /// Returns the member's most preferred protocol among the candidates.
     Optional<String> vote(Set<String> candidates) {
         return protocols.stream()
                 .map(JoinGroupRequestProtocol::name)
@@ -103,14 +103,14 @@ public final class ClassicMember {
         return NO_ASSIGNMENT;
     }
 
-    /// How many bytes a member brings along with all its protocols.
+    /// Returns the size of the protocols' names and metadata, in bytes.
     static long metadataSize(List<JoinGroupRequestProtocol> protocols) {
         return protocols.stream()
                 .mapToLong(protocol -> protocol.name().length() + protocol.metadata().length)
                 .sum();
     }
 
-    /// About what it takes on the heap.
+    /// Estimates the member's heap usage in bytes.
     long bytes() {
         long characters = (long) id.length() + clientId.length() + (instanceId == null ? 0 : instanceId.length());
         return BYTES
@@ -125,8 +125,8 @@ public final class ClassicMember {
         return BYTES + 2L * id.length();
     }
 
-    /// True while the coordinator owes the member an answer: a missing heartbeat does not count then. This does not
-    /// hold for a new member, because a client that lost the answer to its first join comes back under another id.
+    /// Whether the member awaits a join or sync response, and so need not send heartbeats. A new member is not
+    /// excused, because a client that lost its first JoinGroup response rejoins with another id.
     boolean isExcusedFromHeartbeat() {
         return !isNew && (join != null || sync != null);
     }
@@ -140,28 +140,28 @@ public final class ClassicMember {
                 .memberAssignment(assignment);
     }
 
-    /// Notes a waiting join and returns the one it replaces.
+    /// Stores a pending JoinGroup request, and returns the one that it replaces.
     Optional<PendingRequest> awaitJoin(PendingRequest request) {
         var replaced = Optional.ofNullable(join);
         join = request;
         return replaced;
     }
 
-    /// Notes a waiting sync and returns the one it replaces.
+    /// Stores a pending SyncGroup request, and returns the one that it replaces.
     Optional<PendingRequest> awaitSync(PendingRequest request) {
         var replaced = Optional.ofNullable(sync);
         sync = request;
         return replaced;
     }
 
-    /// Takes the waiting join out, to be answered.
+    /// Removes and returns the pending JoinGroup request, to which the caller must respond.
     Optional<PendingRequest> takeJoin() {
         var waiting = Optional.ofNullable(join);
         join = null;
         return waiting;
     }
 
-    /// Takes the waiting sync out, to be answered.
+    /// Removes and returns the pending SyncGroup request, to which the caller must respond.
     Optional<PendingRequest> takeSync() {
         var waiting = Optional.ofNullable(sync);
         sync = null;

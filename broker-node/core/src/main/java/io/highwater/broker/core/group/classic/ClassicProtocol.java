@@ -74,7 +74,7 @@ public final class ClassicProtocol {
                 .groupId(group.id())
                 .groupState(group.state().displayName())
                 .protocolType(group.protocolType().orElse(""));
-        // Metadata belongs to the protocol that was chosen; between generations there is none.
+        // Member metadata belongs to the selected protocol, and there is none between generations.
         var isStable = group.state() instanceof ClassicGroupState.Stable;
         if (isStable) {
             described.protocolData(group.protocol().orElse(""));
@@ -112,21 +112,22 @@ public final class ClassicProtocol {
         rebalance.onSyncDeadline(group, nowMs);
     }
 
-    // ---- groups that change their kind
+    // ---- migration between group types
 
     /// Validates the fields of a JoinGroup request, independently of the group's type.
     public ErrorCode check(JoinGroupRequest request) {
         return joins.check(request);
     }
 
-    /// Whether a classic group may have so many members.
+    /// Whether this member count is within the maximum size of a classic group.
     public boolean hasSeats(int count) {
         return count <= settings.maxSize();
     }
 
-    /// Makes a classic group of consumers, and starts a rebalance: its leader must learn that it has to assign.
+    /// Creates a classic group of these consumers, and starts a rebalance so that its leader computes an
+    /// assignment.
     ///
-    /// @param consumers at least one; they have a protocol in common
+    /// @param consumers at least one member; all must support a common protocol
     public void takeOver(Group group, int generation, List<ClassicMember> consumers, long nowMs) {
         var classic = new ClassicGroup(group, effects, nowMs);
         consumers.forEach(member -> classic.add(member, ClassicGroup.CONSUMER));
@@ -143,19 +144,19 @@ public final class ClassicProtocol {
         rebalance.start(classic, nowMs);
     }
 
-    /// The members belong to another kind of group now. Those that wait are told to join again.
+    /// Shuts down a group whose members have moved to another group type. Waiting members are made to rejoin.
     public void handOver(ClassicGroup group) {
         dismiss(group, ErrorCode.REBALANCE_IN_PROGRESS);
         group.members().forEach(member -> rebalance.endSession(group, member.id()));
         effects.cancel(Deadline.join(group.id()));
         rebalance.endSyncPhase(group);
-        // Appends that are still under way find nothing to go on with.
+        // Turns the completions of in-flight appends into no-ops.
         group.doom();
     }
 
     // ---- loading and resigning
 
-    /// Folds the record of a group.
+    /// Replays a group metadata record.
     ///
     /// @param value null for a tombstone
     public void replay(GroupMetadataKey key, @Nullable Message value, String owner) {
@@ -170,7 +171,7 @@ public final class ClassicProtocol {
         }
     }
 
-    /// Members get a fresh session, so that the time without a coordinator does not count against them.
+    /// Restarts the members' sessions, so that the time without a coordinator does not count against them.
     public void onLoaded(ClassicGroup group, long nowMs) {
         group.members().forEach(member -> group.extendSession(member, nowMs));
         if (group.members().size() > settings.maxSize()) {
@@ -178,7 +179,7 @@ public final class ClassicProtocol {
         }
     }
 
-    /// Answers the joins and syncs that wait with an error.
+    /// Fails all pending JoinGroup and SyncGroup requests with the error.
     public void dismiss(ClassicGroup group, ErrorCode error) {
         for (var member : group.members()) {
             member.takeJoin()

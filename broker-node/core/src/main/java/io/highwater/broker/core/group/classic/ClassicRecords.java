@@ -12,7 +12,7 @@ import java.util.Map;
 final class ClassicRecords {
     private ClassicRecords() {}
 
-    /// The group as it is now, with these assignments; a member without one gets an empty one.
+    /// Returns the group's metadata record with these assignments. A member without one gets an empty one.
     static CoordinatorRecord metadata(ClassicGroup group, Map<String, byte[]> assignments) {
         var members = group.members().stream()
                 .map(member -> new MemberMetadata()
@@ -39,7 +39,7 @@ final class ClassicRecords {
         return CoordinatorRecord.tombstone(new GroupMetadataKey().group(groupId));
     }
 
-    /// Fills a group without members.
+    /// Restores a recorded group into an empty instance.
     static void restore(ClassicGroup group, GroupMetadataValue value) {
         for (var member : value.members()) {
             group.add(member(member, value), value.protocolType());

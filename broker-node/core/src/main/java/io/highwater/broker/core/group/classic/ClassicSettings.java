@@ -2,16 +2,16 @@ package io.highwater.broker.core.group.classic;
 
 /// The settings of classic groups.
 public interface ClassicSettings {
-    /// The shortest session that a member may ask for.
+    /// The minimum session timeout that a member may request.
     int minSessionTimeoutMs();
 
-    /// The longest session that a member may ask for.
+    /// The maximum session timeout that a member may request.
     int maxSessionTimeoutMs();
 
     /// How long the first rebalance of an empty group waits for more members.
     int initialRebalanceDelayMs();
 
-    /// The most members of a group.
+    /// The maximum number of members in a group.
     int maxSize();
 
     /// How long a new member may wait for its first join to complete without heartbeats.

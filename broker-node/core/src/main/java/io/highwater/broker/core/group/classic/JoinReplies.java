@@ -13,8 +13,8 @@ public final class JoinReplies {
 
     private JoinReplies() {}
 
-    /// Whether a new dynamic member must come twice, so that a client that lost the first answer does not leave an
-    /// unused member in the group.
+    /// Whether a new dynamic member must join again with an assigned member id, so that a client that lost the
+    /// first response does not leave an unused member in the group.
     public static boolean requiresMemberId(JoinGroupRequest request, short version) {
         return version >= MEMBER_ID_REQUIRED && request.memberId().isEmpty() && request.groupInstanceId() == null;
     }
@@ -25,24 +25,24 @@ public final class JoinReplies {
         return version < NULLABLE_PROTOCOL_NAME ? response.protocolName("") : response.protocolName(null);
     }
 
-    /// The answer to a client that is no longer a member.
+    /// Returns the response for a client that is no longer a member.
     static JoinGroupResponse removed(short version) {
         return refusal(NO_MEMBER, ErrorCode.UNKNOWN_MEMBER_ID, version);
     }
 
-    /// The member is in the current generation; its leader gets the list of all members.
+    /// Returns the response for a member of the current generation. The leader also gets the member list.
     static JoinGroupResponse joined(ClassicGroup group, ClassicMember member, short version) {
         var response = welcome(group, member, version).leader(group.leader().orElse(NO_MEMBER));
         return group.isLeader(member.id()) ? response.members(group.memberMetadata()) : response;
     }
 
-    /// The member is in the current generation and only needs its id; no assignment is computed.
+    /// Returns the response for a member that rejoins without a rebalance. It has no member list.
     static JoinGroupResponse unchanged(ClassicGroup group, ClassicMember member, short version) {
         return welcome(group, member, version).leader(group.leader().orElse(NO_MEMBER));
     }
 
-    /// A static member came back and keeps its assignment. If it leads, it must not assign anew: newer clients are
-    /// told so, older ones are told that the leader is another member: their own previous member id.
+    /// Returns the response for a returning static member, which keeps its assignment. A leader must not reassign:
+    /// newer clients get `skipAssignment`, and older ones get their previous member id as the leader's.
     static JoinGroupResponse returned(ClassicGroup group, ClassicMember member, String formerLeader, short version) {
         if (version < SKIP_ASSIGNMENT) {
             return welcome(group, member, version).leader(formerLeader);

@@ -23,7 +23,7 @@ final class JoinRequests {
     /// group record that Apache Kafka writes by default.
     private static final long MAX_METADATA_SIZE = 8 * 1024 * 1024;
 
-    /// Clients name a handful. Each is compared with those of all other members.
+    /// Limits the work of comparing each protocol with those of all other members. Clients send only a few.
     private static final int MAX_PROTOCOLS = 100;
 
     /// The maximum length of the client id prefix in a member id, which must fit into a protocol string.
@@ -86,7 +86,7 @@ final class JoinRequests {
         } else if (!group.supports(request.protocolType(), request.protocols())) {
             refuse(request.memberId(), ErrorCode.INCONSISTENT_GROUP_PROTOCOL, caller);
         } else if (!groups.mayGrow(group.group(), growth(group, request, caller))) {
-            // A newcomer's application hears of it; a member that is at work tries again.
+            // A new member gets an error that reaches the application; an existing member gets a retriable one.
             var isMember = group.hasMember(request.memberId());
             refuse(
                     request.memberId(),
@@ -163,7 +163,7 @@ final class JoinRequests {
     private void add(ClassicGroup group, String memberId, JoinGroupRequest request, Caller caller, long nowMs) {
         if (request.groupInstanceId() != null
                 && group.staticMember(request.groupInstanceId()).isPresent()) {
-            // A pending id that now claims to be a static member which already exists under another id.
+            // The pending member claims an instance id that is already registered with another member id.
             refuse(memberId, ErrorCode.FENCED_INSTANCE_ID, caller);
             return;
         }
@@ -182,7 +182,7 @@ final class JoinRequests {
     }
 
     private String randomId() {
-        // The layout of a random (version 4) UUID, as member ids have had it always.
+        // Member ids conventionally have the layout of a random (version 4) UUID.
         var high = (random.nextLong() & ~0xF000L) | 0x4000L;
         var low = (random.nextLong() >>> 2) | 0x8000_0000_0000_0000L;
         return new UUID(high, low).toString();
@@ -205,7 +205,7 @@ final class JoinRequests {
             case GatheringMembers _, AwaitingJoins _ -> update(group, member, request, caller, nowMs);
             case CompletingRebalance _ -> {
                 if (member.protocols().equals(request.protocols())) {
-                    // It may not have received the answer to its first join.
+                    // The member may have missed the response to its first JoinGroup request.
                     effects.reply(caller.token(), JoinReplies.joined(group, member, caller.version()));
                 } else {
                     update(group, member, request, caller, nowMs);
@@ -240,7 +240,7 @@ final class JoinRequests {
                         JoinReplies.refusal(member.id(), ErrorCode.REBALANCE_IN_PROGRESS, repeated.version())));
     }
 
-    // ---- static members that came back
+    // ---- rejoining static members
 
     private void replace(
             ClassicGroup group, String formerId, String memberId, JoinGroupRequest request, Caller caller, long nowMs) {
@@ -260,14 +260,14 @@ final class JoinRequests {
         }
     }
 
-    /// Nothing changes for the others; only the log must learn the new id before the member may use it.
+    /// Replaces a static member without a rebalance. The new member id must be in the log before it is used.
     private void keepAssignment(
             ClassicGroup group, ClassicMember member, String instanceId, Former former, Caller caller) {
         var generation = group.generation();
         group.log().attempt(List.of(ClassicRecords.metadata(group, group.assignments())), (error, doneMs) -> {
             var stillThere = group.member(member.id()).isPresent() && member.isAwaitingJoin(caller.token());
             if (!stillThere || group.generation() != generation || !(group.state() instanceof Stable)) {
-                return; // A rebalance took the join over and answers it.
+                return; // A rebalance has started, and responds to the join.
             }
             member.takeJoin();
             if (error == ErrorCode.NONE) {

@@ -26,7 +26,7 @@ public final class LeaveReplies {
                 .errorCode(error.code());
     }
 
-    /// @param error of the whole request; it hides the results
+    /// @param error the top-level error; unless it is `NONE`, the members' results are omitted
     public static LeaveGroupResponse answer(
             List<LeaveGroupResponse.MemberResponse> results, ErrorCode error, short version) {
         var response = new LeaveGroupResponse().errorCode(error.code());

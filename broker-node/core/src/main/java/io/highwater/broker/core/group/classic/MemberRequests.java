@@ -29,7 +29,7 @@ final class MemberRequests {
         this.effects = effects;
     }
 
-    // ---- staying
+    // ---- Heartbeat
 
     void onHeartbeat(HeartbeatRequest request, Caller caller, long nowMs) {
         var error = heartbeat(request, nowMs);
@@ -63,7 +63,7 @@ final class MemberRequests {
         };
     }
 
-    // ---- going
+    // ---- LeaveGroup
 
     void onLeaveGroup(LeaveGroupRequest request, Caller caller, long nowMs) {
         if (request.groupId().isEmpty()) {
@@ -124,7 +124,7 @@ final class MemberRequests {
         effects.reply(caller.token(), LeaveReplies.answer(results, error, caller.version()));
     }
 
-    // ---- falling silent
+    // ---- session timeouts
 
     void onSessionTimeout(ClassicGroup group, String memberId, long nowMs) {
         if (group.isPending(memberId)) {

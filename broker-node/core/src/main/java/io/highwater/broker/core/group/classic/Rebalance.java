@@ -28,7 +28,7 @@ final class Rebalance {
 
     // ---- starting
 
-    /// Starts a rebalance, or looks whether the running one can complete.
+    /// Starts a rebalance, or checks whether the one in progress can complete.
     void startOrAdvance(ClassicGroup group, long nowMs) {
         if (group.state().canRebalance()) {
             start(group, nowMs);
@@ -69,16 +69,16 @@ final class Rebalance {
         }
     }
 
-    // ---- the joining phase and its deadline
+    // ---- the join phase and its deadline
 
-    /// Completes the joining phase if all members are there. The first one of a group always runs its full delay.
+    /// Completes the join phase if all members have joined. A group's initial rebalance waits its full delay.
     void advance(ClassicGroup group, long nowMs) {
         if (group.state() instanceof AwaitingJoins && group.everybodyJoined()) {
             completeJoin(group, nowMs);
         }
     }
 
-    /// A new member came; that prolongs the delay of a first rebalance.
+    /// Records that a new member has joined, which extends the initial rebalance delay.
     void memberCame(ClassicGroup group) {
         if (group.state() instanceof GatheringMembers gathering) {
             group.amend(new GatheringMembers(true, gathering.delayMs(), gathering.remainingMs()));
@@ -106,8 +106,8 @@ final class Rebalance {
 
     // ---- completing the join
 
-    /// Ends the joining phase with the members that are there. Dynamic members that did not come are out; static ones
-    /// may be restarting and stay until their session ends.
+    /// Ends the join phase and removes the dynamic members that have not rejoined. Static members may be
+    /// restarting, and stay until their sessions expire.
     private void completeJoin(ClassicGroup group, long nowMs) {
         effects.cancel(joinDeadline(group));
         for (var absent : group.absentDynamicMembers()) {
@@ -119,7 +119,7 @@ final class Rebalance {
         }
         group.beginGeneration(nowMs);
         if (group.isEmpty()) {
-            // If this append fails the log still names the last members; they time out when it is loaded.
+            // If this append fails, the log still lists the last members; they time out after the next load.
             group.log().attempt(List.of(ClassicRecords.metadata(group, Map.of())), (_, _) -> {});
         } else {
             welcomeEverybody(group, nowMs);
@@ -138,9 +138,9 @@ final class Rebalance {
         effects.schedule(syncDeadline(group), nowMs + group.rebalanceTimeoutMs());
     }
 
-    // ---- the syncing phase
+    // ---- the sync phase
 
-    /// The assignment is in the log: each member gets its part.
+    /// Distributes the assignment to the members, after it has been written to the log.
     void settle(ClassicGroup group, Map<String, byte[]> assignments, long nowMs) {
         for (var member : group.members()) {
             member.assign(assignments.getOrDefault(member.id(), ClassicMember.NO_ASSIGNMENT));
@@ -151,7 +151,7 @@ final class Rebalance {
         }
     }
 
-    /// There will be no assignment in this generation.
+    /// Clears this generation's assignments, and fails the pending SyncGroup requests.
     void withdrawAssignments(ClassicGroup group, ErrorCode error, long nowMs) {
         for (var member : group.members()) {
             member.assign(ClassicMember.NO_ASSIGNMENT);
@@ -173,7 +173,7 @@ final class Rebalance {
         });
     }
 
-    /// The member has come for its assignment.
+    /// Records that the member has sent its SyncGroup request.
     void syncArrived(ClassicGroup group, ClassicMember member) {
         group.pendingSyncs().remove(member.id());
         if (group.pendingSyncs().isEmpty()) {
@@ -181,7 +181,7 @@ final class Rebalance {
         }
     }
 
-    /// Members that joined but did not fetch their assignment delay the others, so they are removed.
+    /// Removes the members that joined but sent no SyncGroup request, because they delay the others.
     void onSyncDeadline(ClassicGroup group, long nowMs) {
         var inSyncPhase = group.state() instanceof CompletingRebalance || group.state() instanceof Stable;
         if (!inSyncPhase || group.pendingSyncs().isEmpty()) {
@@ -208,7 +208,7 @@ final class Rebalance {
         effects.cancel(session(group, memberId));
     }
 
-    /// Takes a member out and tells it so if it is waiting. Does not start a rebalance.
+    /// Removes a member and fails its pending requests. Does not start a rebalance.
     void remove(ClassicGroup group, ClassicMember member) {
         member.takeJoin().ifPresent(waiting -> effects.reply(waiting.token(), JoinReplies.removed(waiting.version())));
         member.takeSync()
@@ -216,13 +216,13 @@ final class Rebalance {
         forget(group, member.id());
     }
 
-    /// Takes a pending member out.
+    /// Removes a member or a pending member, and cancels its session timer.
     void forget(ClassicGroup group, String memberId) {
         group.remove(memberId);
         endSession(group, memberId);
     }
 
-    /// A static member came back under another id while the old incarnation may still be waiting.
+    /// Fails the pending requests of a static member that has been replaced by one with a new member id.
     void fence(ClassicMember old) {
         old.takeJoin().ifPresent(waiting -> effects.reply(waiting.token(), fencedJoin(old, waiting)));
         old.takeSync().ifPresent(waiting -> effects.reply(waiting.token(), syncRefusal(ErrorCode.FENCED_INSTANCE_ID)));

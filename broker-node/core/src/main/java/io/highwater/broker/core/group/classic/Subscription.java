@@ -12,7 +12,7 @@ import java.util.Set;
 final class Subscription {
     private Subscription() {}
 
-    /// The topics, or nothing when the bytes are not a consumer's subscription.
+    /// Parses the subscribed topics, or returns empty if the bytes are not a consumer subscription.
     static Optional<Set<String>> topics(byte[] metadata) {
         var buffer = ByteBuffer.wrap(metadata);
         try {

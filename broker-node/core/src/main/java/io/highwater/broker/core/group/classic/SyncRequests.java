@@ -64,7 +64,7 @@ final class SyncRequests {
         if (request.generationId() != group.generation()) {
             return ErrorCode.ILLEGAL_GENERATION;
         }
-        // A member from the time as a consumer group was told its own first protocol, and must only join again.
+        // After a downgrade, a member may still send its own first protocol, and only needs to rejoin.
         var name = request.protocolName();
         var isOutdated = group.isPreparing()
                 && name != null
@@ -132,7 +132,7 @@ final class SyncRequests {
         group.amend(new CompletingRebalance(true));
         group.log().attempt(List.of(ClassicRecords.metadata(group, assignments)), (error, nowMs) -> {
             if (group.generation() != generation || !(group.state() instanceof CompletingRebalance)) {
-                return; // Meanwhile another rebalance began; the next generation writes its own record.
+                return; // Another rebalance has started; the next generation writes its own record.
             }
             if (error == ErrorCode.NONE) {
                 rebalance.settle(group, assignments, nowMs);

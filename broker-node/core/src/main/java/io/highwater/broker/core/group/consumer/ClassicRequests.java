@@ -50,7 +50,7 @@ public final class ClassicRequests {
 
     // ---- JoinGroup
 
-    /// An empty group becomes a classic one.
+    /// Handles JoinGroup. An empty consumer group is converted to a classic group.
     public void onJoinGroup(ConsumerGroup group, JoinGroupRequest request, Caller caller, long nowMs) {
         var error = group.isDead() ? ErrorCode.COORDINATOR_NOT_AVAILABLE : classic.check(request);
         if (error == ErrorCode.NONE && !group.isEmpty()) {
@@ -120,7 +120,7 @@ public final class ClassicRequests {
                 .generationId(member.progress().epoch())
                 .protocolType(ClassicGroup.CONSUMER)
                 .protocolName(request.protocols().getFirst().name());
-        // It may have replaced the last member of the consumer protocol, or have been the last to catch up.
+        // This member may have replaced the last consumer-protocol member, or been the last to reach the target epoch.
         migration.downgradeIfAllAreClassic(group, nowMs);
         group.group()
                 .log()
@@ -215,7 +215,7 @@ public final class ClassicRequests {
                 || switch (progress.state()) {
                     case STABLE -> false;
                     case UNREVOKED -> true;
-                    // Each rebalance interrupts it, so it waits until it can have everything.
+                    // Each rebalance interrupts the member, so wait until all its target partitions are free.
                     case UNRELEASED ->
                         membershipState.target(member.id()).stream()
                                 .allMatch(partition -> progress.assigned().containsKey(partition)
@@ -237,7 +237,7 @@ public final class ClassicRequests {
 
     // ---- LeaveGroup
 
-    /// Administrators remove members of both protocols with it.
+    /// Handles LeaveGroup, which administrators also use to remove members of either protocol.
     public void onLeaveGroup(ConsumerGroup group, LeaveGroupRequest request, Caller caller, long nowMs) {
         var results = new ArrayList<LeaveGroupResponse.MemberResponse>();
         var leaving = new LinkedHashSet<Member<ConsumerMemberMetadata, Partition>>();

@@ -53,7 +53,7 @@ public final class ConsumerGroup implements GroupKind {
         this.planner = new TargetAssignmentBuilder(group, membershipState, membership, subscriptions, around);
     }
 
-    // ---- its parts
+    // ---- components
 
     Group group() {
         return group;
@@ -97,14 +97,14 @@ public final class ConsumerGroup implements GroupKind {
         return BYTES + membershipState.bytes() + subscriptions.bytes() + planner.bytes();
     }
 
-    // ---- what members of both protocols do
+    // ---- operations common to both protocols
 
-    /// The member with this identity, or the static one whose place it would take.
+    /// Returns the static member with this instance id, or else the member with this member id.
     Optional<Member<ConsumerMemberMetadata, Partition>> find(String memberId, @Nullable String instanceId) {
         return membershipState.staticMember(instanceId).or(() -> membershipState.member(memberId));
     }
 
-    /// Whether there is room for a new member, or for other details of a known one.
+    /// Checks that the group has capacity for a new member, or for changed metadata of an existing one.
     Optional<HeartbeatError> checkRoom(String memberId, ConsumerMemberMetadata details) {
         var known = find(memberId, details.instanceId());
         if (known.isPresent()
@@ -131,18 +131,18 @@ public final class ConsumerGroup implements GroupKind {
         if (around.groups().mayGrow(group, growth)) {
             return Optional.empty();
         }
-        // A classic member grows by merely joining again, which must not end it.
+        // A classic member's metadata can grow merely by rejoining, so its error must be retriable.
         return known.isPresent() && details.isClassic()
                 ? HeartbeatError.of(ErrorCode.COORDINATOR_NOT_AVAILABLE, HeartbeatError.NO_MEMORY.message())
                 : Optional.of(HeartbeatError.NO_MEMORY);
     }
 
-    /// False while it is only a draft of what a group of another kind would become.
+    /// Returns false while this instance is only a draft for converting a group of another type.
     boolean isInForce() {
         return group.kind().equals(this);
     }
 
-    /// Takes a member's details and claim, and brings the group and the member as far as they can get.
+    /// Applies a member's metadata and reported assignment, and then updates the target and reconciles the member.
     Member<ConsumerMemberMetadata, Partition> advance(
             String memberId, ConsumerMemberMetadata details, ReportedAssignment<Partition> claim, long nowMs) {
         var before = find(memberId, details.instanceId()).map(Member::details).orElse(ConsumerMemberMetadata.BLANK);
@@ -159,12 +159,12 @@ public final class ConsumerGroup implements GroupKind {
         return member;
     }
 
-    /// Whether nothing is about to change for a member.
+    /// Whether the target assignment is current and the member has reached it.
     boolean isSettled(Member<ConsumerMemberMetadata, Partition> member) {
         return !membershipState.needsTarget() && member.progress().hasReached(membershipState.targetEpoch());
     }
 
-    /// Members have left or timed out.
+    /// Removes members that have left or timed out.
     void remove(Collection<Member<ConsumerMemberMetadata, Partition>> members, long nowMs) {
         for (var member : members) {
             membership.remove(member);
@@ -172,7 +172,7 @@ public final class ConsumerGroup implements GroupKind {
         }
         planner.raiseEpoch(nowMs);
         if (isEmpty()) {
-            // The retention of the offsets is counted from the time of this target.
+            // Offset retention counts from the timestamp of this empty target assignment.
             membership.setTargets(Map.of(), nowMs);
         }
     }
@@ -212,7 +212,7 @@ public final class ConsumerGroup implements GroupKind {
         return knowsEpochs ? ErrorCode.STALE_MEMBER_EPOCH : ErrorCode.ILLEGAL_GENERATION;
     }
 
-    /// A commit that a heartbeat has overtaken is good for the partitions that have not changed hands (KIP-1251).
+    /// Whether the member has held all the commit's partitions since its epoch, which may be stale (KIP-1251).
     private boolean holdsAllSince(CurrentAssignment<Partition> progress, OffsetCommitRequest request) {
         return request.topics().stream().allMatch(topic -> {
             var id = around.topics().named(topic.name()).map(Topic::id).orElse(Uuid.ZERO);
@@ -260,7 +260,7 @@ public final class ConsumerGroup implements GroupKind {
                 isEmpty() ? Math.max(commitTimestampMs, membershipState.assignedAtMs()) : commitTimestampMs);
     }
 
-    // ---- the end
+    // ---- deletion
 
     @Override
     public boolean isEmpty() {

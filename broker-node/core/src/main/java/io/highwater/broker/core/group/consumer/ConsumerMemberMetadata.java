@@ -48,7 +48,7 @@ record ConsumerMemberMetadata(
         }
     }
 
-    /// The members of a group mostly name the same topics, so all lists share one instance of each name.
+    /// Sorts, deduplicates and interns topic names, because most members subscribe to the same topics.
     static List<String> sorted(List<String> names) {
         return names.stream().sorted().distinct().map(String::intern).toList();
     }

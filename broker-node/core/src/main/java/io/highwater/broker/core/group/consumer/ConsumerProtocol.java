@@ -23,8 +23,8 @@ public final class ConsumerProtocol {
     private final Heartbeats heartbeats;
     private final ClassicRequests classicRequests;
 
-    /// @param settings those that count for a group now, by its id
-    /// @param random   source of member ids
+    /// @param settings returns the current settings of a group, by group id
+    /// @param random source of member ids
     public ConsumerProtocol(
             Function<String, ConsumerSettings> settings,
             Topics topics,
@@ -51,7 +51,7 @@ public final class ConsumerProtocol {
         return new Descriptions(around).describe(groupId);
     }
 
-    /// A member's regular expression, if its topics must be found or found again.
+    /// Returns the member's regex if it needs to be resolved or refreshed.
     public Optional<String> regexToResolve(ConsumerGroup group, String memberId, long nowMs) {
         return group.membershipState()
                 .member(memberId)
@@ -59,14 +59,14 @@ public final class ConsumerProtocol {
                 .filter(regex -> group.planner().needsResolving(regex, nowMs));
     }
 
-    /// @param version of the topics among which these were found
+    /// @param version the version of the topic metadata against which the regex was resolved
     public void onRegexResolved(ConsumerGroup group, String regex, List<String> topics, long version, long nowMs) {
         if (group.subscriptions().isUsed(regex)) {
             group.planner().resolved(regex, topics, version, nowMs);
         }
     }
 
-    /// A member has been silent for its session timeout, or has not acted within its rebalance timeout.
+    /// Removes a member whose session timeout or rebalance timeout has expired.
     public void onTimeout(ConsumerGroup group, String memberId, long nowMs) {
         group.membershipState().member(memberId).ifPresent(member -> {
             group.remove(List.of(member), nowMs);
@@ -74,14 +74,14 @@ public final class ConsumerProtocol {
         });
     }
 
-    /// Folds one record; nothing happens for one of another kind of group.
+    /// Replays one record, and ignores records of other group types.
     ///
     /// @param value null for a tombstone
     public void replay(Message key, @Nullable Message value, String owner) {
         new ConsumerReplay(around).apply(key, value, owner);
     }
 
-    /// Members get fresh deadlines, so that the time without a coordinator does not count against them.
+    /// Restarts the members' deadlines, so that the time without a coordinator does not count against them.
     public void onLoaded(ConsumerGroup group, long nowMs) {
         group.membership().onLoaded();
         group.subscriptions().resolvedRegexes().forEach(group.planner()::dropIfUnused);

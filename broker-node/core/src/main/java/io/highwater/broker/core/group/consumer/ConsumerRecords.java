@@ -111,7 +111,7 @@ record ConsumerRecords(String groupId) implements MemberRecords<ConsumerMemberMe
                                 .toList()));
     }
 
-    /// Without a version: each coordinator resolves a regular expression anew after it was loaded.
+    /// Returns the record of a resolved regex. It has no version, as each coordinator resolves again after loading.
     CoordinatorRecord regex(String regex, List<String> topics, long nowMs) {
         return new CoordinatorRecord(
                 regexKey(regex),

@@ -46,7 +46,7 @@ record ConsumerReplay(ConsumerGroupContext around) {
                 group.apply(of.groupId()).ifPresent(found -> progress(found.membershipState(), of.memberId(), value));
             case ConsumerGroupRegularExpressionKey of ->
                 group.apply(of.groupId()).ifPresent(found -> regex(found, of.regularExpression(), value));
-            default -> {} // The hash has replaced the partition counts, and other kinds of groups are not ours.
+            default -> {} // Partition counts, which the metadata hash replaces, and other group types.
         }
     }
 
@@ -141,7 +141,7 @@ record ConsumerReplay(ConsumerGroupContext around) {
         }
     }
 
-    /// Records from before KIP-1251 have no epoch for each partition; the member's counts then.
+    /// Reads each partition's assignment epoch. Records from before KIP-1251 have none; the member epoch is used.
     private static SortedMap<Partition, Integer> withEpochs(
             List<ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions> topics, int memberEpoch) {
         var partitions = new TreeMap<Partition, Integer>();

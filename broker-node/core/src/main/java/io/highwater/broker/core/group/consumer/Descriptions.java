@@ -52,7 +52,7 @@ record Descriptions(ConsumerGroupContext around) {
                 .memberType(details.isClassic() ? CLASSIC_MEMBER : CONSUMER_MEMBER);
     }
 
-    /// Topics that are gone have no name and are left out.
+    /// Describes an assignment. Deleted topics have no name, and are omitted.
     private ConsumerGroupDescribeResponse.Assignment assignment(Collection<Partition> partitions) {
         var named = Partition.byTopic(
                 partitions,

@@ -20,14 +20,14 @@ import java.util.function.BiFunction;
 record EmbeddedProtocol(Topics topics) {
     private static final short NEWEST = 3;
 
-    /// Empty when the bytes are no subscription.
+    /// Parses the subscription of the member's first protocol, or returns empty if it is malformed.
     static Optional<ConsumerProtocolSubscription> subscription(ConsumerMemberMetadata.Classic member) {
         return member.protocols().stream()
                 .findFirst()
                 .flatMap(first -> read(first.metadata(), ConsumerProtocolSubscription::read));
     }
 
-    /// Empty when the bytes are no assignment. A member that has not got one yet has no bytes.
+    /// Parses an assignment, or returns empty if it is malformed. Zero bytes mean that nothing is assigned yet.
     static Optional<ConsumerProtocolAssignment> assignment(byte[] bytes) {
         return bytes.length == 0
                 ? Optional.of(new ConsumerProtocolAssignment())

@@ -67,8 +67,8 @@ final class Heartbeats {
         return refusal;
     }
 
-    /// The reverse of the classic rule: the holder of an instance id stays, and the newcomer is refused. A holder of
-    /// the classic protocol cannot say that it has left, so it is replaced.
+    /// Rejects a new member whose instance id is still in use, unlike the classic protocol. A classic-protocol
+    /// holder cannot signal that it has left, so it is replaced.
     private static Optional<HeartbeatError> checkReleased(
             ConsumerGroup group, String memberId, @Nullable String instanceId) {
         return group.membershipState()
@@ -82,7 +82,7 @@ final class Heartbeats {
                                 .formatted(memberId, instanceId, holder.id())));
     }
 
-    // ---- staying and leaving
+    // ---- heartbeats of existing members
 
     private Optional<HeartbeatError> ofMember(ConsumerGroupHeartbeatRequest request, Caller caller, long nowMs) {
         var group = around.groups().find(request.groupId(), ConsumerGroup.class).orElseThrow();
@@ -110,7 +110,7 @@ final class Heartbeats {
             Caller caller,
             long nowMs) {
         var known = group.find(memberId, request.instanceId());
-        // A join says everything anew: the member may have had a regular expression in an earlier life.
+        // A join replaces all metadata: the member may have subscribed to a regex before it rejoined.
         var details = known.filter(_ -> claim.epoch() != CurrentAssignment.JOIN)
                 .map(Member::details)
                 .orElse(ConsumerMemberMetadata.BLANK)
@@ -138,7 +138,7 @@ final class Heartbeats {
         return Optional.empty();
     }
 
-    /// A client that may have lost an answer sends all its fields again.
+    /// Whether the response must carry the assignment. A client that may have lost a response resends all fields.
     private static boolean needsAssignment(
             ConsumerGroupHeartbeatRequest request,
             CurrentAssignment<Partition> before,

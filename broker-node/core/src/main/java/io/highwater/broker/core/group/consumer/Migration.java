@@ -30,7 +30,7 @@ final class Migration {
 
     // ---- upgrade
 
-    /// Fills a draft with the members that its group has now. The group does not change yet.
+    /// Fills a draft consumer group with the classic group's members. The group itself does not change yet.
     Optional<HeartbeatError> draftUpgrade(ConsumerGroup draft) {
         var group = draft.group();
         if (!(group.kind() instanceof ClassicGroup old)) {
@@ -59,7 +59,7 @@ final class Migration {
                 : Optional.empty();
     }
 
-    /// Returns why the members cannot be copied.
+    /// Copies the classic members, or returns the reason why that is impossible.
     private Optional<String> copy(
             ClassicGroup old, MembershipState<ConsumerMemberMetadata, Partition> membershipState) {
         var generation = old.generation();
@@ -99,7 +99,7 @@ final class Migration {
             claimed.put(member, embedded.owned(subscription));
         }
         claimed.forEach((member, owned) -> keepUntilRevoked(membershipState, member, owned));
-        // In its first rebalance a group has generation 0, which as an epoch means a join.
+        // A group in its first rebalance has generation 0, which as a member epoch would mean a join.
         membershipState.setEpoch(Math.max(generation, 1), 0);
         membershipState.setTargetEpoch(membershipState.epoch(), 0);
         return Optional.empty();
@@ -130,7 +130,7 @@ final class Migration {
         return epochs;
     }
 
-    /// Puts a draft in force.
+    /// Replaces the classic group with the draft.
     void upgrade(ConsumerGroup draft, long nowMs) {
         var old = draft.group().as(ClassicGroup.class).orElseThrow();
         draft.group().convert(draft);
@@ -141,8 +141,8 @@ final class Migration {
 
     // ---- downgrade
 
-    /// A classic group has one generation, and a member with another one loses its partitions without a chance to
-    /// commit. So the downgrade waits until each member has joined at the target's epoch.
+    /// Converts the group to a classic one once all members are classic and at the target epoch. A classic group
+    /// has one generation, and a member with another one would lose its partitions without a chance to commit.
     ///
     /// After a downgrade [ConsumerGroup#isInForce] is false, and `group` must not be used.
     void downgradeIfAllAreClassic(ConsumerGroup group, long nowMs) {

@@ -36,7 +36,7 @@ record SubscribedTopics(NavigableMap<String, Topic> byName) {
         return byName.values().stream().map(topic -> new Partition(topic.id(), topic.partitionCount() - 1));
     }
 
-    /// Without the partitions that come after these.
+    /// Returns the topics with their partition counts reduced to just cover these partitions.
     SubscribedTopics upTo(Stream<Partition> partitions) {
         var counts = partitions.collect(Collectors.toMap(Partition::topicId, one -> one.index() + 1, Math::max));
         var fewer = new TreeMap<>(byName);
@@ -46,8 +46,8 @@ record SubscribedTopics(NavigableMap<String, Topic> byName) {
         return new SubscribedTopics(fewer);
     }
 
-    /// Changes with the ids and partition counts; 0 without topics. It is not Apache Kafka's hash: a group that moves
-    /// between the two brokers gets one new epoch, with the same assignment.
+    /// Hashes the topic ids and partition counts; 0 without topics. The hash differs from Apache Kafka's, so a
+    /// group that migrates from or to Kafka gets one new epoch, with the same assignment.
     long hash() {
         long hash = 0;
         for (var topic : byName.values()) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Aggregates the subscriptions of a group's members, and holds the topics that their regular expressions match.
 final class Subscriptions implements MemberAggregator<ConsumerMemberMetadata> {
-    /// No version of the topics.
+    /// A value that matches no version of the topic metadata.
     static final long OUTDATED = -1;
 
     private final Map<String, Integer> names = new HashMap<>();
@@ -62,13 +62,13 @@ final class Subscriptions implements MemberAggregator<ConsumerMemberMetadata> {
 
     // ---- topics
 
-    /// The names that any member subscribes to; some more than once.
+    /// Returns the topic names to which any member subscribes, possibly with duplicates.
     Stream<String> topics() {
         return Stream.concat(
                 names.keySet().stream(), resolutions.values().stream().flatMap(one -> one.topics.stream()));
     }
 
-    /// The names that a regular expression stands for; none while it is not resolved.
+    /// Returns the topic names that match a regex, or an empty list while it is unresolved.
     List<String> topicsOf(String regex) {
         return resolution(regex).map(Resolution::topics).orElse(List.of());
     }
@@ -84,7 +84,7 @@ final class Subscriptions implements MemberAggregator<ConsumerMemberMetadata> {
         return regexes.containsKey(regex);
     }
 
-    /// True also without a regular expression.
+    /// Whether the regex is resolved. An empty regex counts as resolved.
     boolean isResolved(String regex) {
         return regex.isEmpty() || resolutions.containsKey(regex);
     }
@@ -101,7 +101,7 @@ final class Subscriptions implements MemberAggregator<ConsumerMemberMetadata> {
         return List.copyOf(resolutions.keySet());
     }
 
-    /// @param resolution null to forget it
+    /// @param resolution null removes the regex's resolution
     void setResolution(String regex, @Nullable Resolution resolution) {
         var before = resolution == null ? resolutions.remove(regex) : resolutions.put(regex, resolution);
         bytes += (resolution == null ? 0 : resolution.bytes()) - (before == null ? 0 : before.bytes());
@@ -115,14 +115,14 @@ final class Subscriptions implements MemberAggregator<ConsumerMemberMetadata> {
                 .sum();
     }
 
-    /// About what the names and resolutions take on the heap.
+    /// Estimates the heap usage of the topic names and resolved regexes, in bytes.
     long bytes() {
         return bytes;
     }
 
     // ---- assignors and protocols
 
-    /// The one with the most votes; of several, the first that is offered.
+    /// Returns the assignor with the most votes. A tie goes to the first in `offered`.
     Assignor assignor(List<Assignor> offered) {
         return Collections.max(offered, Comparator.comparingInt(one -> assignorVotes.getOrDefault(one.label(), 0)));
     }
@@ -131,7 +131,7 @@ final class Subscriptions implements MemberAggregator<ConsumerMemberMetadata> {
         return classicCount;
     }
 
-    /// Whether all members of the classic protocol have one of these protocols. The group can then become classic.
+    /// Whether all classic members support one of these protocols, which a downgrade requires.
     boolean classicMembersShareAny(Stream<String> protocols) {
         return protocols.anyMatch(name -> classicProtocols.getOrDefault(name, 0) == classicCount);
     }

@@ -24,13 +24,13 @@ final class TargetAssignmentBuilder {
     /// Heap overhead of a subscribed topic in bytes, excluding its partitions.
     private static final int TOPIC_BYTES = 70;
 
-    /// A target waits so long for regular expressions. Without them, it would take partitions away for a moment.
+    /// How long the target assignment waits for an unresolved regex, so that partitions do not move briefly.
     private static final long REGEX_TIMEOUT_MS = 1_000;
 
     /// How long the target assignment waits for the unresolved regex of a member that has partitions to lose.
     private static final long ASSIGNED_REGEX_TIMEOUT_MS = 30_000;
 
-    /// When a group that had no room for more topics tries again.
+    /// The retry interval of a group that had no memory for more topics.
     private static final long CRAMPED_RETRY_MS = 10_000;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -63,13 +63,13 @@ final class TargetAssignmentBuilder {
 
     // ---- the epoch
 
-    /// A member has come or changed.
+    /// Bumps the group epoch if a new or changed member requires a new target assignment.
     void onChange(ConsumerMemberMetadata before, ConsumerMemberMetadata after, long nowMs) {
         var hasOtherRegex = !before.regex().equals(after.regex());
         if (hasOtherRegex) {
             dropIfUnused(before.regex());
         }
-        // A new regular expression counts when it is resolved.
+        // A new regex bumps the epoch only once it is resolved.
         if (!before.topics().equals(after.topics())
                 || (hasOtherRegex && subscriptions.isResolved(after.regex()))
                 || (!before.equals(ConsumerMemberMetadata.BLANK)
@@ -105,7 +105,7 @@ final class TargetAssignmentBuilder {
 
     // ---- the target
 
-    /// Follows the topics of the cluster, and computes the target if one is needed and due.
+    /// Picks up changes to the topic metadata, and computes the target assignment if one is needed and due.
     void plan(ConsumerSettings settings, long nowMs) {
         if (topicsVersion != around.topics().version() || nowMs >= lookAgainMs) {
             lookAtTopics(nowMs);
@@ -151,7 +151,7 @@ final class TargetAssignmentBuilder {
         return List.copyOf(subscriptionGroups.values());
     }
 
-    /// A member's part of the target. While the next target is not due, it already loses topics that it has left.
+    /// Returns a member's target. Topics that it has unsubscribed from are excluded even before the next is due.
     Set<Partition> targetOf(Member<ConsumerMemberMetadata, Partition> member) {
         var target = membershipState.target(member.id());
         if (!membershipState.needsTarget()
@@ -170,7 +170,7 @@ final class TargetAssignmentBuilder {
 
     // ---- regular expressions
 
-    /// Whether the host should find the topics of a regular expression.
+    /// Whether the host should resolve the regex to topics.
     boolean needsResolving(String regex, long nowMs) {
         return !regex.isEmpty()
                 && subscriptions
@@ -179,7 +179,7 @@ final class TargetAssignmentBuilder {
                         .isEmpty();
     }
 
-    /// Takes the topics that the host has found. If there is no room for them, those before stay.
+    /// Stores the topics that the host has resolved for a regex. If memory is short, the previous ones are kept.
     void resolved(String regex, List<String> names, long version, long nowMs) {
         var before = subscriptions.resolution(regex);
         var after = new Subscriptions.Resolution(
@@ -203,7 +203,7 @@ final class TargetAssignmentBuilder {
         }
     }
 
-    /// Forgets the topics of a regular expression that no member has any more.
+    /// Removes the resolved topics of a regex that no member uses.
     void dropIfUnused(String regex) {
         if (!subscriptions.isUsed(regex) && subscriptions.resolution(regex).isPresent()) {
             subscriptions.setResolution(regex, null);
@@ -213,7 +213,7 @@ final class TargetAssignmentBuilder {
 
     // ---- memory
 
-    /// About what the subscribed topics take on the heap, whether their partitions are assigned yet or not.
+    /// Estimates the heap usage of the subscribed topics in bytes, including partitions not yet assigned.
     long bytes() {
         return PARTITION_BYTES * countedPartitions()
                 + (long) TOPIC_BYTES * topics.byName().size();
@@ -227,7 +227,7 @@ final class TargetAssignmentBuilder {
                 + group.offsets().growthToReserve(partitionCount + added.partitionCount());
     }
 
-    /// Whether all topics of a member are left out for lack of memory.
+    /// Whether all of a member's topics are excluded for lack of memory.
     boolean starves(Member<ConsumerMemberMetadata, Partition> member) {
         var isCut = lookAgainMs != NEVER
                 || subscriptions

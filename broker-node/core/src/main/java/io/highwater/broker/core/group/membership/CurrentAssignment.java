@@ -34,7 +34,7 @@ public record CurrentAssignment<U extends Comparable<U>>(
     /// The epoch with which a member leaves.
     public static final int LEAVE = -1;
 
-    /// The epoch with which a static member leaves for a while, and that it has until it returns.
+    /// The epoch with which a static member leaves temporarily, and which it keeps until it returns.
     public static final int AWAY = -2;
 
     /// The reconciliation state; see the diagram on [CurrentAssignment].
@@ -54,7 +54,7 @@ public record CurrentAssignment<U extends Comparable<U>>(
             return code;
         }
 
-        /// A number of a later version counts as [#UNRELEASED]: the member's next heartbeat finds its true state.
+        /// Decodes a state. An unknown code maps to [#UNRELEASED], which the member's next heartbeat corrects.
         public static State of(byte code) {
             return Stream.of(values())
                     .filter(state -> state.code == code)
@@ -73,7 +73,7 @@ public record CurrentAssignment<U extends Comparable<U>>(
         return new CurrentAssignment<U>(JOIN, JOIN, State.STABLE, new TreeMap<>(), new TreeMap<>());
     }
 
-    /// Whether the member has all of the target with this epoch, and nothing else.
+    /// Whether the member has fully reconciled with the target assignment of this epoch.
     public boolean hasReached(int targetEpoch) {
         return state == State.STABLE && epoch == targetEpoch;
     }
@@ -83,13 +83,13 @@ public record CurrentAssignment<U extends Comparable<U>>(
         return Stream.concat(assigned.keySet().stream(), revoking.keySet().stream());
     }
 
-    /// Whether it holds something, and has done so since an epoch or longer.
+    /// Whether the member holds the unit, and was assigned it in `sinceEpoch` or earlier.
     public boolean holdsSince(U unit, int sinceEpoch) {
         var got = assigned.getOrDefault(unit, revoking.get(unit));
         return got != null && got <= sinceEpoch;
     }
 
-    /// Whether a heartbeat comes from a member that has only missed an answer.
+    /// Whether a heartbeat has the previous epoch only because the member missed a response.
     boolean hasMissedAnswer(ReportedAssignment<U> claim) {
         var owned = claim.owned();
         return claim.epoch() == previousEpoch
@@ -97,7 +97,7 @@ public record CurrentAssignment<U extends Comparable<U>>(
                 && owned.stream().allMatch(unit -> holdsSince(unit, Integer.MAX_VALUE));
     }
 
-    /// The next step. A member gives up before its epoch advances, and gets only what is free.
+    /// Returns the next reconciliation step. A member revokes before its epoch advances, and gets only free units.
     CurrentAssignment<U> toward(int targetEpoch, Set<U> target, Predicate<U> isFree, ReportedAssignment<U> claim) {
         if (claim.mayOwnAny(revoking.keySet())) {
             return this;

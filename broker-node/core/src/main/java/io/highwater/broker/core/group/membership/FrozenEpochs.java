@@ -12,12 +12,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// An immutable sorted map from units to epochs, in two arrays.
-@SuppressWarnings("JdkObsolete") // the type that Progress shows
+@SuppressWarnings("JdkObsolete") // CurrentAssignment exposes a SortedMap
 final class FrozenEpochs<U extends Comparable<U>> extends AbstractMap<U, Integer> implements SortedMap<U, Integer> {
     private final FrozenSet<U> units;
     private final int[] epochs;
 
-    /// @param source in the natural order of its keys
+    /// @param source a map in the natural order of its keys
     FrozenEpochs(SortedMap<U, Integer> source) {
         this.units = new FrozenSet<>(source.keySet());
         this.epochs = source.values().stream().mapToInt(Integer::intValue).toArray();

@@ -10,17 +10,17 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// An immutable sorted set in one array: 4 bytes for an element, where a tree takes 40.
-@SuppressWarnings("JdkObsolete") // the type that Roster shows
+/// An immutable sorted set backed by one array: 4 bytes per element, where a tree needs 40.
+@SuppressWarnings("JdkObsolete") // MembershipState exposes a SortedSet
 final class FrozenSet<E extends Comparable<E>> extends AbstractSet<E> implements SortedSet<E> {
     private final List<E> elements;
 
-    /// @param sorted in their natural order
+    /// @param sorted the elements in their natural order
     FrozenSet(Set<E> sorted) {
         this.elements = List.copyOf(sorted);
     }
 
-    /// Negative for an element that is not there.
+    /// Returns the element's index, or a negative value if it is absent.
     @SuppressWarnings("unchecked") // as in TreeSet, an element of another type throws
     int indexOf(Object element) {
         return Collections.binarySearch(elements, (E) element);

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// The error with which a heartbeat is rejected.
 public record HeartbeatError(ErrorCode error, String message) {
-    /// Clients hand this error to the application. With one that may be retried, they would wait in silence.
+    /// The error for a full memory budget. Clients pass it to the application; they would retry others silently.
     public static final HeartbeatError NO_MEMORY = new HeartbeatError(
             ErrorCode.GROUP_MAX_SIZE_REACHED,
             "The user's share of the memory for groups is full; see highwater.group.state.max.bytes.");

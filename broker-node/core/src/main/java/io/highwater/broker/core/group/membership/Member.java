@@ -16,7 +16,7 @@ public final class Member<D extends MemberMetadata, U extends Comparable<U>> {
     /// The deadline by which the member must complete a requested rebalance step.
     long dueMs = NEVER;
 
-    /// Since when its heartbeats have found something to wait for.
+    /// The time since which the member has been waiting for its assignment to settle.
     long waitingSinceMs = NEVER;
 
     /// Whether the assignment has changed within one epoch, and the member has not yet reported the new one as

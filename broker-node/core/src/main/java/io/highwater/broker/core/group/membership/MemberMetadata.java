@@ -4,13 +4,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The metadata that a member has reported, such as its subscription. Immutable, and compared by value.
 public interface MemberMetadata {
-    /// Null unless the member is static.
+    /// Returns the instance id, or null unless the member is static.
     @Nullable
     String instanceId();
 
-    /// How long the member may take to give something up.
+    /// Returns how long the member may take to revoke partitions.
     int rebalanceTimeoutMs();
 
-    /// About what it takes on the heap.
+    /// Estimates the metadata's heap usage in bytes.
     long bytes();
 }

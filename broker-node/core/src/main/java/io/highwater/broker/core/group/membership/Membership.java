@@ -21,20 +21,20 @@ import org.jspecify.annotations.Nullable;
 /// 2. The group type computes a target assignment for that epoch ([#setTargets]).
 /// 3. Each member converges on it, one step per heartbeat ([#reconcile]), while the others keep consuming.
 ///
-/// Sections: the caller; joining and leaving; the three steps; deadlines; responses; all records.
+/// Sections: member validation; joining and leaving; target and reconciliation; deadlines; responses; all records.
 ///
 /// Source: KIP-848. Share groups (KIP-932) and streams groups (KIP-1071) have the same epochs and records.
 ///
 /// @param <D> the member metadata
 /// @param <U> the unit of assignment, such as a partition
 public final class Membership<D extends MemberMetadata, U extends Comparable<U>> {
-    /// A tenth of the usual interval.
+    /// The minimum heartbeat interval of a waiting member: a tenth of the default.
     private static final int SHORTEST_INTERVAL_MS = 500;
 
-    /// If all members of a group wait, it gets 2,000 heartbeats a second at most.
+    /// Limits a group to 2,000 heartbeats per second, even if all its members are waiting.
     private static final int HEARTBEATS_PER_MS = 2;
 
-    /// A member that waits for a slow one asks less and less often, and loses a twentieth of that time at most.
+    /// A waiting member's heartbeat interval grows to a twentieth of the time that it has waited so far.
     private static final int WAITED_PER_INTERVAL = 20;
 
     private final Group group;
@@ -50,9 +50,9 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         this.effects = effects;
     }
 
-    // ---- the caller
+    // ---- member validation
 
-    /// Checks that a member is known. A static member is known by its instance id.
+    /// Checks that the member exists. A static member is identified by its instance id.
     public Optional<HeartbeatError> checkIdentity(String memberId, @Nullable String instanceId) {
         if (instanceId == null) {
             return membershipState.member(memberId).isPresent()
@@ -73,7 +73,7 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
                                 .formatted(memberId, instanceId, holder.get().id()));
     }
 
-    /// Checks the epoch in the heartbeat of a member that does not join.
+    /// Checks the member epoch of a heartbeat that is not a join.
     public Optional<HeartbeatError> checkEpoch(Member<D, U> member, ReportedAssignment<U> claim) {
         var known = member.progress.epoch();
         if (claim.epoch() == known || (claim.epoch() < known && member.progress.hasMissedAnswer(claim))) {
@@ -85,9 +85,9 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
                         .formatted(claim.epoch() > known ? "greater" : "smaller", claim.epoch(), known));
     }
 
-    // ---- coming and going
+    // ---- joining and leaving
 
-    /// Adds a member or takes its new details. Under the instance id of another member, it takes that one's place.
+    /// Adds a member or updates its metadata. It replaces another member that has the same instance id.
     public Member<D, U> put(String memberId, D details) {
         var former = membershipState
                 .staticMember(details.instanceId())
@@ -120,7 +120,7 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         return member;
     }
 
-    /// A static member keeps its assignment until it returns or its session ends.
+    /// Marks a static member as away. It keeps its assignment until it returns or its session expires.
     public void suspend(Member<D, U> member) {
         setProgress(member, member.progress.suspended(CurrentAssignment.AWAY));
         excuse(member);
@@ -135,23 +135,23 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         group.log().put(records.details(member.id(), null));
     }
 
-    // ---- the three steps
+    // ---- target and reconciliation
 
     public void raiseEpoch(long metadataHash) {
         membershipState.setEpoch(membershipState.epoch() + 1, metadataHash);
         group.log().put(records.groupEpoch(membershipState.epoch(), metadataHash));
     }
 
-    /// Whether the last target is old enough for the next.
+    /// Whether the assignment interval has passed since the last target assignment, or there is none.
     public boolean isTargetDue(int intervalMs, long nowMs) {
         // Negative if the clock was set back, or another coordinator's was ahead.
         var sinceMs = effects.timestampMs(nowMs) - membershipState.assignedAtMs();
         return sinceMs >= intervalMs || sinceMs < 0 || membershipState.targets().isEmpty();
     }
 
-    /// Takes the target for the group's epoch. Only what has changed is written.
+    /// Sets the target assignment for the group epoch. Only changes are written.
     ///
-    /// @param targets by member id, for all members
+    /// @param targets the targets of all members, by member id
     public void setTargets(Map<String, SortedSet<U>> targets, long nowMs) {
         targets.forEach((memberId, target) -> {
             if (!target.equals(membershipState.targets().get(memberId))) {
@@ -162,9 +162,9 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         group.log().put(records.targetEpoch(membershipState.epoch(), membershipState.assignedAtMs()));
     }
 
-    /// Takes a member one step nearer to its target. What it must give up is due within its rebalance timeout.
+    /// Moves a member one step toward its target. Revocations are due within its rebalance timeout.
     ///
-    /// @param target its part of the target, or less
+    /// @param target the member's target assignment, or a subset of it
     public void reconcile(Member<D, U> member, Set<U> target, ReportedAssignment<U> claim, long nowMs) {
         var next = member.progress.toward(membershipState.targetEpoch(), target, membershipState::isFree, claim);
         if (!next.equals(member.progress)) {
@@ -178,7 +178,7 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         }
     }
 
-    /// Gives a member its target at once, where several members may hold the same unit.
+    /// Assigns a member its target at once, for groups in which several members may hold the same unit.
     public void grant(Member<D, U> member, Set<U> target, int claimedEpoch) {
         var next = member.progress.toward(
                 membershipState.targetEpoch(), target, _ -> true, new ReportedAssignment<U>(claimedEpoch, Set.of()));
@@ -197,21 +197,20 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         member.position = group.log().put(records.progress(member.id(), progress));
     }
 
-    // ---- deadlines: one for each member, the earlier of two
+    // ---- deadlines: one timer per member, for the earlier of the session and rebalance deadlines
 
-    /// The member has given a sign of life.
     public void extendSession(Member<D, U> member, int timeoutMs, long nowMs) {
         member.sessionEndMs = nowMs + timeoutMs;
         schedule(member);
     }
 
-    /// The member must act within its rebalance timeout, however many heartbeats it sends. An earlier demand stands.
+    /// Starts the member's rebalance timeout, which heartbeats do not extend. An earlier deadline is kept.
     public void demand(Member<D, U> member, long nowMs) {
         member.dueMs = Math.min(member.dueMs, nowMs + member.details.rebalanceTimeoutMs());
         schedule(member);
     }
 
-    /// The member has done what was demanded.
+    /// Cancels the member's rebalance timeout.
     public void excuse(Member<D, U> member) {
         member.dueMs = Member.NEVER;
         schedule(member);
@@ -228,9 +227,9 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         return Deadline.session(group.id(), member.id());
     }
 
-    // ---- answers
+    // ---- responses
 
-    /// When the next heartbeat is due: soon for a member that waits for something, so that it gets that without delay.
+    /// Returns the member's heartbeat interval. It is short while the member waits, to speed up reconciliation.
     public int pace(Member<D, U> member, boolean isWaiting, int intervalMs, long nowMs) {
         if (!isWaiting) {
             member.waitingSinceMs = Member.NEVER;
@@ -241,20 +240,20 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         return (int) Math.min(intervalMs, Math.max(shortestMs, (nowMs - member.waitingSinceMs) / WAITED_PER_INTERVAL));
     }
 
-    /// Whether a member may have missed a change that its epoch would not show. librdkafka does not say that it has
-    /// lost an answer, so such an assignment is repeated until the member names it as its own.
+    /// Whether the member may have missed an assignment change within its epoch. librdkafka does not signal a lost
+    /// response, so such an assignment is resent until the member reports it as owned.
     public boolean mayHaveMissedAssignment(Member<D, U> member, ReportedAssignment<U> claim) {
         member.isUnconfirmed =
                 member.isUnconfirmed && !member.progress.assigned().keySet().equals(claim.owned());
         return member.isUnconfirmed;
     }
 
-    /// Goes on when the member's own records are written. It does not wait for what has changed for others since.
+    /// Calls `answer` when the member's own records are written, without waiting for later ones of other members.
     public void whenWritten(Member<D, U> member, long nowMs, Completion answer) {
         group.log().after(member.position, nowMs, answer);
     }
 
-    /// The state that tools show.
+    /// Returns the group state as tools display it.
     public String state() {
         if (membershipState.size() == 0) {
             return "Empty";
@@ -270,7 +269,7 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
 
     // ---- all records
 
-    /// Writes the membership state of a group that the log does not have yet.
+    /// Writes the whole membership state, for a group that is not in the log yet.
     public void writeAll() {
         membershipState.members().forEach(member -> group.log().put(records.details(member.id(), member.details)));
         group.log().put(records.groupEpoch(membershipState.epoch(), membershipState.metadataHash()));
@@ -279,8 +278,8 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         membershipState.members().forEach(member -> setProgress(member, member.progress));
     }
 
-    /// The membership state has been replayed. The end of a new leader's log may not be on the other replicas yet,
-    /// so members are answered only after one more record is.
+    /// Called after replay. The tail of a new leader's log may not be replicated yet, so responses to members wait
+    /// until one more record is.
     public void onLoaded() {
         for (var memberId : List.copyOf(membershipState.targets().keySet())) {
             if (membershipState.member(memberId).isEmpty()) {
@@ -293,7 +292,7 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         }
     }
 
-    /// Starts the deadlines of members that were taken over from the log or from another kind of group.
+    /// Starts the deadlines of members that were loaded from the log or migrated from another group type.
     public void startDeadlines(ToIntFunction<D> sessionTimeoutMs, long nowMs) {
         for (var member : membershipState.members()) {
             extendSession(member, sessionTimeoutMs.applyAsInt(member.details), nowMs);
@@ -303,7 +302,7 @@ public final class Membership<D extends MemberMetadata, U extends Comparable<U>>
         }
     }
 
-    /// The tombstones of all members.
+    /// Returns the tombstones of all members.
     public List<CoordinatorRecord> tombstones() {
         var tombstones = new ArrayList<CoordinatorRecord>();
         for (var member : membershipState.members()) {

@@ -17,7 +17,7 @@ public final class MembershipState<D extends MemberMetadata, U extends Comparabl
     /// Heap overhead of a member and its timer in bytes, excluding its metadata and strings.
     private static final int MEMBER_BYTES = 700;
 
-    /// A new group has this epoch, so that no member gets the epoch of a join.
+    /// The epoch of a new group. It is above 0, which as a member epoch means a join.
     private static final int FIRST_EPOCH = 1;
 
     private final Group group;
@@ -40,12 +40,12 @@ public final class MembershipState<D extends MemberMetadata, U extends Comparabl
 
     // ---- epochs
 
-    /// Rises with every change that calls for a new target.
+    /// Returns the group epoch, which increases with every change that requires a new target assignment.
     public int epoch() {
         return epoch;
     }
 
-    /// Stands for the topics that the group's epoch was made for.
+    /// Returns the hash of the topic metadata at the group epoch.
     public long metadataHash() {
         return metadataHash;
     }
@@ -55,12 +55,12 @@ public final class MembershipState<D extends MemberMetadata, U extends Comparabl
         metadataHash = newMetadataHash;
     }
 
-    /// The epoch of the group for which the target was computed.
+    /// Returns the group epoch for which the target assignment was computed.
     public int targetEpoch() {
         return targetEpoch;
     }
 
-    /// When the target was computed, or the last member left, by the wall clock; 0 when that is not known.
+    /// Returns the wall-clock time at which the target was computed or the last member left; 0 if unknown.
     public long assignedAtMs() {
         return assignedAtMs;
     }
@@ -70,7 +70,7 @@ public final class MembershipState<D extends MemberMetadata, U extends Comparabl
         assignedAtMs = atMs;
     }
 
-    /// Whether the target is older than the group's last change.
+    /// Whether the target assignment is older than the group epoch.
     public boolean needsTarget() {
         return epoch > targetEpoch;
     }
@@ -94,7 +94,7 @@ public final class MembershipState<D extends MemberMetadata, U extends Comparabl
         return instanceId == null ? Optional.empty() : Optional.ofNullable(staticMembers.get(instanceId));
     }
 
-    /// Adds a member, or replaces its details.
+    /// Adds a member, or replaces its metadata.
     public Member<D, U> put(String memberId, D details) {
         var member = members.get(memberId);
         if (member == null) {
@@ -108,7 +108,7 @@ public final class MembershipState<D extends MemberMetadata, U extends Comparabl
         return member;
     }
 
-    /// Forgets a member and what it holds, but not its target.
+    /// Removes a member and its current assignment, but not its target assignment.
     public void remove(Member<D, U> member) {
         setProgress(member, CurrentAssignment.none());
         members.remove(member.id());
@@ -152,7 +152,7 @@ public final class MembershipState<D extends MemberMetadata, U extends Comparabl
         return Collections.unmodifiableMap(targets);
     }
 
-    /// @param target null for none
+    /// @param target null removes the member's target assignment
     public void setTarget(String memberId, @Nullable SortedSet<U> target) {
         targetSize += (target == null ? 0 : target.size()) - target(memberId).size();
         if (target == null) {
@@ -165,12 +165,12 @@ public final class MembershipState<D extends MemberMetadata, U extends Comparabl
 
     // ---- memory
 
-    /// How many units are held or in the target, whichever is more.
+    /// Returns the number of held units or of units in the target assignment, whichever is larger.
     public long unitCount() {
         return Math.max(targetSize, holders.size());
     }
 
-    /// About what the members take on the heap, without their units.
+    /// Estimates the members' heap usage in bytes, excluding their units.
     public long bytes() {
         return bytes;
     }

@@ -28,17 +28,16 @@ public final class OffsetCommits {
 
     private static final long NO_EXPIRY = -1;
 
-    /// An idle consumer commits the same offsets every few seconds. They are written again after this time, because
-    /// lag monitors that read the log forget a group without commits. Burrow does not miss them earlier: a consumer
-    /// without lag is healthy to it.
+    /// The interval at which an idle consumer's unchanged offsets are written again, because lag monitors that read
+    /// the log drop a group without commits. Burrow tolerates the gap: it rates a consumer without lag as healthy.
     private static final long REPEAT_MS = 600_000;
 
     private final OffsetSettings settings;
     private final Groups groups;
     private final Effects effects;
 
-    /// Whether the last commit reached all replicas, and with it the log before it. Until then a repeated commit is
-    /// written: the offsets that a new coordinator has loaded may be on no other replica.
+    /// Whether the last commit, and so the log before it, is fully replicated. Until then, unchanged commits are
+    /// written too, because the offsets that a new coordinator has loaded may be on no other replica.
     private boolean isLogCommitted;
 
     public OffsetCommits(OffsetSettings settings, Groups groups, Effects effects) {
@@ -47,7 +46,7 @@ public final class OffsetCommits {
         this.effects = effects;
     }
 
-    /// @param producer whose transaction the commit is part of; [ProducerIdAndEpoch#NONE] for none
+    /// @param producer the producer of a transactional commit, otherwise [ProducerIdAndEpoch#NONE]
     public void on(OffsetCommitRequest request, ProducerIdAndEpoch producer, Caller caller, long nowMs) {
         var known = groups.find(request.groupId());
         if (known.isEmpty() && !isSimple(request)) {
@@ -100,12 +99,13 @@ public final class OffsetCommits {
         } else if (producer.equals(ProducerIdAndEpoch.NONE)) {
             storeWhatOnlyMovesOn(group, accepted, request, response, caller);
         } else {
-            // Any error that is not retried would end the producer. This one reaches it as a time-out.
+            // A non-retriable error would be fatal to the producer. This one surfaces as a timeout.
             effects.reply(caller.token(), refusal(request, ErrorCode.COORDINATOR_NOT_AVAILABLE));
         }
     }
 
-    /// Clients commit all their partitions together, so one without room must not hold up the others.
+    /// Stores only the offsets that need no more memory. Clients commit all partitions together, so one that does
+    /// not fit must not block the others.
     private void storeWhatOnlyMovesOn(
             Group group,
             List<Commit> commits,
@@ -141,7 +141,7 @@ public final class OffsetCommits {
         if (!isLogCommitted || !group.kind().isAtWork()) {
             return false;
         }
-        // The time of a commit may decide when its offset expires.
+        // The commit timestamp may determine when the offset expires, so refresh it in time.
         var withinMs = Math.min(REPEAT_MS, settings.offsetsRetentionMs() / 10);
         for (var commit : commits) {
             if (!group.offsets().holds(commit.partition(), commit.offset(), withinMs)) {

@@ -32,7 +32,7 @@ public final class OffsetReads {
         this.requireStable = requireStable;
     }
 
-    /// Without a look at topic ids.
+    /// Fetches offsets without topic metadata.
     public static OffsetFetchResponseGroup fetch(
             Optional<Group> group, OffsetFetchRequestGroup request, boolean requireStable) {
         return fetch(group, request, requireStable, Topics.NONE);
@@ -85,7 +85,7 @@ public final class OffsetReads {
                 .committedLeaderEpoch(-1)
                 .metadata("");
         if (requireStable && offsets.isUnstable(topic, partition)) {
-            // A newer offset is on its way: the reader asks again instead of reading records twice.
+            // A newer commit is pending, so the consumer retries instead of reading records twice.
             return result.errorCode(ErrorCode.UNSTABLE_OFFSET_COMMIT.code());
         }
         offsets.find(topic, partition)

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class OffsetRecords {
     private OffsetRecords() {}
 
-    /// Folds one record.
+    /// Replays one offset commit record.
     ///
-    /// @param value      null for a tombstone
-    /// @param producerId of the transaction that the record is part of, negative for none
+    /// @param value null for a tombstone
+    /// @param producerId the producer id of the record's transaction; negative if it is not transactional
     public static void replay(
             Groups groups, OffsetCommitKey key, @Nullable Message value, String owner, long producerId) {
         if (value instanceof OffsetCommitValue offset) {

@@ -30,7 +30,7 @@ public final class OffsetRemovals {
     private final Effects effects;
     private final Topics topics;
 
-    /// Without a look at topic ids.
+    /// Creates an instance without topic metadata.
     public OffsetRemovals(OffsetSettings settings, Groups groups, Effects effects) {
         this(settings, groups, effects, Topics.NONE);
     }
@@ -80,7 +80,7 @@ public final class OffsetRemovals {
     }
 
     private void deleteRecords(Group group, Consumer<ErrorCode> then) {
-        // Offsets first: a reader of the log never sees offsets of a group that is gone.
+        // Delete the offsets first, so that a reader of the log never sees offsets of a deleted group.
         var tombstones =
                 new ArrayList<>(OffsetRecords.tombstones(group, group.offsets().partitions()));
         tombstones.addAll(group.kind().tombstones());
@@ -164,7 +164,7 @@ public final class OffsetRemovals {
 
     // ---- deleted topics
 
-    /// The topics do not exist any more; neither do offsets in them.
+    /// Deletes all groups' offsets for these deleted topics.
     public void onTopicsDeleted(List<String> names) {
         var deleted = Set.copyOf(names);
         for (var group : groups.all()) {
@@ -179,7 +179,7 @@ public final class OffsetRemovals {
 
     // ---- expiry
 
-    /// @param nowMs by the wall clock
+    /// @param nowMs the wall-clock time
     public void expire(long nowMs) {
         for (var group : groups.all()) {
             group.log().retry();

@@ -2,9 +2,9 @@ package io.highwater.broker.core.group.offset;
 
 /// The settings of committed offsets.
 public interface OffsetSettings {
-    /// The longest note beside an offset, in characters.
+    /// The maximum length of an offset's metadata string, in characters.
     int offsetMetadataMaxSize();
 
-    /// How long offsets outlive their last use.
+    /// How long offsets are retained after their last use.
     long offsetsRetentionMs();
 }

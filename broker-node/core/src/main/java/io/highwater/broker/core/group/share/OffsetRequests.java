@@ -31,7 +31,7 @@ public final class OffsetRequests {
         this.around = around;
     }
 
-    /// Makes the group if it is new.
+    /// Handles AlterShareGroupOffsets, and creates the group if it does not exist.
     public void alter(AlterShareGroupOffsetsRequest request, Caller caller, long nowMs) {
         Function<ShareGroup, Optional<HeartbeatError>> ifIdle =
                 group -> checkIdle(group).or(() -> alter(group, request, caller, nowMs));

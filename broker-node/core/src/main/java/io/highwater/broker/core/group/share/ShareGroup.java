@@ -41,7 +41,7 @@ public final class ShareGroup implements GroupKind {
         this.planner = new TargetAssignmentBuilder(group, membershipState, membership, register, around);
     }
 
-    // ---- its parts
+    // ---- components
 
     Group group() {
         return group;
@@ -93,7 +93,7 @@ public final class ShareGroup implements GroupKind {
 
     // ---- events
 
-    /// Members get fresh deadlines, so that the time without a coordinator does not count against them.
+    /// Restarts the members' deadlines, so that the time without a coordinator does not count against them.
     public void onLoaded(long nowMs) {
         register.onLoaded(membershipState.epoch());
         membership.onLoaded();
@@ -104,7 +104,7 @@ public final class ShareGroup implements GroupKind {
         register.onFailed(ErrorCode.NOT_COORDINATOR);
     }
 
-    /// A member has left or timed out.
+    /// Removes a member that has left or timed out.
     public void remove(String memberId, long nowMs) {
         membershipState.member(memberId).ifPresent(member -> {
             membership.remove(member);
@@ -112,7 +112,7 @@ public final class ShareGroup implements GroupKind {
         });
     }
 
-    /// A state epoch that no change has had. It must not exceed the group's epoch, or Apache Kafka would be fenced.
+    /// Returns an unused state epoch. It must not exceed the group epoch, or Apache Kafka would be fenced.
     int newStateEpoch(long nowMs) {
         if (register.lastStateEpoch() >= membershipState.epoch()) {
             raiseEpoch(nowMs);
@@ -134,7 +134,7 @@ public final class ShareGroup implements GroupKind {
         return ErrorCode.GROUP_ID_NOT_FOUND;
     }
 
-    /// There are none to find.
+    /// Admits the fetch, although a share group has no committed offsets.
     @Override
     public ErrorCode admitFetch(@Nullable String memberId, int memberEpoch) {
         return ErrorCode.NONE;
@@ -160,7 +160,7 @@ public final class ShareGroup implements GroupKind {
         return OptionalLong.empty();
     }
 
-    // ---- the end
+    // ---- deletion
 
     @Override
     public boolean isEmpty() {

@@ -20,7 +20,7 @@ record ShareGroupContext(
         Topics topics,
         Function<String, ShareSettings> settings,
         Consumer<StateChange> changes) {
-    /// Hands a request to its group.
+    /// Applies a request to its share group, or returns an error if the group is missing or being deleted.
     Optional<HeartbeatError> withGroup(String groupId, Function<ShareGroup, Optional<HeartbeatError>> request) {
         return groups.find(groupId, ShareGroup.class)
                 .map(group -> group.isDead()

@@ -21,7 +21,7 @@ public final class ShareProtocol {
     private final List<StateChange> changes = new ArrayList<>();
     private final ShareGroupContext around;
 
-    /// @param settings those that count for a group now, by its id
+    /// @param settings returns the current settings of a group, by group id
     public ShareProtocol(Function<String, ShareSettings> settings, Topics topics, Groups groups, Effects effects) {
         this.around = new ShareGroupContext(groups, effects, topics, settings, changes::add);
     }
@@ -34,7 +34,7 @@ public final class ShareProtocol {
         return new OffsetRequests(around);
     }
 
-    /// Folds one record; nothing happens for one of another kind of group.
+    /// Replays one record, and ignores records of other group types.
     ///
     /// @param value null for a tombstone
     public void replay(Message key, @Nullable Message value, String owner) {
@@ -71,7 +71,7 @@ public final class ShareProtocol {
         }
     }
 
-    // ---- what tools see
+    // ---- admin queries
 
     public List<Partition> partitions(String groupId) {
         return find(groupId).map(ShareGroup::register).stream()
@@ -96,7 +96,7 @@ public final class ShareProtocol {
                         .toList());
     }
 
-    /// Topics that are gone have no name and are left out.
+    /// Describes a member. Deleted topics have no name, and are omitted.
     private ShareGroupDescribeResponse.Member describe(Member<Subscription, Partition> member) {
         var topics = Partition.byTopic(
                 member.progress().assigned().keySet(),

@@ -19,7 +19,7 @@ final class SimpleAssignor {
 
     private SimpleAssignor() {}
 
-    /// @param previous the last targets of members with the same subscription, by member id; not empty
+    /// @param previous the previous targets of members with the same subscription, by member id; not empty
     static Map<String, SortedSet<Partition>> assign(List<Partition> partitions, Map<String, Set<Partition>> previous) {
         var seatsEach = Math.ceilDiv(previous.size(), Math.max(1, partitions.size()));
         var freeSeats = new HashMap<Partition, Integer>();
@@ -55,7 +55,7 @@ final class SimpleAssignor {
         return targets;
     }
 
-    /// Seats that are left over go to those that had most.
+    /// Returns each member's partition count. The remainder goes to the members that had the most before.
     private static Map<String, Integer> quotas(Map<String, Set<Partition>> previous, int seats) {
         var quotas = new LinkedHashMap<String, Integer>();
         previous.entrySet().stream()

@@ -30,7 +30,7 @@ final class StatePartitionMetadata {
     private final NavigableMap<Partition, Phase> phases = new TreeMap<>();
     private int lastStateEpoch;
     private boolean isBusy;
-    /// Goes on when the share coordinators have answered.
+    /// The callback for the share coordinators' response to the change in progress.
     private @Nullable Consumer<ErrorCode> waiting;
 
     private enum Phase {
@@ -60,7 +60,7 @@ final class StatePartitionMetadata {
         return phases.get(partition) == Phase.INITIALIZED;
     }
 
-    /// No change has had a higher one.
+    /// Returns an upper bound for the state epochs of all changes so far.
     int lastStateEpoch() {
         return lastStateEpoch;
     }
@@ -92,7 +92,7 @@ final class StatePartitionMetadata {
 
     // ---- changes
 
-    /// @param then hears the outcome, never before this has returned
+    /// @param then receives the outcome, never before this method has returned
     void change(StateChange change, Consumer<ErrorCode> then) {
         isBusy = true;
         lastStateEpoch = change.stateEpoch();
@@ -128,7 +128,7 @@ final class StatePartitionMetadata {
         }
     }
 
-    // ---- its record
+    // ---- the record
 
     private CoordinatorRecord record() {
         return new CoordinatorRecord(
@@ -154,7 +154,7 @@ final class StatePartitionMetadata {
                         .partitions(indexes));
     }
 
-    /// The record does not name the partitions of a topic that is being deleted. One stands for all until [#onLoaded].
+    /// Replays the record. It lists no partitions of topics being deleted; 0 stands for all until [#onLoaded].
     void replay(ShareGroupStatePartitionMetadataValue recorded) {
         phases.clear();
         recorded.deletingTopics().forEach(topic -> phases.put(new Partition(topic.topicId(), 0), Phase.DELETING));

@@ -37,7 +37,7 @@ record Subscription(@Nullable String rackId, String clientId, String clientHost,
         return null;
     }
 
-    /// A share consumer is never asked to give something up.
+    /// Returns 0, because a share consumer never has to revoke partitions.
     @Override
     public int rebalanceTimeoutMs() {
         return 0;

@@ -42,7 +42,7 @@ final class TargetAssignmentBuilder {
         this.around = around;
     }
 
-    /// Members, their topics or the group's offsets have changed.
+    /// Bumps the group epoch after a change to the members, their subscriptions or the group's offsets.
     void raiseEpoch() {
         topicsVersion = OUTDATED;
         membership.raiseEpoch(hash());
@@ -86,18 +86,18 @@ final class TargetAssignmentBuilder {
         }
     }
 
-    /// The next heartbeat looks again, and so repeats what has failed.
+    /// Starts a state change. The next heartbeat checks the topics again, and so retries a failed change.
     private void change(Map<Partition, Long> startOffsets, List<Partition> deletions) {
         register.change(new StateChange(group.id(), membershipState.epoch(), startOffsets, deletions), error -> {
             topicsVersion = OUTDATED;
-            // An earlier group of this name has left a state behind.
+            // An earlier group with the same id has left state behind.
             if (error == ErrorCode.FENCED_STATE_EPOCH) {
                 raiseEpoch();
             }
         });
     }
 
-    /// A member's part of the target. While the next target is not due, it already loses topics that it has left.
+    /// Returns a member's target. Topics that it has unsubscribed from are excluded even before the next is due.
     Set<Partition> targetOf(Member<Subscription, Partition> member) {
         var wanted = named(member.details().topics()).map(Topic::id).collect(Collectors.toSet());
         return membershipState.target(member.id()).stream()
@@ -125,7 +125,7 @@ final class TargetAssignmentBuilder {
         return subscriptionGroups;
     }
 
-    /// Stands for the partitions that can be assigned.
+    /// Returns a hash of the assignable partitions.
     private long hash() {
         return assignable(subscribed()).stream()
                 .mapToLong(partition ->

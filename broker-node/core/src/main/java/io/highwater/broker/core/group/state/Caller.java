@@ -2,17 +2,17 @@ package io.highwater.broker.core.group.state;
 
 /// The sender of a request.
 public interface Caller {
-    /// The host's number for the waiting request; every token is answered exactly once.
+    /// The host's id for the pending request. Each token gets exactly one response.
     long token();
 
-    /// The version of the API in which the client speaks.
+    /// The API version of the request.
     short version();
 
     String clientId();
 
-    /// The address as tools show it, for example `/127.0.0.1`.
+    /// The client's address as tools display it, for example `/127.0.0.1`.
     String clientHost();
 
-    /// Owns the group that the request makes.
+    /// The user who becomes the owner of a group that the request creates.
     String user();
 }

@@ -24,7 +24,7 @@ public record CommittedOffset(
                 value.topicId());
     }
 
-    /// An equal offset without its own copies of an empty note and of the other's topic id.
+    /// Returns an equal offset that saves memory by sharing the empty string and the other offset's topic id.
     CommittedOffset sharing(CommittedOffset other) {
         return new CommittedOffset(
                 offset,
@@ -35,7 +35,7 @@ public record CommittedOffset(
                 topicId.equals(other.topicId) ? other.topicId : topicId);
     }
 
-    /// Whether this says the same as a commit of less than `withinMs` before.
+    /// Whether this commit has the same values as `earlier`, and follows it by less than `withinMs`.
     boolean repeats(CommittedOffset earlier, long withinMs) {
         var sinceMs = commitTimestampMs - earlier.commitTimestampMs;
         return sinceMs >= 0
@@ -47,9 +47,9 @@ public record CommittedOffset(
                 && topicId.equals(earlier.topicId);
     }
 
-    /// True when the offset is not needed any more.
+    /// Whether the offset's explicit expiry time, or else its retention time, has passed.
     ///
-    /// @param baseMs when its retention time began to run
+    /// @param baseMs the start of the retention time
     public boolean isExpired(long baseMs, long nowMs, long retentionMs) {
         return expireTimestampMs >= 0 ? nowMs >= expireTimestampMs : nowMs - baseMs >= retentionMs;
     }

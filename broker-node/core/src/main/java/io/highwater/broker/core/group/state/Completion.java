@@ -5,7 +5,7 @@ import io.highwater.broker.protocol.ErrorCode;
 /// A callback for the result of an append.
 @FunctionalInterface
 public interface Completion {
-    /// `error` is [ErrorCode#NONE], or the reason in the words that the members' clients understand.
+    /// Receives the result: [ErrorCode#NONE], or an error that is already mapped for group members.
     void done(ErrorCode error, long nowMs);
 
     /// Called instead of [#done] when the append has failed although its records are in the leader's log.

@@ -11,17 +11,17 @@ public record Deadline(Phase phase, String groupId, String memberId) {
         SYNC
     }
 
-    /// The member is removed unless it is heard of.
+    /// Returns the deadline for a member's next heartbeat, after which the member is removed.
     public static Deadline session(String groupId, String memberId) {
         return new Deadline(Phase.SESSION, groupId, memberId);
     }
 
-    /// The members of a classic group must have joined.
+    /// Returns the deadline for the JoinGroup requests of a classic group's members.
     public static Deadline join(String groupId) {
         return new Deadline(Phase.JOIN, groupId, "");
     }
 
-    /// The members of a classic group must have fetched their assignments.
+    /// Returns the deadline for the SyncGroup requests of a classic group's members.
     public static Deadline sync(String groupId) {
         return new Deadline(Phase.SYNC, groupId, "");
     }

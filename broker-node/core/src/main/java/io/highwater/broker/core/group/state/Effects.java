@@ -8,18 +8,18 @@ import java.util.List;
 public interface Effects {
     void reply(long token, Message response);
 
-    /// Appends the entries as one batch. Records of members go through their [GroupLog] instead.
+    /// Appends the entries as one batch. Membership records go through the group's [GroupLog] instead.
     ///
-    /// @param owner    the user that the group belongs to
-    /// @param producer whose transaction the batch is part of; [ProducerIdAndEpoch#NONE] for none
+    /// @param owner the user who owns the group
+    /// @param producer the producer of a transactional batch, otherwise [ProducerIdAndEpoch#NONE]
     void append(List<CoordinatorRecord> entries, String owner, ProducerIdAndEpoch producer, Completion completion);
 
-    /// Sets or moves a deadline. Moving it further away costs the host nothing.
+    /// Sets or moves a deadline. Postponing one costs the host nothing.
     void schedule(Deadline deadline, long atMs);
 
     void cancel(Deadline deadline);
 
-    /// The time for records and retention; see [io.highwater.broker.core.WallClock].
+    /// Returns the wall-clock time for records and retention; see [io.highwater.broker.core.WallClock].
     default long timestampMs(long nowMs) {
         return nowMs;
     }

@@ -18,7 +18,7 @@ public final class Group {
     private GroupKind kind;
     private String owner = Budget.ANONYMOUS;
 
-    /// @param onChange hears that [#bytes] may have changed, or that there is something to write
+    /// @param onChange called when [#bytes] may have changed, or when there are records to write
     Group(String id, Effects effects, Function<Group, GroupKind> firstKind, Consumer<Group> onChange) {
         this.id = id;
         this.onChange = onChange;
@@ -50,7 +50,7 @@ public final class Group {
         return type.isInstance(kind) ? Optional.of(type.cast(kind)) : Optional.empty();
     }
 
-    /// Goes on as another kind. The caller puts its records next, so that they are one batch with the tombstones.
+    /// Changes the group's type. The caller puts the new records next, so that they share the tombstones' batch.
     public void convert(GroupKind next) {
         if (!kind.isBlank()) {
             kind.tombstones().forEach(log::put);
@@ -58,19 +58,19 @@ public final class Group {
         restore(next);
     }
 
-    /// Goes on as the kind that the log names.
+    /// Sets the group's type without writing records, as during replay.
     public void restore(GroupKind recorded) {
         kind = recorded;
         offsets.reserve(0);
         changed();
     }
 
-    /// The user whose share of the memory for groups it takes.
+    /// Returns the user to whose memory share the group is charged.
     public String owner() {
         return owner;
     }
 
-    /// A group without a known owner goes to the first user that joins it or commits to it.
+    /// Makes the user the owner if the group has none. Called for joins and commits.
     public void adopt(String user) {
         if (owner.equals(Budget.ANONYMOUS) && !user.equals(owner)) {
             owner = user;
@@ -78,17 +78,17 @@ public final class Group {
         }
     }
 
-    /// The group is weighed again after this input.
+    /// Schedules the group's size to be recomputed after the current input.
     public void changed() {
         onChange.accept(this);
     }
 
-    /// About what it takes on the heap.
+    /// Estimates the group's heap usage in bytes.
     long bytes() {
         return BYTES + 2L * id.length() + kind.bytes() + offsets.bytes();
     }
 
-    /// True when nothing would be lost by forgetting the group.
+    /// Whether the group can be dropped from memory without losing anything.
     boolean isUnused() {
         return kind.isBlank() && !kind.isDead() && log.isIdle() && offsets.isEmpty() && !offsets.hasCommitsInFlight();
     }

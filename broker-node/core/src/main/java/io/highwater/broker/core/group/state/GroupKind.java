@@ -11,46 +11,46 @@ import org.jspecify.annotations.Nullable;
 /// The protocol-specific part of a [Group], which manages its members. The interface has the queries that offset
 /// handling and admin requests need for every group type. A group keeps its offsets when its type changes.
 public interface GroupKind {
-    /// The id, type, state and protocol type, as ListGroups shows them.
+    /// Returns the group's entry for ListGroups: its id, type, state and protocol type.
     ListGroupsResponse.ListedGroup listed();
 
-    /// About what it takes on the heap, in bytes.
+    /// Estimates the heap usage in bytes.
     long bytes();
 
     // ---- offsets
 
-    /// Whether the sender of a commit may move these offsets.
+    /// Returns `NONE` if the sender may commit these offsets, and otherwise the error.
     ErrorCode admitCommit(OffsetCommitRequest request, boolean isTransactional, short version, long nowMs);
 
-    /// Whether the sender may read offsets.
+    /// Returns `NONE` if the sender may fetch offsets, and otherwise the error.
     ///
-    /// @param memberId null, with a negative epoch, from a client that does not claim to be a member
+    /// @param memberId null, with a negative epoch, for a client that does not claim to be a member
     ErrorCode admitFetch(@Nullable String memberId, int memberEpoch);
 
-    /// Whether offsets of topics that no member reads may be deleted now.
+    /// Returns `NONE` if offsets of unsubscribed topics may be deleted now, and otherwise the error.
     ErrorCode admitOffsetDelete();
 
-    /// False only if it is known that no member reads the topic.
+    /// Returns false only if it is certain that no member subscribes to the topic.
     boolean isSubscribedTo(String topic);
 
-    /// Whether members are at work, so that the time of a commit does not decide when its offset expires.
+    /// Whether the group has active members, so that the offsets of its subscribed topics do not expire.
     boolean isAtWork();
 
     /// Returns when retention starts for an offset whose topic no member reads, or empty while it cannot expire.
     OptionalLong retentionBaseMs(long commitTimestampMs);
 
-    // ---- the end
+    // ---- deletion
 
-    /// True without members.
+    /// Whether the group has no members.
     boolean isEmpty();
 
-    /// True without members, and without clients that are about to become members.
+    /// Whether the group has neither members nor pending members.
     boolean isAbandoned();
 
-    /// True when the log has no record of it and nothing would be lost by forgetting it.
+    /// Whether the group has no record in the log, and can be dropped without losing anything.
     boolean isBlank();
 
-    /// Whether it may be deleted now.
+    /// Returns `NONE` if the group may be deleted now, and otherwise the error.
     default ErrorCode admitDelete() {
         if (isDead()) {
             return ErrorCode.COORDINATOR_NOT_AVAILABLE;
@@ -58,20 +58,20 @@ public interface GroupKind {
         return isEmpty() ? ErrorCode.NONE : ErrorCode.NON_EMPTY_GROUP;
     }
 
-    /// Deletes what it keeps outside of this log. A failure is never reported before this has returned.
+    /// Deletes the group's state outside this log. A failure is never reported before this method returns.
     default void dissolve(Consumer<ErrorCode> then) {
         then.accept(ErrorCode.NONE);
     }
 
-    /// The tombstones of all its records, in an order that Apache Kafka can replay.
+    /// Returns the tombstones of all the group's records, in an order that Apache Kafka can replay.
     List<CoordinatorRecord> tombstones();
 
-    /// The empty group is being deleted: clients are asked to come back later.
+    /// Marks the empty group as being deleted. Clients get a retriable error meanwhile.
     void doom();
 
-    /// The deletion has failed.
+    /// Makes the group usable again after a failed deletion.
     void revive();
 
-    /// True between [#doom] and [#revive].
+    /// Returns true between [#doom] and [#revive].
     boolean isDead();
 }

@@ -41,7 +41,7 @@ public final class GroupLog {
             this.isOpen = isRepeated;
         }
 
-        /// Leaves the last entry of each key, as the log's cleaner will.
+        /// Keeps only the last entry of each key, as log compaction would.
         void compact() {
             var last = new LinkedHashMap<Message, CoordinatorRecord>();
             entries.forEach(entry -> last.putLast(entry.key(), entry));
@@ -50,13 +50,13 @@ public final class GroupLog {
         }
     }
 
-    /// @param onWork hears that [#flush] has something to do
+    /// @param onWork called when [#flush] has work to do
     GroupLog(BiConsumer<List<CoordinatorRecord>, Completion> append, Runnable onWork) {
         this.append = append;
         this.onWork = onWork;
     }
 
-    /// Writes a record, however many tries that takes. Returns its position for [#after].
+    /// Queues a record that is retried until it is written. Returns its position for [#after].
     public long put(CoordinatorRecord entry) {
         var last = batches.peekLast();
         var batch = last != null && last.isOpen ? last : add(true);
@@ -71,7 +71,7 @@ public final class GroupLog {
         batch.waiting.add(completion);
     }
 
-    /// Goes on when everything up to a position is written, or has failed; at once if it is written already.
+    /// Completes when all records up to a position are written, or a write fails; at once if they are written.
     public void after(long position, long nowMs, Completion completion) {
         for (var batch : batches) {
             if (batch.number == position) {
@@ -88,12 +88,12 @@ public final class GroupLog {
         after(lastNumber, nowMs, completion);
     }
 
-    /// True while records that must be written could not be. The caller takes nothing new on, so that they stay few.
+    /// Whether mandatory records have failed to append. Callers then reject new changes, to bound the backlog.
     public boolean isFailing() {
         return isFailing;
     }
 
-    /// Tries again what has failed. Requests set the pace of that: until one comes, no answer depends on them.
+    /// Retries failed writes. Only requests trigger this: until one arrives, no response depends on the records.
     public void retry() {
         if (!batches.isEmpty()) {
             isWanted = true;
@@ -105,7 +105,7 @@ public final class GroupLog {
         return batches.isEmpty();
     }
 
-    /// Hands the next batch to the host; after each input.
+    /// Passes the next batch to the host. Called after each input.
     void flush() {
         if (isWanted && !isInFlight && !batches.isEmpty()) {
             var batch = batches.getFirst();
@@ -115,7 +115,7 @@ public final class GroupLog {
         }
     }
 
-    /// Fails all that waits, and forgets the records.
+    /// Fails all waiting completions, and discards the queued records.
     void abandon(ErrorCode error, long nowMs) {
         var waiting = takeWaiting();
         batches.clear();
@@ -135,8 +135,9 @@ public final class GroupLog {
             appended(error, nowMs);
         }
 
-        /// When the last record has been replicated again, all before it have been too. The whole batch must not come
-        /// twice: Apache Kafka cannot replay the tombstones of a group that has already changed its kind.
+        /// Retries only the last record, whose replication implies that of all before it. The batch must not be
+        /// written twice: Apache Kafka cannot replay the tombstones of a group that has already changed its
+        /// type.
         @Override
         public void unreplicated(ErrorCode error, long nowMs) {
             var entries = batches.getFirst().entries;

@@ -15,10 +15,10 @@ import java.util.function.BiFunction;
 
 /// All groups of one coordinator, and their memory accounting.
 public final class Groups {
-    /// The time of a group that is first seen through a record without one.
+    /// The timestamp of a group that is created from a record without one.
     public static final long UNKNOWN_TIME = -1;
 
-    /// A new group must leave room for this part of what its owner holds, so that older groups can get members again.
+    /// A new group must leave a tenth of its owner's usage free, so that existing groups can regain members.
     private static final int RESERVE_DIVISOR = 10;
 
     private final Map<String, Group> byId = new LinkedHashMap<>();
@@ -39,8 +39,8 @@ public final class Groups {
 
     private record Charge(String owner, long bytes) {}
 
-    /// @param budget shared with the other coordinators of the node
-    /// @param blank  makes the kind of a group that has had no members yet, at a time in milliseconds
+    /// @param budget the memory budget, shared with the node's other coordinators
+    /// @param blank creates the protocol-specific part of a new group, at a time in milliseconds
     public Groups(Budget budget, Effects effects, BiFunction<Group, Long, GroupKind> blank) {
         this.budget = budget;
         this.effects = effects;
@@ -51,7 +51,7 @@ public final class Groups {
         return Optional.ofNullable(byId.get(groupId));
     }
 
-    /// The members of a group, if it exists and is of this kind.
+    /// Returns the protocol-specific part of a group, if the group exists and has this type.
     public <K extends GroupKind> Optional<K> find(String groupId, Class<K> kind) {
         return find(groupId).flatMap(group -> group.as(kind));
     }
@@ -63,7 +63,7 @@ public final class Groups {
         });
     }
 
-    /// Whether the group's owner has room for so many more bytes, and for the group itself if it is new.
+    /// Whether the owner's budget admits these additional bytes, plus the group itself if it is new.
     public boolean mayGrow(Group group, long bytes) {
         return budget.admits(
                 group.owner(),
@@ -96,15 +96,14 @@ public final class Groups {
         changed.add(groupId);
     }
 
-    /// Forgets a group that was created for a request and then not needed.
+    /// Removes a group that was created for a request and then not needed.
     public void removeIfUnused(Group group) {
         if (group.isUnused()) {
             remove(group.id());
         }
     }
 
-    /// Replays the tombstone that ends a kind of group. The offsets have tombstones of their own, and stay when a
-    /// group only changes its kind.
+    /// Replays the tombstone of a group's type. Offsets have their own tombstones, and survive a change of type.
     public void replayEnd(String groupId, Class<? extends GroupKind> kind) {
         find(groupId).filter(group -> kind.isInstance(group.kind())).ifPresent(group -> {
             group.restore(blank.apply(group, UNKNOWN_TIME));
@@ -112,9 +111,9 @@ public final class Groups {
         });
     }
 
-    /// Takes an offset whose record is in the log.
+    /// Applies an offset whose record is in the log.
     ///
-    /// @param producerId of the transaction that the record is part of, negative for none
+    /// @param producerId the producer id of the record's transaction; negative if it is not transactional
     public void putOffset(Group group, TopicPartition partition, CommittedOffset offset, long producerId) {
         if (producerId < 0) {
             group.offsets().put(partition.topic(), partition.partition(), offset);
@@ -133,12 +132,12 @@ public final class Groups {
         byTransaction.remove(producerId);
     }
 
-    /// A snapshot: groups may be removed while it is walked.
+    /// Returns a copy of all groups, so that groups can be removed during iteration.
     public Collection<Group> all() {
         return List.copyOf(byId.values());
     }
 
-    /// Forgets everything. Each request that waits for a record gets the error.
+    /// Removes all groups, and fails each request that waits for a record with the error.
     public void clear(ErrorCode error, long nowMs) {
         all().forEach(group -> group.log().abandon(error, nowMs));
         changed.addAll(byId.keySet());

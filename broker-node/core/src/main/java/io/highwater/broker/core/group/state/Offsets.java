@@ -28,8 +28,8 @@ public final class Offsets {
     private final TreeMap<String, TreeMap<Integer, CommittedOffset>> committed = new TreeMap<>();
     private final Map<TopicPartition, Integer> commitsInFlight = new HashMap<>();
 
-    /// Offsets of open transactions: for each partition by producer id, in the order of the log. The newest record of a
-    /// partition counts, as in compaction. So an offset that takes effect replaces the values that wait before it.
+    /// Offsets of open transactions, by partition and producer id, in log order. As in compaction, a partition's
+    /// latest record wins, so an offset that takes effect overwrites the pending values before it.
     private final Map<TopicPartition, LinkedHashMap<Long, CommittedOffset>> pending = new HashMap<>();
 
     private final long bytesEach;
@@ -37,9 +37,9 @@ public final class Offsets {
     private long bytes;
     private long reservedBytes;
 
-    /// @param onResize hears that [#bytes] has changed
+    /// @param onResize called when [#bytes] has changed
     Offsets(String groupId, Runnable onResize) {
-        // The record of each offset repeats the id, and all of them may have to fit into one batch.
+        // Each offset's record repeats the group id, and all of them may have to fit into one batch.
         this.bytesEach = OFFSET_BYTES + (groupId.length() > ORDINARY_ID_LENGTH ? 8L * groupId.length() : 0);
         this.onResize = onResize;
     }
@@ -49,12 +49,12 @@ public final class Offsets {
         return new Offsets("", () -> {});
     }
 
-    /// About what they take on the heap.
+    /// Estimates the heap usage in bytes, including the reservation.
     long bytes() {
         return Math.max(bytes, reservedBytes) + (long) TOPIC_BYTES * committed.size();
     }
 
-    /// Keeps room for so many offsets in all, so that a group that may read partitions can also commit them.
+    /// Reserves memory for this total number of offsets, so that a group can commit every partition that it reads.
     public void reserve(long count) {
         reservedBytes = bytesEach * count;
         onResize.run();
@@ -65,7 +65,7 @@ public final class Offsets {
         return beyondReserve(bytesEach * count - bytes);
     }
 
-    /// The part of some [#growth] for which no room is kept.
+    /// Returns the part of a [#growth] that the reservation does not cover.
     public long beyondReserve(long growth) {
         return Math.max(0, bytes + growth - Math.max(bytes, reservedBytes));
     }
@@ -139,7 +139,7 @@ public final class Offsets {
                         .putLast(producerId, offset));
     }
 
-    /// The transaction of a pending offset has ended. Without effect when the offset was deleted meanwhile.
+    /// Commits or aborts a pending transactional offset. Has no effect if the offset was deleted meanwhile.
     void settle(long producerId, TopicPartition partition, boolean commits) {
         change(partition, () -> endPending(producerId, partition, commits));
     }
@@ -181,13 +181,13 @@ public final class Offsets {
         commitsInFlight.computeIfPresent(partition, (_, count) -> count == 1 ? null : count - 1);
     }
 
-    /// True when a newer offset for the partition is on its way to the log, or waits for its transaction.
+    /// Whether the partition has an in-flight commit or a pending transactional offset.
     public boolean isUnstable(String topic, int partition) {
         var id = new TopicPartition(topic, partition);
         return commitsInFlight.containsKey(id) || pending.containsKey(id);
     }
 
-    /// Whether `offset` repeats a commit of less than `withinMs` before, and no other is about to replace that.
+    /// Whether `offset` repeats a commit from less than `withinMs` ago, and no other commit is pending.
     public boolean holds(TopicPartition id, CommittedOffset offset, long withinMs) {
         var known = find(id.topic(), id.partition());
         return known.isPresent() && offset.repeats(known.get(), withinMs) && !isUnstable(id.topic(), id.partition());
@@ -206,7 +206,7 @@ public final class Offsets {
         return committed;
     }
 
-    /// Every partition that has an offset or is about to get one.
+    /// Returns every partition with a committed, in-flight or pending offset.
     public List<TopicPartition> partitions() {
         Set<TopicPartition> partitions = new LinkedHashSet<>();
         committed.forEach((topic, offsets) ->

@@ -32,7 +32,7 @@ public interface Topics {
 
     Optional<Topic> withId(Uuid id);
 
-    /// Whether the topic that once had this id is gone. False for zero, which stands for an id that is not known.
+    /// Whether the topic with this id has been deleted. False for the zero id, which means unknown.
     default boolean isDeleted(Uuid id) {
         return !id.equals(Uuid.ZERO) && withId(id).isEmpty();
     }

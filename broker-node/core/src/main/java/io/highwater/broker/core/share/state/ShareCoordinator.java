@@ -35,7 +35,7 @@ public final class ShareCoordinator {
         this(memory, _ -> Budget.ANONYMOUS);
     }
 
-    /// @param ownerOfGroup whose share of the memory a group takes, by its id
+    /// @param ownerOfGroup maps a group id to the owner whose memory share is charged
     public ShareCoordinator(Budget memory, UnaryOperator<String> ownerOfGroup) {
         this.ownerOfGroup = ownerOfGroup;
         this.memory = memory;
@@ -74,7 +74,7 @@ public final class ShareCoordinator {
                 : append(new StateRecord(key, true, stored.snapshotEpoch + 1, initial), initial);
     }
 
-    /// Always with a record: a coordinator that was replaced cannot commit it, and so tells no old state.
+    /// Reads the state and always appends a record. A replaced coordinator cannot commit it, so no read is stale.
     private static Decision read(SharePartitionKey key, Stored stored, int leaderEpoch) {
         var state = stored.state;
         if (leaderEpoch != ShareState.UNKNOWN && leaderEpoch < state.leaderEpoch()) {
@@ -90,7 +90,7 @@ public final class ShareCoordinator {
         if (change.leaderEpoch() < before.leaderEpoch()) {
             return answer(ErrorCode.FENCED_LEADER_EPOCH);
         }
-        // A group that was deleted and made anew may have the same epoch again, but no leader has read its state.
+        // A recreated group may have the same state epoch again, but no leader has read its state yet.
         if (change.stateEpoch() != before.stateEpoch() || before.leaderEpoch() == ShareState.UNKNOWN) {
             return answer(ErrorCode.FENCED_STATE_EPOCH);
         }
@@ -115,7 +115,7 @@ public final class ShareCoordinator {
         return new Decision(new StateResult(ErrorCode.NONE, after), Optional.of(record));
     }
 
-    /// Folds one record, in the order of the log. An update whose snapshot was pruned is followed by another snapshot.
+    /// Replays one record, in log order. An update whose snapshot was pruned is followed by another snapshot.
     public void replay(StateRecord record) {
         var state = record.state();
         var stored = states.get(record.key());
@@ -133,19 +133,19 @@ public final class ShareCoordinator {
         }
     }
 
-    /// Records that make all earlier ones needless.
+    /// Returns snapshots of all states, which supersede all earlier records.
     public List<StateRecord> snapshots() {
         return states.entrySet().stream()
                 .map(one -> new StateRecord(one.getKey(), true, one.getValue().snapshotEpoch + 1, one.getValue().state))
                 .toList();
     }
 
-    /// How many share partitions have a state here.
+    /// Returns the number of share partitions with state.
     public int size() {
         return states.size();
     }
 
-    /// Forgets everything, and gives the memory back.
+    /// Removes all state, and releases its memory.
     public void clear() {
         List.copyOf(states.keySet()).forEach(key -> put(key, null));
     }

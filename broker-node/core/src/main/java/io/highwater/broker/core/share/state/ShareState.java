@@ -18,17 +18,17 @@ public record ShareState(
         return new ShareState(stateEpoch, UNKNOWN, startOffset, startOffset < 0 ? UNKNOWN : 0, List.of());
     }
 
-    /// A change that says nothing, and is fenced like this one.
+    /// Returns an empty change with the same epochs, which is fenced whenever this one would be.
     public ShareState onlyEpochs() {
         return new ShareState(stateEpoch, leaderEpoch, UNKNOWN, UNKNOWN, List.of());
     }
 
-    /// How many offsets before `endOffset` are not finished, or [#UNKNOWN] (KIP-1226).
+    /// Returns the number of unfinished offsets before `endOffset`, or [#UNKNOWN] (KIP-1226).
     public long lag(long endOffset) {
         return startOffset < 0 || finishedCount < 0 ? UNKNOWN : Math.max(0, endOffset - startOffset - finishedCount);
     }
 
-    /// The start offset never goes back, so a change that comes late does no harm.
+    /// Applies a change. The start offset never decreases, so a late change is harmless.
     ShareState with(ShareState change) {
         var start = Math.max(startOffset, change.startOffset);
         return new ShareState(

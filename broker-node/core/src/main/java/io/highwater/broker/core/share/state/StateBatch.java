@@ -15,16 +15,16 @@ import java.util.stream.Stream;
 public record StateBatch(long firstOffset, long lastOffset, byte state, short deliveryCount) {
     public static final byte AVAILABLE = 0;
     public static final byte ACKNOWLEDGED = 2;
-    /// Given up, and its dead letter may not be written yet.
+    /// The state of a rejected or exhausted record whose dead letter may not be written yet.
     public static final byte ARCHIVING = 3;
 
     public static final byte ARCHIVED = 4;
 
-    /// A record only moves up in this order, so writes may come twice or late. Apache Kafka merges by the same rule.
+    /// A record's state only advances in this order, so repeated or late writes are harmless, as in Apache Kafka.
     private static final Comparator<StateBatch> PROGRESS =
             Comparator.comparingInt(StateBatch::deliveryCount).thenComparingInt(StateBatch::state);
 
-    /// The fewest batches that say for each offset from `startOffset` on the most that any of these says, in order.
+    /// Returns the fewest sorted batches that give each offset from `startOffset` on its most advanced state.
     static List<StateBatch> merge(Stream<StateBatch> batches, long startOffset) {
         var ahead = batches.sorted(Comparator.comparingLong(StateBatch::firstOffset))
                 .collect(Collectors.toCollection(ArrayDeque::new));
@@ -50,7 +50,7 @@ public record StateBatch(long firstOffset, long lastOffset, byte state, short de
         return List.copyOf(merged);
     }
 
-    /// Appends it to batches of lower offsets, as part of the last one if it continues that.
+    /// Appends this batch to a list with lower offsets, merging it into the last one if it continues that.
     public void addTo(List<StateBatch> batches) {
         var continues = !batches.isEmpty()
                 && batches.getLast().lastOffset + 1 == firstOffset

@@ -38,7 +38,7 @@ public record StateRecord(
                 VERSION);
     }
 
-    /// @param timestampMs the time of day
+    /// @param timestampMs the wall-clock time
     public byte @Nullable [] valueBytes(long timestampMs) {
         return state == null
                 ? null
@@ -78,9 +78,9 @@ public record StateRecord(
                         .toList());
     }
 
-    /// Reads a record; nothing when it is of an unknown kind.
+    /// Reads a record, or returns empty for an unknown type.
     ///
-    /// @throws io.highwater.broker.protocol.wire.MalformedMessageException when the bytes are damaged
+    /// @throws io.highwater.broker.protocol.wire.MalformedMessageException if the bytes are corrupt
     public static Optional<StateRecord> read(ByteBuf keyBytes, @Nullable ByteBuf value) {
         var kind = keyBytes.readShort();
         if (kind != ShareSnapshotKey.API_KEY && kind != ShareUpdateKey.API_KEY) {
