@@ -39,7 +39,6 @@ public record AppendResult(
         return refused(error, message, List.of());
     }
 
-    /// Whether the records are in the log.
     public boolean isAccepted() {
         return error == ErrorCode.NONE;
     }

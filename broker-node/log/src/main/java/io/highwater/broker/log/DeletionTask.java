@@ -14,7 +14,6 @@ public record DeletionTask(Disk disk, List<Path> files, long delayMs) implements
         files = List.copyOf(files);
     }
 
-    /// Whether there is nothing to delete.
     public boolean isEmpty() {
         return files.isEmpty();
     }

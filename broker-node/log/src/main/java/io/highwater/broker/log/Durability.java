@@ -26,13 +26,13 @@ final class Durability {
     private long recoveryPoint;
     private long generation;
     private long epochsVersionOnDisk;
-    /// Version of the epochs that the next flush must write. It is not always the newest: recovery reads the active
-    /// segment and finds the epochs that began there. So the first record of a new leader waits for one force only,
-    /// not for two.
+    /// The version of the leader epoch cache that the next flush must write. It can lag, because recovery finds the
+    /// epochs that began in the active segment. A new leader's first record thus waits for one fsync instead of
+    /// two.
     private long epochsVersionDue;
 
     private boolean namesChanged;
-    /// Index files that were sealed and not handed to a flush yet.
+    /// The index files of sealed segments that are not yet part of a flush task.
     private List<Path> sealedIndexes = new ArrayList<>();
 
     Durability(Disk disk, Path directory, RecoveredLog log, boolean namesChanged) {
@@ -42,7 +42,7 @@ final class Durability {
         this.epochs = log.epochs();
         this.recoveryPoint = log.recoveryPoint();
         this.epochsVersionOnDisk = log.epochsVersionOnDisk();
-        // In a log with one segment, the next recovery finds all epochs again.
+        // In a log with one segment, recovery rebuilds all leader epochs from the batches.
         this.epochsVersionDue = segments.count() > 1 ? epochs.version() : epochsVersionOnDisk;
         this.namesChanged = namesChanged;
         // Recovery has also built the indexes of the segment that ends exactly at the recovery point.
@@ -51,25 +51,25 @@ final class Durability {
         }
     }
 
-    // ---- what changes ----
+    // ---- changes to the log ----
 
-    /// Files were created, renamed or deleted.
+    /// Records that files were created, renamed or deleted, so the directory needs an fsync.
     void namesChanged() {
         namesChanged = true;
     }
 
-    /// No more appends go to this segment.
+    /// Adds a sealed segment's indexes and the leader epochs to the next flush.
     void sealed(LogSegment segment) {
         sealedIndexes.addAll(segment.indexPaths());
         epochsAreDue();
     }
 
-    /// The next flush writes down the epochs as they are now.
+    /// Requires the next flush to write the leader epoch checkpoint, if the epochs have changed.
     void epochsAreDue() {
         epochsVersionDue = epochs.version();
     }
 
-    /// The log ends at `end` now. Tasks that were prepared before have no effect.
+    /// Records a truncation to `end`. Flush tasks prepared earlier will not advance the recovery point.
     void truncated(long end) {
         generation++;
         recoveryPoint = Math.min(recoveryPoint, end);
@@ -108,8 +108,8 @@ final class Durability {
         return Optional.of(task);
     }
 
-    /// Returns the offset up to which the index of aborted transactions is complete on the disk. If a full disk has
-    /// kept entries back, recovery must find those transactions again after a crash.
+    /// Adds the segment's transaction index to `files` if it needs an fsync. Returns the offset up to which that
+    /// index is written: if a full disk has delayed entries, recovery must rebuild them after a crash.
     private long transactionsToForce(LogSegment segment, List<Path> files) {
         var index = segment.transactionIndex();
         index.writePending();
@@ -120,7 +120,7 @@ final class Durability {
         return index.firstPending();
     }
 
-    /// A flush has run to its end.
+    /// Advances the recovery point after a flush, unless the log was truncated in the meantime.
     void flushed(FlushTask task) {
         if (task.generation() == generation) {
             recoveryPoint = Math.max(recoveryPoint, task.nextOffset());
@@ -128,25 +128,25 @@ final class Durability {
         }
     }
 
-    /// The disk was full and the flush was not completed: the next one repeats all of it.
+    /// Records that a flush failed on a full disk. The next flush repeats all of its work.
     void notFlushed(FlushTask task) {
         namesChanged |= task.directoryChanged();
         sealedIndexes.addAll(task.sealedFiles());
     }
 
-    // ---- plain facts ----
+    // ---- accessors ----
 
-    /// Everything before was forced to the disk.
+    /// Returns the offset before which all records are fsynced.
     long recoveryPoint() {
         return recoveryPoint;
     }
 
-    /// Rises with each truncation.
+    /// Returns a counter that increases with each truncation.
     long generation() {
         return generation;
     }
 
-    /// Version of the epochs that their file holds.
+    /// Returns the version of the leader epoch cache that the checkpoint file contains.
     long epochsVersionOnDisk() {
         return epochsVersionOnDisk;
     }

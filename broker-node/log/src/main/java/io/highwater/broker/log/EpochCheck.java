@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class EpochCheck {
     private final LeaderEpochCache known;
 
-    /// The epoch of the last batch.
+    /// The leader epoch of the last checked batch.
     private int last;
 
-    /// The last batch, if it contradicts what is known. The next one decides who is wrong.
+    /// The last batch, if its epoch contradicts the cache. The next batch's epoch shows whether it is corrupt.
     private @Nullable Suspect suspect;
 
     private @Nullable String contradiction;
@@ -31,7 +31,7 @@ final class EpochCheck {
         this.last = before == UNDEFINED_EPOCH ? known.epochOf(baseOffset) : before;
     }
 
-    /// Takes the current batch of the walk; returns the batch before it, if that is damaged.
+    /// Checks the scanner's current batch, and returns the range of the preceding batch if that one is corrupt.
     Optional<DamagedRange> next(BatchScanner walk) {
         var batch = walk.batch();
         var epoch = batch.partitionLeaderEpoch();
@@ -47,7 +47,8 @@ final class EpochCheck {
         return damaged;
     }
 
-    /// The segment ends before `nextOffset`; returns its last batch, if that is damaged.
+    /// Finishes a segment that ends before `nextOffset`, and returns the range of its last batch if that is
+    /// corrupt.
     Optional<DamagedRange> end(long nextOffset) {
         return settle(known.epochOf(nextOffset));
     }
@@ -67,7 +68,7 @@ final class EpochCheck {
         return Optional.empty();
     }
 
-    /// The first difference of which it is not known whether the batch or the checkpoint is wrong.
+    /// Returns the first mismatch for which it is unclear whether the batch or the checkpoint is wrong.
     Optional<String> contradiction() {
         return Optional.ofNullable(contradiction);
     }

@@ -18,7 +18,7 @@ final class FailStop {
         this.directory = directory;
     }
 
-    /// Makes a change of the log, unless the log has failed. A fault during the change is the first one.
+    /// Runs a change unless the log has failed. A directory fault during the change marks the log as failed.
     <T> T guard(Supplier<T> change) {
         requireNoFault();
         try {
@@ -29,14 +29,14 @@ final class FailStop {
         }
     }
 
-    /// Throws the first fault again, if there was one.
+    /// Rethrows the first fault, if any.
     void requireNoFault() {
         if (fault != null) {
             throw fault;
         }
     }
 
-    /// Remembers `cause` if it is the first fault. Any failure of a task that works on the files counts as one.
+    /// Stores `cause` if it is the first fault. Any failure of a task that accesses the files counts as a fault.
     void fail(Throwable cause) {
         if (fault == null) {
             fault = cause instanceof DirectoryFaultException known

@@ -45,11 +45,11 @@ public final class FlushTask implements Runnable {
         this.epochsVersion = epochsVersion;
     }
 
-    /// Blocks until everything is on the disk. The records are forced before the epochs: a crash between them must
-    /// not leave an epoch whose records are missing.
+    /// Blocks until the files are durable. Records are fsynced before the leader epoch checkpoint, so that a crash
+    /// in between cannot leave an epoch without its records.
     ///
-    /// Throws [io.highwater.broker.log.store.DiskFullException] when there is no room for the epochs: nothing is
-    /// lost, and [PartitionLog#notFlushed] makes another task do it again.
+    /// Throws [io.highwater.broker.log.store.DiskFullException] if there is no space for the checkpoint. Nothing is
+    /// lost: after [PartitionLog#notFlushed], the next task repeats the work.
     @Override
     public void run() {
         try {
@@ -64,14 +64,14 @@ public final class FlushTask implements Runnable {
         }
     }
 
-    /// Present when the task has nothing to do but make a few appends durable. A commit of the tail to its journal
-    /// and [#release] may then take the place of [#run]. To be asked on the owner's thread, before the log changes.
+    /// Returns the appended bytes if the task has no other work. Committing them to the journal and calling
+    /// [#release] can then replace [#run]. Call on the log's thread, before the log changes.
     public Optional<Tail> tail() {
         var isPlain = files.size() == 1 && sealedFiles.isEmpty() && epochCheckpoint.length == 0 && !directoryChanged;
         return isPlain ? Tail.of(files.getFirst().file()) : Optional.empty();
     }
 
-    /// Lets go of the files of a task that does not [#run].
+    /// Releases the files of a task on which [#run] is not called.
     public void release() {
         files.forEach(SegmentFile::release);
     }
@@ -85,7 +85,7 @@ public final class FlushTask implements Runnable {
         }
     }
 
-    /// Everything before this offset is durable afterwards.
+    /// Returns the offset before which all records are durable once the task has run.
     public long nextOffset() {
         return nextOffset;
     }

@@ -33,7 +33,7 @@ final class IndexCheck {
     private boolean findsAborts = true;
 
     /// @param offsets the content of the offset index
-    /// @param times   that of the time index
+    /// @param times the content of the time index
     IndexCheck(long baseOffset, byte[] offsets, byte[] times, List<AbortedTransaction> aborted) {
         this.baseOffset = baseOffset;
         this.offsets = entries(offsets, OffsetIndex.ENTRY_SIZE);
@@ -41,7 +41,7 @@ final class IndexCheck {
         aborted.forEach(transaction -> this.aborted.put(transaction.lastOffset(), transaction));
     }
 
-    /// Without the zeros that stand for entries to come.
+    /// Returns the index entries without the preallocated zeros at the end of the file.
     private static ByteBuf entries(byte[] content, int entrySize) {
         var end = content.length;
         while (end > 0 && content[end - 1] == 0) {
@@ -51,7 +51,7 @@ final class IndexCheck {
                 content, 0, Math.min(Math.ceilDiv(end, entrySize), content.length / entrySize) * entrySize);
     }
 
-    /// @param batch whole if it is a control batch
+    /// @param batch the batch; its header is sufficient unless it is a control batch
     void next(RecordBatch batch, int position) {
         var last = batch.lastOffset() - baseOffset;
         while (offsets.isReadable() && offsets.getInt(offsets.readerIndex() + Integer.BYTES) <= position) {
@@ -86,14 +86,14 @@ final class IndexCheck {
                 && entry.lastStableOffset() <= firstOpen;
     }
 
-    /// Whether the offset index and the time index are right; after the last batch.
+    /// Whether the offset index and the time index match the segment. Call after the last batch.
     ///
-    /// @param mayHaveGrown whether batches may have come since the walk began
+    /// @param mayHaveGrown whether batches may have been appended since the scan began
     boolean findsOffsets(boolean mayHaveGrown) {
         return findsOffsets && (mayHaveGrown || !(offsets.isReadable() || times.isReadable()));
     }
 
-    /// Whether the index of aborted transactions is right; after the last batch.
+    /// Whether the transaction index matches the segment. Call after the last batch.
     boolean findsAborts() {
         return findsAborts && aborted.isEmpty();
     }

@@ -44,9 +44,9 @@ final class LocalLog {
         startLocallyUnlessTiered();
     }
 
-    // ---- the end ----
+    // ---- log end ----
 
-    /// A batch was appended at `position` of the active segment.
+    /// Records that a batch was appended at `position` of the active segment.
     void appended(RecordBatch batch, int position) {
         tail.note(batch.baseOffset(), position);
         if (batch.partitionLeaderEpoch() > epochs.latestEpoch()) {
@@ -55,7 +55,7 @@ final class LocalLog {
         nextOffset = batch.nextOffset();
     }
 
-    /// Begins a new segment. The new file comes first: if there is no room for it, nothing has changed.
+    /// Rolls a new segment. The new file is created first, so that a full disk leaves the log unchanged.
     void roll(long nowMs) {
         var segment = newSegment(nextOffset, nowMs);
         segments.active().seal();
@@ -63,8 +63,8 @@ final class LocalLog {
         begin(segment);
     }
 
-    /// Lets the active segment, which is empty, begin at a later offset. A leader that compacted its log may be further
-    /// ahead than an empty segment can count.
+    /// Replaces the empty active segment with one at a later base offset. The next offset of a leader's compacted
+    /// log can be too far ahead for a segment's relative offsets.
     void moveEmptyActive(long baseOffset, long nowMs) {
         var segment = newSegment(baseOffset, nowMs);
         segments.removeLast().retire().forEach(disk::delete);
@@ -81,7 +81,7 @@ final class LocalLog {
         durability.namesChanged();
     }
 
-    /// Drops everything from `offset` on, and the whole batch that holds it.
+    /// Removes all records from `offset` on, including the whole batch that contains it.
     DeletionTask truncateTo(long offset) {
         var files = new ArrayList<Path>();
         while (segments.count() > 1 && segments.active().baseOffset() >= offset) {
@@ -92,14 +92,14 @@ final class LocalLog {
         return deletion(files);
     }
 
-    /// Forgets leader epochs that began at `offset` or later, beyond the end of the log.
+    /// Removes the leader epochs that start at or after `offset`, which is at or beyond the log end offset.
     DeletionTask forgetEpochsFrom(long offset) {
         epochs.truncateFromEnd(offset);
         durability.epochsAreDue();
         return deletion(List.of());
     }
 
-    /// Drops everything; the next record gets `offset`.
+    /// Removes all records and restarts the log at `offset`.
     DeletionTask restartAt(long offset, long nowMs) {
         deleteAuxState();
         var files = new ArrayList<Path>();
@@ -108,13 +108,13 @@ final class LocalLog {
         }
         begin(newSegment(offset, nowMs));
         startOffset = offset;
-        // The epochs of the dropped records do not count for the new ones.
+        // The leader epochs of the removed records do not apply to new records.
         epochs.clear();
         endAt(offset);
         return deletion(files);
     }
 
-    /// Drops everything, and goes on behind records that are in the object store from `newStartOffset` on.
+    /// Removes all local records and restarts the log after the remote ones, which begin at `newStartOffset`.
     DeletionTask restartBehind(RemoteLogAuxState auxState, long newStartOffset, long nowMs) {
         var deletion = restartAt(auxState.offset(), nowMs);
         startOffset = newStartOffset;
@@ -124,7 +124,7 @@ final class LocalLog {
         return deletion;
     }
 
-    /// Rises whenever the end of the log is cut off.
+    /// Returns a counter that increases with each truncation or restart of the log.
     long cuts() {
         return cuts;
     }
@@ -138,9 +138,9 @@ final class LocalLog {
         tail.clear();
     }
 
-    // ---- the start ----
+    // ---- log start ----
 
-    /// Records before `offset` are gone for readers; the segments stay.
+    /// Advances the log start offset to `offset`, without deleting segments.
     void startAt(long offset) {
         if (offset > startOffset) {
             startOffset = offset;
@@ -154,7 +154,7 @@ final class LocalLog {
         }
     }
 
-    /// The first segment is about to go.
+    /// Deletes the auxiliary state file of the first segment, which is about to be removed.
     private void deleteAuxState() {
         var baseOffset = segments.first().baseOffset();
         if (baseOffset > 0) {
@@ -162,7 +162,7 @@ final class LocalLog {
         }
     }
 
-    /// Drops the `count` oldest segments, but never all. The start of a tiered log stays.
+    /// Removes the `count` oldest segments, which must not be all. A tiered log keeps its log start offset.
     DeletionTask dropOldest(int count) {
         var files = new ArrayList<Path>();
         for (var i = 0; i < count; i++) {
@@ -176,9 +176,9 @@ final class LocalLog {
         return deletion(files);
     }
 
-    // ---- the middle ----
+    // ---- compaction ----
 
-    /// Puts a cleaned segment in the place of those it was made of.
+    /// Replaces the group's source segments with the cleaned segment.
     DeletionTask replace(CleanedGroup group) {
         var files = new SegmentSwap(disk, directory, segments, config.segmentIndexBytes()).accept(group);
         durability.namesChanged();
@@ -189,7 +189,7 @@ final class LocalLog {
         return new DeletionTask(disk, files, config.fileDeleteDelayMs());
     }
 
-    // ---- plain facts ----
+    // ---- accessors ----
 
     Disk disk() {
         return disk;
@@ -212,7 +212,6 @@ final class LocalLog {
         return durability;
     }
 
-    /// Positions of the newest batches.
     TailBatches tail() {
         return tail;
     }
@@ -226,19 +225,19 @@ final class LocalLog {
         startLocallyUnlessTiered();
     }
 
-    /// First offset that readers may ask for.
+    /// Returns the log start offset.
     long startOffset() {
         return startOffset;
     }
 
-    /// First offset that can be read from the segments.
+    /// Returns the first offset that can be read from local segments.
     long localStartOffset() {
         return config.tiering().enabled()
                 ? Math.max(startOffset, segments.first().baseOffset())
                 : startOffset;
     }
 
-    /// Offset of the next record.
+    /// Returns the log end offset.
     long nextOffset() {
         return nextOffset;
     }

@@ -24,13 +24,14 @@ public final class LogCleaner {
         this.failStop = failStop;
     }
 
-    /// How much waits for compaction.
+    /// Measures the part of the log that awaits compaction.
     ///
-    /// @param cleanedUpTo   where the last one ended, 0 if that is not known
-    /// @param highWatermark only what is replicated is touched
-    /// @param durableEnd    up to where a start after a crash would find the log flushed: only there may be gaps
+    /// @param cleanedUpTo the offset at which the last compaction ended, or 0 if unknown
+    /// @param highWatermark the high watermark; only replicated records are compacted
+    /// @param durableEnd the recovery point that a restart after a crash would find; offset gaps are allowed only
+    ///     below it
     public LogToClean dirtiness(long cleanedUpTo, long highWatermark, long durableEnd, long nowMs) {
-        // The end of a transaction must be as durable as its records: lost, it would open the transaction again.
+        // A transaction's marker must be as durable as its records: losing it would reopen the transaction.
         var durable =
                 Math.min(highWatermark, Math.min(durableEnd, log.durability().recoveryPoint()));
         var settled = Math.min(durable, writer.producers().firstUnsettledOffset(durable));
@@ -43,7 +44,7 @@ public final class LogCleaner {
                 nowMs);
     }
 
-    /// Prepares a compaction, which the caller runs elsewhere and closes.
+    /// Prepares a compaction, which the caller must run on another thread and close.
     public LogCompaction prepareCompaction(LogToClean dirtiness) {
         failStop.requireNoFault();
         var aborted = reader.abortedTransactions(log.segments().first().baseOffset(), dirtiness.end());
@@ -52,8 +53,8 @@ public final class LogCleaner {
                 plan.prepare(dirtiness, aborted), log.durability().generation());
     }
 
-    /// Prepares to write the first damaged segment anew, which the caller does elsewhere and closes; empty when none is
-    /// damaged. Not while a compaction is under way.
+    /// Prepares to rewrite the first corrupt segment, or returns empty if there is none. The caller runs the repair
+    /// on another thread and closes it. Must not be called during a compaction.
     public Optional<LogRepair> prepareRepair(long nowMs) {
         failStop.requireNoFault();
         var segments = log.segments();
@@ -77,10 +78,10 @@ public final class LogCleaner {
                 config.compaction().deleteRetentionMs());
     }
 
-    /// Puts what a compaction or a repair has finished in its place.
+    /// Replaces the source segments with the result of a compaction or repair.
     ///
-    /// @return what is to be deleted later
-    /// @throws CompactionCancelledException when the log was truncated or lost segments since that began
+    /// @return the task that deletes the replaced files
+    /// @throws CompactionCancelledException if the log was truncated or lost a source segment in the meantime
     public DeletionTask swapIn(LogCompaction.Finished finished) {
         return failStop.guard(() -> {
             if (finished.generation() != log.durability().generation()

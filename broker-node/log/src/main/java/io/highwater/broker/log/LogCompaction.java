@@ -13,7 +13,7 @@ public record LogCompaction(Compaction work, long generation) implements AutoClo
     /// @param generation the log's generation when the compaction was prepared
     public record Finished(CleanedGroup group, long generation) {}
 
-    /// To be handed to [LogCleaner#swapIn].
+    /// Wraps a cleaned group for [LogCleaner#swapIn].
     public Finished finished(CleanedGroup group) {
         return new Finished(group, generation);
     }

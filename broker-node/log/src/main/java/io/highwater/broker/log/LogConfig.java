@@ -45,7 +45,6 @@ public record LogConfig(
         FlushMode flushMode,
         CompactionConfig compaction,
         TieringConfig tiering) {
-    /// No limit.
     public static final long UNLIMITED = -1;
 
     private static final int MIN_INDEX_BYTES = 24;
@@ -63,7 +62,7 @@ public record LogConfig(
         require("message.timestamp.after.max.ms", timestampAfterMaxMs, 0);
     }
 
-    /// Without tiering.
+    /// Creates a configuration with tiered storage disabled.
     public LogConfig(
             int segmentBytes,
             long segmentMs,
@@ -120,10 +119,11 @@ public record LogConfig(
         return of(Map.of());
     }
 
-    /// The settings of a topic by Kafka's names; defaults for what is missing, other names are ignored. Takes
-    /// every value that Kafka takes: any negative size is no limit, and an index has room for its fewest entries.
+    /// Reads topic settings by their Kafka names, using defaults for missing ones and ignoring other names. Accepts
+    /// all values that Kafka accepts: a negative size means unlimited, and a too small index size is raised to the
+    /// minimum.
     ///
-    /// @throws IllegalArgumentException when a value is not what its name asks for
+    /// @throws IllegalArgumentException if a value is invalid for its setting
     public static LogConfig of(Map<String, String> settings) {
         List<String> policy = Settings.CLEANUP_POLICY.in(settings);
         var tiering = TieringConfig.of(settings);
@@ -140,7 +140,7 @@ public record LogConfig(
                 Math.max(UNLIMITED, Settings.RETENTION_BYTES.in(settings)),
                 Settings.FILE_DELETE_DELAY_MS.in(settings),
                 policy.contains("delete"),
-                // A default for all topics may have changed after the controller allowed tiering.
+                // The cluster-wide default policy may have changed after the controller allowed tiering.
                 policy.contains("compact") && !tiering.enabled(),
                 Settings.MESSAGE_TIMESTAMP_TYPE.in(settings).equals("LogAppendTime")
                         ? TimestampType.LOG_APPEND_TIME
@@ -157,8 +157,8 @@ public record LogConfig(
                 tiering);
     }
 
-    /// Age at which the active segment rolls with the next append: compaction leaves it alone, so it must not get so
-    /// old that a record in it waits longer than it may.
+    /// Returns the age at which the next append rolls the active segment. Compaction skips the active segment, so
+    /// for a compacted log this is at most the maximum compaction lag.
     public long rollMs() {
         return compacts ? Math.min(segmentMs, compaction.maxLagMs()) : segmentMs;
     }

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 ///
 /// Thread-safety: none; owned by the log's shard.
 final class LogReader {
-    /// A reader drops the batch that its limit cuts off, and fetches it again. A larger piece is worth leaving out.
+    /// A client discards a partial last batch and fetches it again. Above this size, it is worth omitting.
     private static final int MAX_CUT_OFF_BYTES = 16 * 1024;
 
     private final LocalLog log;
@@ -41,7 +41,7 @@ final class LogReader {
                 fetchOffset < upper ? records(fetchOffset, maxBytes, minOneBatch, upper) : BufferRecords.EMPTY);
     }
 
-    /// The records from the batch that holds `offset` up to, but not including, the batch that holds `upper`.
+    /// Returns the records from the batch that contains `offset` up to, excluding, the batch that contains `upper`.
     private Records records(long offset, int maxBytes, boolean minOneBatch, long upper) {
         var number = tail.find(offset);
         if (number < 0) {
@@ -73,7 +73,7 @@ final class LogReader {
                 endOffset < upper);
     }
 
-    /// Position of the batch that holds `upper`: what may be read ends before it.
+    /// Returns the position at which a read must end: the start of the batch that contains `upper`.
     private int end(LogSegment segment, boolean isActive, long upper) {
         if (upper >= log.nextOffset()) {
             return segment.size();
@@ -82,7 +82,7 @@ final class LogReader {
         return number >= 0 ? tail.position(number) : segment.endBefore(upper);
     }
 
-    /// @param goesOn whether the next segment may be read, too
+    /// @param goesOn whether readable records continue in the next segment
     private static Records slice(
             LogSegment segment,
             int position,
@@ -104,7 +104,7 @@ final class LogReader {
         return goesOn || position + records.sizeInBytes() < end ? records.withMore() : records;
     }
 
-    /// The transactions that a reader of committed data must leave out between two offsets, by first offset.
+    /// Returns the aborted transactions that overlap an offset range, sorted by first offset.
     List<AbortedTransaction> abortedTransactions(long from, long upper) {
         var found = new ArrayList<AbortedTransaction>(0);
         visitAborted(from, entry -> {
@@ -123,7 +123,7 @@ final class LogReader {
         return hasNone ? List.of() : abortedTransactions(from, Math.min(upper, offsetAfter(from, bytes)));
     }
 
-    /// Shows the transactions that were aborted at `from` or later; returns whether the visitor took all.
+    /// Visits the transactions aborted at or after `from`. Returns false if the visitor stopped early.
     private boolean visitAborted(long from, Predicate<AbortedTransaction> visitor) {
         for (var i = segments.floor(from); i < segments.count(); i++) {
             if (!segments.get(i).transactionIndex().visitFrom(from, visitor)) {
@@ -133,7 +133,7 @@ final class LogReader {
         return true;
     }
 
-    /// An offset shortly behind a read of `bytes` from the batch that holds `from`.
+    /// Returns an offset shortly after the end of a read of `bytes` that starts at the batch containing `from`.
     private long offsetAfter(long from, int bytes) {
         return segments.find(from)
                 .map(found -> Math.min(
@@ -142,7 +142,7 @@ final class LogReader {
                 .orElse(from);
     }
 
-    /// The first record whose timestamp is `timestamp` or later.
+    /// Finds the first record with a timestamp at or after `timestamp`.
     Optional<OffsetAndTimestamp> offsetForTimestamp(long timestamp) {
         var fromOffset = log.localStartOffset();
         for (var i = segments.floor(fromOffset); i < segments.count(); i++) {
@@ -156,8 +156,8 @@ final class LogReader {
         return Optional.empty();
     }
 
-    /// The first record that has the largest timestamp of all. In the segment that holds the log start offset, only
-    /// whole batches after that offset count: deleted records may have had later timestamps.
+    /// Finds the first record with the largest timestamp. In the segment that contains the log start offset, only
+    /// whole batches from that offset on count, because deleted records may have later timestamps.
     Optional<OffsetAndTimestamp> offsetOfMaxTimestamp() {
         var fromOffset = log.localStartOffset();
         var first = segments.floor(fromOffset);
@@ -206,7 +206,7 @@ final class LogReader {
                 if (found.isPresent()) {
                     return found;
                 }
-                // Its record with that timestamp lies before the log's start, or cannot be read.
+                // The batch's matching record is before the log start offset, or is unreadable.
                 from = batch.nextOffset();
             } finally {
                 bytes.get().release();

@@ -7,7 +7,7 @@ import io.highwater.broker.log.cleanup.SegmentRepair;
 /// @param work the repair, which receives its records on another thread
 /// @param generation the log's generation; the result is discarded if the log is truncated in the meantime
 public record LogRepair(SegmentRepair work, long generation) implements AutoCloseable {
-    /// Makes the new segment durable; the result is to be handed to [LogCleaner#swapIn].
+    /// Makes the new segment durable, and returns it for [LogCleaner#swapIn].
     public LogCompaction.Finished finish() {
         return new LogCompaction.Finished(work.finish(), generation);
     }

@@ -17,8 +17,8 @@ public final class LogScrubber {
         this.log = log;
     }
 
-    /// Prepares to read the first sealed segment whose base offset is `fromOffset` or later and that is wholly on the
-    /// disk; empty when there is none. The caller closes the task after [#scrubbed], or when it gives the task up.
+    /// Prepares a scrub of the first sealed, fully flushed segment with a base offset at or after `fromOffset`, if
+    /// any. The caller must close the task after [#scrubbed], or when abandoning it.
     public Optional<ScrubTask> prepare(long fromOffset) {
         var segments = log.segments();
         for (var i = segments.floor(fromOffset); i < segments.count() - 1; i++) {
@@ -53,10 +53,10 @@ public final class LogScrubber {
                         aborted));
     }
 
-    /// Takes note of what a scrub found: damaged batches of a sealed segment are not served any more, and a wrong
-    /// offset index or time index is built anew. All else is reported to the disk.
+    /// Applies a scrub's findings: corrupt batches of a sealed segment are withheld from readers, and a wrong
+    /// offset index or time index is rebuilt. Other findings are only reported, through `Disk.reportDamage`.
     ///
-    /// @return the damaged batches that were not known before
+    /// @return the newly found corrupt ranges
     public List<DamagedRange> scrubbed(ScrubTask task) {
         var segment = log.segments().get(log.segments().floor(task.baseOffset()));
         var subject = task.subject();
@@ -72,8 +72,8 @@ public final class LogScrubber {
         return segment.batches().markDamaged(task.file(), task.damage());
     }
 
-    /// Reads the whole log at once, builds wrong indexes anew, and reports all that it finds to the disk. For a small
-    /// log that no other replica repairs. Blocking; before any shard has the log.
+    /// Scrubs the whole log, rebuilds wrong indexes, and reports all findings through `Disk.reportDamage`. Intended
+    /// for a small log that no other replica repairs. Blocking; call before a shard owns the log.
     public void verify() {
         var segments = log.segments();
         for (var i = 0; i < segments.count(); i++) {
@@ -98,7 +98,7 @@ public final class LogScrubber {
                         "at position %s: %s%s".formatted(first.position(), first.reason(), outlook));
     }
 
-    /// The batches are whole.
+    /// Evaluates the index and leader epoch checks of a segment whose batches are intact.
     private void judge(ScrubTask task) {
         var subject = task.subject();
         var segment = subject.segment();
@@ -130,7 +130,7 @@ public final class LogScrubber {
         }
     }
 
-    /// Whether damage was found that is not repaired yet.
+    /// Whether a segment has known corruption that is not yet repaired.
     public boolean hasDamage() {
         return log.segments().firstDamaged().isPresent();
     }

@@ -9,10 +9,9 @@ import io.highwater.broker.log.recovery.ClosedLog;
 /// @param cleanShutdown whether the log was closed cleanly
 /// @param closed the log's state when it was closed, if that was saved
 public record LogState(long logStartOffset, long recoveryPoint, boolean cleanShutdown, ClosedLog closed) {
-    /// A new log.
     public static final LogState NEW = new LogState(0, 0, false);
 
-    /// A log whose further state must be read from its files.
+    /// Creates the state of a log whose other details must be read from its files.
     public LogState(long logStartOffset, long recoveryPoint, boolean cleanShutdown) {
         this(logStartOffset, recoveryPoint, cleanShutdown, ClosedLog.UNKNOWN);
     }

@@ -17,10 +17,10 @@ import java.util.stream.IntStream;
 ///
 /// Thread-safety: none, except for [#save]; owned by the log's shard.
 public final class LogTiering {
-    /// A range ends after so many aborts, because they are held in memory for its upload and for its readers.
+    /// The maximum number of aborted transactions per range. They are held in memory for uploads and reads.
     private static final int MAX_ABORTED = 10_000;
 
-    /// The file that holds the blocks of the next auxiliary state.
+    /// The file that reserves disk blocks for the next auxiliary state.
     private static final String SPARE = ".highwater_spare";
 
     private static final int PRODUCERS_PER_BLOCK = 16;
@@ -44,7 +44,7 @@ public final class LogTiering {
         return segments.active().baseOffset();
     }
 
-    /// Whether the batch at `offset` lies in a segment that is closed, flushed, and wholly before `stableOffset`.
+    /// Whether the batch at `offset` is in a segment that is closed, flushed, and entirely before `stableOffset`.
     public boolean canUpload(long offset, long stableOffset) {
         var limit =
                 Math.min(closedEnd(), Math.min(stableOffset, log.durability().recoveryPoint()));
@@ -78,7 +78,7 @@ public final class LogTiering {
                 offset, end, log.epochs().epochOf(end - 1), segment.lastAppendMs(), records, aborted, auxState(end));
     }
 
-    /// Bytes on the disk from the batch at `offset` on.
+    /// Returns the size of the local log from the batch at `offset` to the end.
     public long bytesFrom(long offset) {
         return segments.find(offset)
                 .map(found ->
@@ -86,7 +86,7 @@ public final class LogTiering {
                 .orElse(0L);
     }
 
-    /// Bytes of the closed segments that reach beyond `offset`. It reads no file.
+    /// Returns the size of the closed segments that extend beyond `offset`, without reading any file.
     public long closedBytesFrom(long offset) {
         return bytes(segments.floor(offset), segments.count() - 1);
     }
@@ -97,15 +97,16 @@ public final class LogTiering {
                 .sum();
     }
 
-    /// The beginning of the first segment that local retention keeps, or that is active or reaches beyond `limit`.
+    /// Returns the base offset of the first segment that is within local retention, is active, or ends after
+    /// `limit`.
     public long retainedFrom(long limit, long nowMs) {
         return segments.get(Math.min(expired(limit, nowMs), segments.count() - 1))
                 .baseOffset();
     }
 
-    /// Closes the active segment if local retention does not keep it. A quiet log would never upload it otherwise.
+    /// Rolls the active segment if it exceeds local retention. An idle log would otherwise never upload it.
     ///
-    /// @return whether it did
+    /// @return whether the segment was rolled
     public boolean rollIfExpired(long nowMs) {
         var isExpired = expired(log.nextOffset(), nowMs) == segments.count();
         if (isExpired) {
@@ -125,12 +126,12 @@ public final class LogTiering {
         return segments.endOf(slot, log.nextOffset());
     }
 
-    /// @param offset at most the last stable offset
+    /// @param offset the offset that the state describes, at most the last stable offset
     public RemoteLogAuxState auxState(long offset) {
         return RemoteLogAuxState.before(offset, log.epochs(), writer.producers());
     }
 
-    /// Whether the first segment has the file of an auxiliary state, sound or not.
+    /// Whether the first segment has an auxiliary state file, valid or not.
     public boolean hasAuxState() {
         return log.disk()
                 .exists(RemoteLogAuxState.file(log.directory(), segments.first().baseOffset()));
@@ -145,10 +146,10 @@ public final class LogTiering {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /// Sets blocks aside for [#save], so that segments can leave a disk that another program has filled. Not while
-    /// [#save] runs.
+    /// Reserves disk blocks for [#save], so that segments can be deleted even after another program has filled the
+    /// disk. Must not run concurrently with [#save].
     ///
-    /// @throws DiskFullException when there is no room for them now
+    /// @throws DiskFullException if the disk is already full
     public void preallocateAuxState() {
         var wanted = (1 + writer.producers().count() / PRODUCERS_PER_BLOCK) * Disk.BLOCK_BYTES;
         var size = (int) Math.max(0, log.disk().size(spare()));
@@ -159,9 +160,9 @@ public final class LogTiering {
         }
     }
 
-    /// Must precede [#beginAt], or be undone by [#discard]. Blocking; any thread.
+    /// Writes the auxiliary state file. Must be followed by [#beginAt] or [#discard]. Blocking; any thread.
     ///
-    /// @throws DiskFullException when there is no room, and too little was preallocated
+    /// @throws DiskFullException if the disk is full and too little space was preallocated
     public void save(RemoteLogAuxState auxState) {
         var disk = log.disk();
         var file = RemoteLogAuxState.file(log.directory(), auxState.offset());
@@ -190,10 +191,10 @@ public final class LogTiering {
         log.disk().delete(RemoteLogAuxState.file(log.directory(), saved.offset()));
     }
 
-    /// Drops the segments before the offset of the auxiliary state. A log that does not reach so far goes on there.
+    /// Removes the segments before the auxiliary state's offset. A log that ends earlier restarts at that offset.
     ///
-    /// @param startOffset from where the store has the records
-    /// @return what is to be deleted later
+    /// @param startOffset the first offset in the object store
+    /// @return the task that deletes the removed files
     public DeletionTask beginAt(RemoteLogAuxState saved, long startOffset, long nowMs) {
         return failStop.guard(() -> {
             if (saved.offset() > log.nextOffset()) {

@@ -20,10 +20,9 @@ import java.util.List;
 /// size → frame and checksum → header → every record → codec of the topic → size again
 /// ```
 public final class LogValidator {
-    /// Compressed records that grow beyond this are checked on another thread.
+    /// A batch that decompresses to more than this many bytes is validated on another thread.
     private static final int CHEAP_DECOMPRESSED = 1024 * 1024;
-    /// The decompressed records of one batch may have this many times `max.message.bytes`, or the default bound if
-    /// that is more.
+    /// A batch may decompress to this multiple of `max.message.bytes`, or to the default limit if that is larger.
     private static final int GROWTH = 8;
 
     private LogValidator() {}
@@ -37,7 +36,7 @@ public final class LogValidator {
         record Costly() implements Precheck {}
     }
 
-    /// Checks a batch if that takes no more than a few milliseconds, even for a hostile one.
+    /// Validates a batch only if that takes at most a few milliseconds, even for malicious input.
     public static Precheck precheck(ByteBuf produced, LogConfig config, long nowMs) {
         if (needsConversion(produced, config)) {
             return new Precheck.Costly();
@@ -46,7 +45,7 @@ public final class LogValidator {
         return validation instanceof BatchValidation.TooLarge ? new Precheck.Costly() : new Precheck.Known(validation);
     }
 
-    /// Checks a batch, however long it takes. A valid batch may be in a new buffer: see [#release].
+    /// Validates a batch, however long that takes. A valid batch may be in a new buffer: see [#release].
     public static BatchValidation admit(ByteBuf produced, LogConfig config, long nowMs) {
         var rules = rules(config, nowMs);
         var validation = needsConversion(produced, config) && fits(produced, config)
@@ -60,8 +59,9 @@ public final class LogValidator {
                 : validation;
     }
 
-    /// Must be called when the checked batch is no longer needed: releases its buffer unless it is the producer's.
-    @SuppressWarnings("ReferenceEquality") // equal bytes in another buffer are another buffer
+    /// Releases the validated batch's buffer unless it is the producer's. Must be called after the batch's last
+    /// use.
+    @SuppressWarnings("ReferenceEquality") // compares buffer identity, not content
     public static void release(BatchValidation verdict, ByteBuf produced) {
         if (verdict instanceof BatchValidation.Valid(var batch) && batch.buffer() != produced) {
             batch.buffer().release();
@@ -81,7 +81,7 @@ public final class LogValidator {
         return produced.readableBytes() <= config.maxMessageBytes();
     }
 
-    /// The validator refuses bytes that are no batch.
+    /// Whether the batch must be recompressed. False for an incomplete header, which the validator rejects.
     private static boolean needsConversion(ByteBuf produced, LogConfig config) {
         return produced.readableBytes() >= RecordBatch.HEADER_SIZE
                 && config.compression().changes(new RecordBatch(produced, produced.readerIndex()).codecId());

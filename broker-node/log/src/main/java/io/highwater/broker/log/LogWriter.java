@@ -68,7 +68,7 @@ final class LogWriter {
         return earlier == null ? appendAssigned(batches, leaderEpoch, nowMs) : earlier;
     }
 
-    /// Null when the batch is to be appended, which is nearly always.
+    /// Returns the result for a duplicate or rejected batch, or null in the usual case that it can be appended.
     private @Nullable AppendResult checkSequence(RecordBatch batch) {
         if (!batch.hasProducerId()) {
             return null;
@@ -109,8 +109,9 @@ final class LogWriter {
         return AppendResult.duplicate(original.baseOffset(), original.lastOffset(), appendTime);
     }
 
-    /// Epochs never fall within a log, and recovery cuts it where they do. A log from another cluster may have a
-    /// newer epoch than its leader here. Then appends use that newest epoch.
+    /// Assigns offsets and the leader epoch, and appends. Epochs never decrease within a log, and recovery
+    /// truncates where they do. A log from another cluster may have a newer epoch than its leader here, which is
+    /// then used.
     private AppendResult appendAssigned(ByteBuf batches, int leaderEpoch, long nowMs) {
         var epoch = Math.max(leaderEpoch, log.epochs().latestEpoch());
         var appendTime = log.config().timestampType() == TimestampType.LOG_APPEND_TIME;
@@ -201,30 +202,30 @@ final class LogWriter {
                 || active.ageMs(nowMs, timestamp) > config.rollMs();
     }
 
-    /// Begins a new segment, and notes what is known of the producers at its start.
+    /// Rolls a new segment, and takes a producer snapshot at its base offset.
     void roll(long nowMs) {
         log.roll(nowMs);
         takeSnapshot();
     }
 
-    /// Writes down what is known of the producers, unless that was done at this offset.
+    /// Writes a producer snapshot at the log end offset, unless one exists.
     void takeSnapshot() {
         if (snapshots.contains(log.nextOffset())) {
             return;
         }
-        // Not forced: if a power loss tears the file, its checksum reveals that, and the next start uses an
-        // older snapshot.
+        // No fsync: if a power loss tears the file, recovery detects that by its checksum and uses an older snapshot.
         log.durability().namesChanged();
         try {
             snapshots.take(producers, log.nextOffset());
         } catch (DiskFullException _) {
-            // Recovery uses an older snapshot and reads more of the log, which snapshotBefore keeps for it.
+            // Recovery uses an older snapshot and replays more of the log, which snapshotBefore retains.
         }
     }
 
-    /// The records before `offset` are about to be dropped, so a snapshot has to remember their producers.
+    /// Ensures that a producer snapshot covers the records before `offset`, which are about to be deleted.
     ///
-    /// @return up to where they may be dropped: less than `offset` when the disk has no room for a snapshot
+    /// @return the offset up to which records may be deleted; less than `offset` if the disk is too full for a
+    ///     snapshot
     long snapshotBefore(long offset) {
         if (snapshots.newestOffset() < offset) {
             takeSnapshot();
@@ -232,10 +233,10 @@ final class LogWriter {
         return producers.count() == 0 ? offset : Math.min(offset, snapshots.newestOffset());
     }
 
-    /// The end of the log was cut off: forgets what producers had sent there.
+    /// Rolls the producer state back to the log end offset after a truncation.
     void truncated() {
         var end = log.nextOffset();
-        // A change of the leader usually cuts off only a few batches. Then the segment need not be read again.
+        // A leader change usually truncates only a few batches, which needs no replay of the segment.
         if (producers.truncateTo(end)) {
             snapshots.deleteAfter(end);
             return;
@@ -245,7 +246,7 @@ final class LogWriter {
                 .producers());
     }
 
-    /// The log was emptied: forgets all producers but these.
+    /// Deletes all snapshots and replaces the producer state after the log was emptied.
     void restarted(ProducerStateManager known) {
         snapshots.deleteAfter(-1);
         know(known);

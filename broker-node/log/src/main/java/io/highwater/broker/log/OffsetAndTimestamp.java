@@ -10,10 +10,10 @@ import java.util.Optional;
 ///
 /// @param leaderEpoch the leader epoch of the record's batch, -1 for none
 public record OffsetAndTimestamp(long offset, long timestamp, int leaderEpoch) {
-    /// The first record of a whole batch, from `fromOffset` on, whose timestamp is `timestamp` or later.
+    /// Finds the first record of a complete batch, from `fromOffset` on, with a timestamp at or after `timestamp`.
     ///
-    /// Compressed records are stored as the producer sent them. If they turn out to be garbage, no consumer can
-    /// read them either, and nothing is found.
+    /// Returns empty if the records are malformed. That is possible because compressed records are stored as the
+    /// producer sent them, and no consumer can read them either.
     public static Optional<OffsetAndTimestamp> firstIn(RecordBatch batch, long timestamp, long fromOffset) {
         try {
             return firstRecord(batch, timestamp, fromOffset);

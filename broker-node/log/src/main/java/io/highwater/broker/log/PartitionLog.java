@@ -64,10 +64,10 @@ public final class PartitionLog implements AutoCloseable {
 
     // ---- opening ----
 
-    /// Opens the log in `directory`, which is created if it is not there. Blocking: to be run off the shard.
+    /// Opens the log in `directory`, creating the directory if necessary. Blocking; do not call on a shard.
     ///
-    /// @param state    what the checkpoints of the log directory say
-    /// @param listener hears what recovery finds
+    /// @param state the log's state according to the log directory's checkpoints
+    /// @param listener the listener for recovery's findings
     public static PartitionLog open(
             Disk disk,
             Path directory,
@@ -100,12 +100,12 @@ public final class PartitionLog implements AutoCloseable {
 
     /// Appends batches to the end of the log.
     ///
-    /// The readable bytes of `batches` are whole batches of format 2, from a client exactly one. Unless they come
-    /// by replication, offsets and epoch are written into the buffer. The indexes of the buffer stay, nothing is
-    /// retained. A direct buffer is written without a copy.
+    /// The readable bytes of `batches` must be complete batches of format 2, and exactly one if from a client.
+    /// Except for replication, the offsets and leader epoch are written into the buffer. The buffer's indexes are
+    /// unchanged, and it is not retained. A direct buffer is written without a copy.
     ///
-    /// @param leaderEpoch epoch of the appending leader; of no meaning for replication
-    /// @throws DirectoryFaultException when the disk fails, now or earlier
+    /// @param leaderEpoch the epoch of the appending leader; ignored for replication
+    /// @throws DirectoryFaultException if the disk fails or has failed earlier
     public AppendResult append(ByteBuf batches, int leaderEpoch, AppendOrigin origin, long nowMs) {
         failStop.requireNoFault();
         try {
@@ -118,11 +118,11 @@ public final class PartitionLog implements AutoCloseable {
 
     // ---- read ----
 
-    /// Reads from the batch that holds `fetchOffset` on.
+    /// Reads records, starting with the batch that contains `fetchOffset`.
     ///
-    /// @param maxBytes         how much to read at most; the last batch may be cut off
-    /// @param minOneBatch      whether the first batch is to be returned whole even if it is larger
-    /// @param upperBoundOffset nothing from this offset on is shown: the high watermark or the last stable offset
+    /// @param maxBytes the maximum size of the result; the last batch may be partial
+    /// @param minOneBatch whether to return the whole first batch even if it exceeds `maxBytes`
+    /// @param upperBoundOffset the exclusive upper bound: the high watermark or the last stable offset
     public FetchResult read(long fetchOffset, int maxBytes, boolean minOneBatch, long upperBoundOffset) {
         return reader.read(fetchOffset, maxBytes, minOneBatch, upperBoundOffset);
     }
@@ -133,32 +133,32 @@ public final class PartitionLog implements AutoCloseable {
         return Math.min(highWatermark, Math.max(logStartOffset(), producers().firstUnstableOffset(highWatermark)));
     }
 
-    /// The aborted transactions with records between two offsets, by first offset.
+    /// Returns the aborted transactions that overlap an offset range, sorted by first offset.
     public List<AbortedTransaction> abortedTransactions(long from, long upper) {
         return reader.abortedTransactions(from, upper);
     }
 
-    /// The aborted transactions with records in what a [#read] has returned, and perhaps a few behind it.
+    /// Returns the aborted transactions that overlap the result of a [#read], and possibly a few later ones.
     ///
-    /// @param bytes how much it has returned
+    /// @param bytes the size of that result
     public List<AbortedTransaction> abortedTransactionsIn(long fetchOffset, int bytes, long upperBoundOffset) {
         return reader.abortedTransactionsIn(fetchOffset, bytes, upperBoundOffset);
     }
 
-    /// The first record whose timestamp is `timestamp` or later.
+    /// Finds the first record with a timestamp at or after `timestamp`.
     public Optional<OffsetAndTimestamp> offsetForTimestamp(long timestamp) {
         return reader.offsetForTimestamp(timestamp);
     }
 
-    /// The first record that has the largest timestamp of the log.
+    /// Finds the first record with the log's largest timestamp.
     public Optional<OffsetAndTimestamp> offsetOfMaxTimestamp() {
         return reader.offsetOfMaxTimestamp();
     }
 
     // ---- flush ----
 
-    /// The task that makes everything appended so far durable; empty when it is already. There is one flush at a
-    /// time: the next one is prepared after [#flushed], and covers everything appended meanwhile.
+    /// Returns the task that makes all appended records durable, or empty if they already are. Only one flush may
+    /// run at a time: prepare the next after [#flushed], and it covers everything appended in the meantime.
     public Optional<FlushTask> prepareFlush() {
         return prepareFlush(nextOffset(), log.segments().count());
     }
@@ -173,34 +173,33 @@ public final class PartitionLog implements AutoCloseable {
         return durability.prepare(toOffset, segmentEnd);
     }
 
-    /// A flush is complete. This advances [#recoveryPoint], unless the log was truncated meanwhile.
+    /// Records a completed flush. Advances [#recoveryPoint], unless the log was truncated in the meantime.
     public void flushed(FlushTask task) {
         durability.flushed(task);
     }
 
-    /// The disk was full and the flush was not completed: the next one repeats all of it.
+    /// Records that a flush failed on a full disk. The next flush repeats all of its work.
     public void notFlushed(FlushTask task) {
         durability.notFlushed(task);
     }
 
-    /// The disk failed, perhaps in a task that ran elsewhere; any other failure of such a task counts as one. The log
-    /// takes no appends any more.
+    /// Marks the log as failed, after which it rejects appends. Call for a disk failure, or for any failure of one
+    /// of the log's tasks on another thread.
     public void fail(Throwable cause) {
         failStop.fail(cause);
     }
 
-    /// Whether the disk failed under this log.
     public boolean hasFailed() {
         return failStop.hasFailed();
     }
 
-    // ---- the start ----
+    // ---- log start ----
 
-    /// Drops the oldest segments by age, by size, and those wholly before the log start offset. A tiered log loses
-    /// only the latter. On a full disk, segments stay until a snapshot of their producers is written.
+    /// Removes the oldest segments that exceed the retention time or size, or end before the log start offset. Only
+    /// the last applies to a tiered log. On a full disk, segments remain until a producer snapshot can be written.
     ///
-    /// @param highWatermark nothing that reaches beyond is dropped
-    /// @return what is to be deleted later; the log start offset has moved already
+    /// @param highWatermark segments that extend beyond this offset are kept
+    /// @return the task that deletes the files; the log start offset has already advanced
     public DeletionTask deleteOldSegments(long nowMs, long highWatermark) {
         return failStop.guard(() -> {
             var expires = config().deletes() && !config().tiering().enabled();
@@ -223,15 +222,15 @@ public final class PartitionLog implements AutoCloseable {
         return log.dropOldest(log.segments().floor(keptFrom));
     }
 
-    /// Closes the active segment if [#deleteRecords] has hidden all its records, so that
-    /// [#deleteOldSegments] can drop it.
+    /// Rolls the active segment if [#deleteRecords] has hidden all its records, so [#deleteOldSegments] can remove
+    /// it.
     public void rollIfDeleted(long nowMs) {
         if (logStartOffset() == nextOffset() && log.segments().active().size() > 0) {
             failStop.guard(() -> hasRolled(nowMs));
         }
     }
 
-    /// False when the disk has no room for a new segment. Then the active one stays, and the others make room.
+    /// Rolls a new segment, or returns false on a full disk. Deleting the older segments then frees space.
     private boolean hasRolled(long nowMs) {
         try {
             writer.roll(nowMs);
@@ -241,9 +240,9 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /// Hides the records before `offset` from readers at once. The next [#deleteOldSegments] drops their segments.
+    /// Advances the log start offset to `offset`. The next [#deleteOldSegments] removes the segments before it.
     ///
-    /// @return [ErrorCode#OFFSET_OUT_OF_RANGE] when the log does not reach that far
+    /// @return [ErrorCode#OFFSET_OUT_OF_RANGE] if `offset` is negative or beyond the log end offset
     public ErrorCode deleteRecords(long offset) {
         if (offset > nextOffset() || offset < 0) {
             return ErrorCode.OFFSET_OUT_OF_RANGE;
@@ -252,19 +251,19 @@ public final class PartitionLog implements AutoCloseable {
         return ErrorCode.NONE;
     }
 
-    /// Forgets idempotent producers that were inactive for `expirationMs`.
+    /// Removes the state of idempotent producers that have been inactive for `expirationMs`.
     public int expireProducers(long nowMs, long expirationMs) {
         return producers().expire(nowMs, expirationMs);
     }
 
-    // ---- the end ----
+    // ---- log end ----
 
-    /// Drops everything from `offset` on, and the whole batch that holds it.
+    /// Removes all records from `offset` on, including the whole batch that contains it.
     ///
-    /// @return what is to be deleted later
+    /// @return the task that deletes the removed files
     public DeletionTask truncateTo(long offset, long nowMs) {
         if (offset < localStartOffset()) {
-            // The start must not rise: as a leader, this log would have everything before it deleted from the store.
+            // The log start offset must not rise: as leader, this replica would delete the remote records before it.
             return truncateFully(Math.min(offset, logStartOffset()), nowMs);
         }
         return failStop.guard(() -> {
@@ -277,9 +276,9 @@ public final class PartitionLog implements AutoCloseable {
         });
     }
 
-    /// Drops everything; the next record gets `newStartOffset`.
+    /// Removes all records and restarts the log at `newStartOffset`.
     ///
-    /// @return what is to be deleted later
+    /// @return the task that deletes the removed files
     public DeletionTask truncateFully(long newStartOffset, long nowMs) {
         return failStop.guard(() -> {
             var deletion = log.restartAt(newStartOffset, nowMs);
@@ -290,11 +289,10 @@ public final class PartitionLog implements AutoCloseable {
 
     // ---- closing ----
 
-    /// Makes everything durable and closes all files, so that the next start has nothing to recover. Blocking: runs
-    /// off the shard, which must no longer use the log. If the log has failed, its files are only closed.
+    /// Flushes and closes all files, so that the next start needs no recovery. A failed log's files are only
+    /// closed. Blocking; call on another thread after the shard has stopped using the log.
     ///
-    /// @throws DirectoryFaultException when the log could not be made durable: its directory was not shut down
-    /// cleanly
+    /// @throws DirectoryFaultException if the flush fails; the log directory's shutdown is then unclean
     @Override
     public void close() {
         try {
@@ -323,12 +321,12 @@ public final class PartitionLog implements AutoCloseable {
             flushed(flush.get());
         }
         if (recoveryPoint() < nextOffset()) {
-            // A start after a clean stop would trust the incomplete transaction index, and serve aborted records.
+            // After a clean shutdown, the incomplete transaction index would be trusted and aborted records served.
             throw new DiskFullException("index the aborted transactions of", directory(), "no space left");
         }
     }
 
-    /// The state of this log for the next start; valid after [#close].
+    /// Returns the log's state for the next start. Valid after [#close].
     public ClosedLog closed() {
         return ClosedLog.of(
                 log.disk(),
@@ -344,71 +342,64 @@ public final class PartitionLog implements AutoCloseable {
                         durability.epochsVersionOnDisk()));
     }
 
-    /// Closes all files without making anything durable, for a partition that is deleted.
+    /// Closes all files without flushing, for a partition that is being deleted.
     public void abandon() {
         for (var i = 0; i < log.segments().count(); i++) {
             log.segments().get(i).close();
         }
     }
 
-    // ---- plain facts ----
+    // ---- accessors ----
 
-    /// Compacts and repairs the log.
     public LogCleaner cleaner() {
         return cleaner;
     }
 
-    /// Hands segments to the object store.
     public LogTiering tiering() {
         return new LogTiering(log, reader, writer, failStop);
     }
 
-    /// Finds damage in the log.
     public LogScrubber scrubber() {
         return scrubber;
     }
 
-    /// The partition that the log belongs to.
     public TopicPartition partition() {
         return partition;
     }
 
-    /// The directory of its files.
     public Path directory() {
         return log.directory();
     }
 
-    /// The settings in force.
     public LogConfig config() {
         return log.config();
     }
 
-    /// Other settings from now on.
     public void reconfigure(LogConfig newConfig) {
         log.reconfigure(newConfig);
     }
 
-    /// First offset that readers may ask for.
+    /// Returns the first offset that clients may fetch.
     public long logStartOffset() {
         return log.startOffset();
     }
 
-    /// First offset that [#read] takes. Only in a tiered log can it lie behind the start.
+    /// Returns the first offset that [#read] accepts. Only in a tiered log can it exceed the log start offset.
     public long localStartOffset() {
         return log.localStartOffset();
     }
 
-    /// Offset of the next record: the log end offset.
+    /// Returns the log end offset, which the next record receives.
     public long nextOffset() {
         return log.nextOffset();
     }
 
-    /// Everything before was forced to the disk.
+    /// Returns the offset before which all records are fsynced.
     public long recoveryPoint() {
         return durability.recoveryPoint();
     }
 
-    /// Everything before is durable in the sense of the log's flush mode.
+    /// Returns the offset before which all records count as durable under the log's flush mode.
     public long durableOffset() {
         return config().flushMode() == FlushMode.PAGE_CACHE ? nextOffset() : recoveryPoint();
     }
@@ -423,17 +414,15 @@ public final class PartitionLog implements AutoCloseable {
         return epochs().endOffsetFor(epoch, nextOffset());
     }
 
-    /// The idempotent producers.
     public ProducerStateManager producers() {
         return writer.producers();
     }
 
-    /// How many segments there are.
     public int segmentCount() {
         return log.segments().count();
     }
 
-    /// Bytes of all segments.
+    /// Returns the total size of all segments, in bytes.
     public long size() {
         return log.segments().size();
     }

@@ -26,14 +26,14 @@ public final class ScrubTask implements AutoCloseable {
     private final List<DamagedRange> damage = new ArrayList<>();
     private int position;
     private long expectedOffset;
-    /// The batch before, if offsets are missing before it.
+    /// The previous batch, if an offset gap precedes it.
     private @Nullable DamagedRange behindGap;
 
     private final Subject subject;
     private final EpochCheck epochs;
     private final Supplier<IndexCheck> indexFiles;
 
-    /// Null before the first step, and when the files went away with their segment.
+    /// The index check. Null before the first step, or if the index files were deleted with their segment.
     private @Nullable IndexCheck indexes;
 
     /// The segment's state when the task was prepared. Only the log's thread may access the segment itself.
@@ -42,7 +42,7 @@ public final class ScrubTask implements AutoCloseable {
     /// @param cuts see [LocalLog#cuts]
     record Subject(LogSegment segment, int size, long nextOffset, boolean isActive, long cuts) {}
 
-    /// @param indexFiles reads them; blocking
+    /// @param indexFiles a blocking supplier that reads the index files
     ScrubTask(SegmentFile file, Subject subject, EpochCheck epochs, Supplier<IndexCheck> indexFiles) {
         this.file = file;
         this.subject = subject;
@@ -54,9 +54,9 @@ public final class ScrubTask implements AutoCloseable {
         this.expectedOffset = baseOffset;
     }
 
-    /// Checks the next `maxBytes` or so; at least one batch.
+    /// Checks about `maxBytes` of the segment, and at least one batch.
     ///
-    /// @return how many bytes were checked; 0 at the end
+    /// @return the number of bytes checked, or 0 at the end of the segment
     public int step(int maxBytes) {
         var from = position;
         if (from == 0) {
@@ -69,7 +69,7 @@ public final class ScrubTask implements AutoCloseable {
                     break;
                 }
                 if (step == Step.DAMAGED) {
-                    // Where the next batch begins is unknown.
+                    // The position of the next batch is unknown.
                     var reason = scanner.damage().orElseThrow().reason();
                     damage.add(new DamagedRange(position, size, expectedOffset, reason));
                     position = size;
@@ -92,14 +92,14 @@ public final class ScrubTask implements AutoCloseable {
         try {
             return indexFiles.get();
         } catch (DirectoryFaultException _) {
-            // Retention or compaction may have taken them just now. A failing disk shows in the batches.
+            // Retention or compaction may have just deleted the files. Reading the batches detects a failing disk.
             return null;
         }
     }
 
-    /// The checksum does not cover the offset, so it is compared with those of the neighbours. Where offsets
-    /// overlap after a gap, the batch after the gap is the damaged one: its offset was raised. (A gap alone comes
-    /// from compaction.)
+    /// Checks the current batch. Its CRC does not cover the base offset, so that is compared with the adjacent
+    /// batches. Compaction leaves gaps, but if an overlap follows a gap, the batch between them has a corrupt, too
+    /// high offset.
     private void check(BatchScanner scanner) {
         var batch = scanner.batch();
         if (batch.baseOffset() < expectedOffset && behindGap != null) {
@@ -147,7 +147,6 @@ public final class ScrubTask implements AutoCloseable {
         return new DamagedRange(scanner.position(), scanner.nextPosition(), expectedOffset, reason);
     }
 
-    /// Base offset of the segment.
     public long baseOffset() {
         return baseOffset;
     }

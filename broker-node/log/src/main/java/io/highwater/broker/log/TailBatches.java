@@ -19,13 +19,13 @@ final class TailBatches {
         oldest = Math.max(oldest, noted - CAPACITY);
     }
 
-    /// Forgets all, because the active segment was replaced or cut.
+    /// Clears the cached positions after the active segment was replaced or truncated.
     void clear() {
         oldest = noted;
     }
 
-    /// Number of the batch that holds `offset`, which must not be beyond the log's end; -1 when that batch is no
-    /// longer remembered.
+    /// Returns the number of the batch that contains `offset`, or -1 if that batch is not cached. The offset must
+    /// not be beyond the log end.
     long find(long offset) {
         for (var number = noted - 1; number >= oldest; number--) {
             if (baseOffsets[(int) (number % CAPACITY)] <= offset) {

@@ -28,10 +28,9 @@ final class BatchFilter {
     private long recordsRead;
     private long recordsKept;
 
-    /// @param map          offsets of the newest records up to `latestMapped`
-    /// @param roundEnd     the batch that ends here stays in any case, so that the end of what was cleaned is known
-    /// @param nowMs        the time
-    /// @param newHorizonMs when tombstones that are seen for the first time may go
+    /// @param map the latest offset of each key, up to `latestMapped`
+    /// @param roundEnd the batch that ends at this offset is always retained, to mark the end of the cleaned range
+    /// @param newHorizonMs the delete horizon for tombstones that compaction sees for the first time
     BatchFilter(
             OffsetMap map,
             long latestMapped,
@@ -50,7 +49,7 @@ final class BatchFilter {
         this.newHorizonMs = newHorizonMs;
     }
 
-    /// Appends to `out` what is left of the batch.
+    /// Appends the retained part of the batch to `out`.
     void filter(RecordBatch batch, ByteBuf out) {
         recordsRead += batch.recordCount();
         var discardable = transactions.isDiscardable(batch);
@@ -102,7 +101,7 @@ final class BatchFilter {
         if (kept == 0) {
             drop(batch, out);
         } else if (tombstones && !batch.hasDeleteHorizon() && batch.lastOffset() <= latestMapped) {
-            // Not before all its keys are mapped: tombstones age only when the older values are gone.
+            // Set the delete horizon only once all keys are mapped: a tombstone must outlive the older values.
             recordsKept += kept;
             compacted.write(batch, newHorizonMs, out);
         } else if (kept == batch.recordCount()) {
@@ -113,7 +112,7 @@ final class BatchFilter {
         }
     }
 
-    /// @param passed whether the tombstones of the batch have been there long enough
+    /// @param passed whether the batch's delete horizon has passed
     private boolean stays(RecordBatch batch, RecordCursor walk, boolean passed) {
         var offset = batch.baseOffset() + walk.offsetDelta();
         return offset > latestMapped
@@ -133,7 +132,7 @@ final class BatchFilter {
         out.writeBytes(batch.buffer(), batch.position(), batch.sizeInBytes());
     }
 
-    /// The aborted transaction that must be indexed with the last batch; null for none.
+    /// Returns the aborted transaction that must be indexed with the last filtered batch, or null if none.
     @Nullable
     AbortedTransaction stillIndexed() {
         return transactions.stillIndexed();

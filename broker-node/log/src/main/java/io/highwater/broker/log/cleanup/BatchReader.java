@@ -27,7 +27,7 @@ final class BatchReader implements AutoCloseable {
         this.buffer = Unpooled.directBuffer(bufferBytes, bufferBytes);
     }
 
-    /// Goes to the beginning of a file, of which the first `size` bytes count.
+    /// Starts reading the first `size` bytes of a file.
     void open(LogFile next, int size) {
         file = next;
         end = size;
@@ -37,9 +37,9 @@ final class BatchReader implements AutoCloseable {
         nextPosition = 0;
     }
 
-    /// Goes to the next batch. Returns false at the end.
+    /// Advances to the next batch, or returns false at the end.
     ///
-    /// @throws CorruptBatchException when the bytes are no batch
+    /// @throws CorruptBatchException if the bytes are not a valid batch
     boolean advance() {
         position = nextPosition;
         if (position == end) {
@@ -70,7 +70,7 @@ final class BatchReader implements AutoCloseable {
         return size;
     }
 
-    /// Loads `size` bytes from the position on.
+    /// Ensures that the buffer contains `size` bytes from the current position.
     private void require(int size) {
         if (position + size <= bufferStart + buffer.writerIndex()) {
             return;
@@ -89,7 +89,7 @@ final class BatchReader implements AutoCloseable {
         }
     }
 
-    /// A wrong length must not cost memory, so the checksum is computed piece by piece first.
+    /// Enlarges the buffer. Verifies the batch's CRC in chunks first, so that a corrupt length allocates no memory.
     private void grow(int size) {
         try (var scanner = new BatchScanner(file(), position, end, BatchScanner.LONG_WALK)) {
             if (scanner.advance() != BatchScanner.Step.BATCH || !scanner.isValidCrc()) {
@@ -110,12 +110,12 @@ final class BatchReader implements AutoCloseable {
         return new CorruptBatchException(file().path(), position, reason);
     }
 
-    /// The current batch, whole; valid until the next step.
+    /// Returns the complete current batch, which is valid until the next [#advance].
     RecordBatch batch() {
         return new RecordBatch(buffer, position - bufferStart);
     }
 
-    /// The exception for a current batch whose records cannot be read.
+    /// Creates the exception for a current batch whose records are unreadable.
     CorruptBatchException corrupt(RuntimeException cause) {
         return corrupt("the records cannot be read: " + cause.getMessage());
     }

@@ -12,9 +12,9 @@ public record CleanedGroup(List<LogSegment> sources, SegmentFiles files) {
     /// Receives a cleaned group. Called on any thread; returns once the replacement has taken effect.
     @FunctionalInterface
     public interface Sink {
-        /// Puts the new segment in the place of the sources.
+        /// Replaces the group's source segments with the new segment.
         ///
-        /// @throws CompactionCancelledException when the sources are no longer what the log consists of
+        /// @throws CompactionCancelledException if the source segments are no longer part of the log
         void accept(CleanedGroup group);
     }
 }

@@ -32,9 +32,9 @@ final class CleanedSegment implements AutoCloseable {
         return out;
     }
 
-    /// A batch was filtered, and its remaining records were appended to [#out].
+    /// Completes a filtered batch whose retained records were appended to [#out].
     ///
-    /// @param transaction the aborted transaction that must be indexed with it, null for none
+    /// @param transaction the aborted transaction to index with the batch, or null if none
     void filtered(@Nullable AbortedTransaction transaction) {
         if (transaction != null) {
             segment.transactionIndex().append(transaction);
@@ -53,7 +53,7 @@ final class CleanedSegment implements AutoCloseable {
         out.clear();
     }
 
-    /// Makes all of it durable.
+    /// Writes the buffered batches, and makes the segment and its indexes durable.
     SegmentFiles finish(long lastModifiedMs) {
         if (out.isReadable()) {
             write();

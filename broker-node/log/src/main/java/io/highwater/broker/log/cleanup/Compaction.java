@@ -57,7 +57,7 @@ public final class Compaction implements AutoCloseable {
         this.end = end;
     }
 
-    /// About how many bytes [#run] will read, in both passes.
+    /// Estimates the number of bytes that [#run] reads in both passes.
     public long bytesToRead() {
         return sources.stream()
                 .mapToLong(source -> source.end() <= firstDirtyOffset ? source.size() : 2L * source.size())
@@ -66,12 +66,11 @@ public final class Compaction implements AutoCloseable {
 
     /// Runs the compaction.
     ///
-    /// @param sink takes each group as it is finished
-    /// @throws CompactionCancelledException    when the observer or the sink cancels it; groups that were handed
-    ///     over stay
-    /// @throws CorruptBatchException           when a batch cannot be read: the log cannot be compacted beyond it
-    /// @throws DirectoryFaultException         when the disk fails, or is full
-    /// @throws CompactionImpossibleException   when the memory is too small for a single key
+    /// @param sink receives each group when it is finished
+    /// @throws CompactionCancelledException if the observer or the sink cancels; groups already accepted remain
+    /// @throws CorruptBatchException if a batch is unreadable; the log cannot be compacted beyond it
+    /// @throws DirectoryFaultException if the disk fails or is full
+    /// @throws CompactionImpossibleException if the offset map is too small for a single key
     public CleanerStats run(CompactionSettings settings, CompactionObserver observer, CleanedGroup.Sink sink) {
         removeLeftovers();
         var hash = new KeyHash(settings.secret0(), settings.secret1());
@@ -96,7 +95,7 @@ public final class Compaction implements AutoCloseable {
                 before += group.stream().mapToLong(CompactionSource::size).sum();
                 after += clean(group, filter, reader, settings, observer, sink);
             }
-            // After the log is noted as clean, a power loss must not bring the old segments back.
+            // Once the cleaned offset is checkpointed, a power loss must not restore the old segments.
             disk.forceDirectory(directory);
             return new CleanerStats(
                     firstDirtyOffset,
@@ -111,7 +110,8 @@ public final class Compaction implements AutoCloseable {
         }
     }
 
-    /// Recovery would take an old file with a lower offset for a part of this compaction, and undo finished work.
+    /// Deletes old `.cleaned` files. Recovery would attribute one with a lower offset to this compaction, and undo
+    /// finished work.
     private void removeLeftovers() {
         for (var entry : disk.list(directory)) {
             if (entry.name().endsWith(SegmentNames.CLEANED)) {
@@ -120,10 +120,10 @@ public final class Compaction implements AutoCloseable {
         }
     }
 
-    // ---- first pass: which record is the newest of its key ----
+    // ---- first pass: build the offset map ----
 
-    /// Returns the last offset up to which the map holds all keys: the end of the dirty part, unless the map is
-    /// full before.
+    /// Fills the map, and returns the last offset that it covers: the end of the dirty part, unless it fills up
+    /// first.
     private long fill(OffsetMap map, BatchReader reader) {
         var transactions = new TransactionTracker(aborted.stream()
                 .filter(transaction -> transaction.lastOffset() >= firstDirtyOffset)
@@ -158,7 +158,7 @@ public final class Compaction implements AutoCloseable {
         return latest;
     }
 
-    /// Returns the last offset of the batch, or the one before the first key that did not fit.
+    /// Maps a batch's keys, and returns its last offset, or the offset before the first key that did not fit.
     private long fill(OffsetMap map, BatchReader reader, RecordBatch batch) {
         try (var walk = RecordCursor.of(batch)) {
             while (walk.advance()) {
@@ -183,7 +183,7 @@ public final class Compaction implements AutoCloseable {
         return latest;
     }
 
-    // ---- second pass: what is left of each segment ----
+    // ---- second pass: rewrite the segments ----
 
     private long clean(
             List<CompactionSource> group,
@@ -241,7 +241,7 @@ public final class Compaction implements AutoCloseable {
         cleaned.filtered(filter.stillIndexed());
     }
 
-    /// Gives up the files it reads. Its owner must call this in any case.
+    /// Releases the source files. Must always be called.
     @Override
     public void close() {
         sources.forEach(source -> source.file().release());

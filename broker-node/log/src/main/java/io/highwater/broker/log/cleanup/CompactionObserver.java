@@ -3,7 +3,7 @@ package io.highwater.broker.log.cleanup;
 /// Observes a compaction, on the thread that runs it. An observer may block to throttle disk I/O, and may abort the
 /// compaction with a [CompactionCancelledException].
 public interface CompactionObserver {
-    /// An observer that never stops it.
+    /// An observer that never cancels the compaction.
     CompactionObserver NONE = new CompactionObserver() {
         @Override
         public void read(int bytes) {}
@@ -12,9 +12,7 @@ public interface CompactionObserver {
         public void written(int bytes) {}
     };
 
-    /// `bytes` bytes were read.
     void read(int bytes);
 
-    /// `bytes` bytes were written.
     void written(int bytes);
 }

@@ -11,7 +11,7 @@ import java.util.List;
 /// Captures the inputs of a compaction on the log's shard, so that the compaction can run without accessing the log.
 public record CompactionPlan(
         Disk disk, Path directory, LogSegments segments, ProducerStateManager producers, Compaction.Limits limits) {
-    /// A compaction of the segments before the end of the dirty part.
+    /// Prepares a compaction of the segments before the end of the dirty part.
     ///
     /// @param aborted all aborted transactions with records before that end
     public Compaction prepare(LogToClean dirtiness, List<AbortedTransaction> aborted) {

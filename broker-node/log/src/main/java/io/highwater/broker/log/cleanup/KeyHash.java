@@ -22,7 +22,7 @@ final class KeyHash {
         this.key1 = key1;
     }
 
-    /// Hashes `size` bytes from `position` on; the buffer is big-endian, as buffers are unless told otherwise.
+    /// Hashes `size` bytes starting at `position`. The buffer must be big-endian, which is the default.
     void compute(ByteBuffer bytes, int position, int size) {
         var v0 = key0 ^ 0x736f6d6570736575L;
         var v1 = key1 ^ 0x646f72616e646f6dL ^ 0xee;
@@ -73,7 +73,7 @@ final class KeyHash {
         return result;
     }
 
-    /// The first eight bytes of the last hash, the least significant one first.
+    /// Returns the first eight bytes of the last hash, read as little-endian.
     long high() {
         return high;
     }

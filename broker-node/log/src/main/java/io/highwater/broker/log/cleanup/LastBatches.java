@@ -20,20 +20,20 @@ final class LastBatches {
         private final short epoch;
         private long newestDirtyOffset = ProducerState.NO_OFFSET;
 
-        /// @param newestOffset of its data, [ProducerState#NO_OFFSET] if only a marker is left
+        /// @param newestOffset the last data offset, or [ProducerState#NO_OFFSET] if only a marker is left
         private Last(long newestOffset, short epoch) {
             this.newestOffset = newestOffset;
             this.epoch = epoch;
         }
     }
 
-    /// @param end where compaction ends: what lies before is durable
+    /// @param end the offset at which compaction ends; all records before it are durable
     LastBatches(ProducerStateManager producers, long end) {
         this.end = end;
         producers.forEach(state -> byProducer.put(state.producerId(), new Last(state.lastOffset(), state.epoch())));
     }
 
-    /// Takes note of a batch of data in the first pass.
+    /// Records a data batch during the first pass.
     void note(RecordBatch batch) {
         var last = batch.hasProducerId() ? byProducer.get(batch.producerId()) : null;
         if (last != null) {
@@ -41,7 +41,7 @@ final class LastBatches {
         }
     }
 
-    /// Whether the batch must stay.
+    /// Whether compaction must retain the batch.
     boolean contain(RecordBatch batch) {
         var last = batch.hasProducerId() ? byProducer.get(batch.producerId()) : null;
         if (last == null) {
@@ -53,8 +53,8 @@ final class LastBatches {
         if (last.newestOffset < end) {
             return batch.lastOffset() == last.newestOffset;
         }
-        // If a producer sent nothing in the dirty part, its last batch is unknown. Few batches are left there,
-        // and all of them stay.
+        // If the producer has no batch in the dirty part, its last durable batch is unknown. Retain all its data
+        // batches, of which the clean part has few.
         return last.newestDirtyOffset == ProducerState.NO_OFFSET
                 ? !batch.isControl()
                 : batch.lastOffset() == last.newestDirtyOffset;

@@ -16,10 +16,10 @@ import io.highwater.broker.protocol.record.RecordBatch;
 /// @param dirtyBytes the size of the dirty segments before `end`
 /// @param overdueMs by how much the oldest dirty record exceeds `max.compaction.lag.ms`; 0 if it does not
 public record LogToClean(long firstDirtyOffset, long end, long cleanBytes, long dirtyBytes, long overdueMs) {
-    /// Looks at a log.
+    /// Measures the clean and dirty parts of a log.
     ///
-    /// @param cleanedUpTo where the last compaction ended, as far as that is known
-    /// @param stableEnd   compaction must stop here: at the last stable offset, or where the durable part ends
+    /// @param cleanedUpTo the offset at which the last compaction is known to have ended
+    /// @param stableEnd the limit for compaction: the last stable offset or the end of the durable part
     public static LogToClean of(
             LogSegments segments,
             long logStartOffset,
@@ -63,12 +63,12 @@ public record LogToClean(long firstDirtyOffset, long end, long cleanBytes, long 
                 : first;
     }
 
-    /// Share of the log that is dirty, from 0 to 1.
+    /// Returns the dirty ratio, from 0 to 1.
     public double ratio() {
         return dirtyBytes == 0 ? 0 : (double) dirtyBytes / (cleanBytes + dirtyBytes);
     }
 
-    /// Whether enough is dirty, or a record is overdue.
+    /// Whether the minimum dirty ratio is reached, or a record has exceeded the maximum compaction lag.
     public boolean isDue(CompactionConfig config) {
         return dirtyBytes > 0 && (ratio() >= config.minDirtyRatio() || overdueMs > 0);
     }

@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
 final class OffsetMap implements AutoCloseable {
     static final int SLOT_BYTES = 20;
     static final long NONE = -1;
-    /// Most keys for one map: offsets are kept relative.
+    /// The maximum range of offsets in one map, which stores them as relative 32-bit values.
     static final int MAX_SPAN = Integer.MAX_VALUE - 1;
 
     private static final double LOAD = 0.9;
@@ -33,8 +33,8 @@ final class OffsetMap implements AutoCloseable {
     private long room;
     private long count;
 
-    /// @param baseOffset lowest offset that it can hold
-    /// @param maxBytes   bound of its memory
+    /// @param baseOffset the lowest offset that the map can store
+    /// @param maxBytes the memory limit
     OffsetMap(KeyHash hash, long baseOffset, long maxBytes) {
         this.hash = hash;
         this.baseOffset = baseOffset;
@@ -52,9 +52,9 @@ final class OffsetMap implements AutoCloseable {
         return Math.max(1, (long) (slots * LOAD));
     }
 
-    /// Notes that the key has a record at `offset`, which is beyond all offsets noted before.
+    /// Maps the key to `offset`, which must be greater than all offsets added before.
     ///
-    /// @return false when there is no room for one more key
+    /// @return false if the key is new and the map is full
     boolean put(ByteBuffer bytes, int position, int size, long offset) {
         hash.compute(bytes, position, size);
         var at = find(hash.high(), hash.low());
@@ -74,15 +74,14 @@ final class OffsetMap implements AutoCloseable {
         return true;
     }
 
-    /// The newest offset of the key, [#NONE] if it is not here.
+    /// Returns the key's latest offset, or [#NONE] if the key is absent.
     long get(ByteBuffer bytes, int position, int size) {
         hash.compute(bytes, position, size);
         var relative = table.get(INT, find(hash.high(), hash.low()) + 16);
         return relative == 0 ? NONE : baseOffset + relative - 1;
     }
 
-    /// Position of the slot that holds this hash, or of the free slot where it would go. There is always a free
-    /// one.
+    /// Returns the position of this hash's slot, or of the free slot for it. A free slot always exists.
     private long find(long high, long low) {
         var slot = Math.unsignedMultiplyHigh(high, slots);
         while (true) {
@@ -94,7 +93,7 @@ final class OffsetMap implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("MustBeClosedChecker") // closed by the next growth, or with the map
+    @SuppressWarnings("MustBeClosedChecker") // closed by the next grow() or by close()
     private void grow() {
         var old = table;
         var oldSlots = slots;
@@ -111,12 +110,10 @@ final class OffsetMap implements AutoCloseable {
         oldArena.close();
     }
 
-    /// How many keys it has.
     long count() {
         return count;
     }
 
-    /// Bytes of memory it takes.
     long bytes() {
         return slots * SLOT_BYTES;
     }

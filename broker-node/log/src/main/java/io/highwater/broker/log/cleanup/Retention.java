@@ -11,8 +11,8 @@ import io.highwater.broker.log.segment.LogSegments;
 /// @param logStartOffset a segment that lies entirely before this offset is always deleted
 /// @param deletableEnd the high watermark; a segment that extends beyond it is never deleted
 public record Retention(long retentionMs, long retentionBytes, long logStartOffset, long deletableEnd) {
-    /// How many segments, counted from the oldest, may be dropped. The active one is among them only because of its
-    /// age or a limit of 0 bytes, and never when it is empty.
+    /// Returns how many of the oldest segments may be deleted. The active segment is included only because of its
+    /// age or a limit of 0 bytes, and never if it is empty.
     public int expired(LogSegments segments, long nextOffset, long nowMs) {
         var excess = segments.size() - retentionBytes;
         var count = 0;
@@ -37,8 +37,8 @@ public record Retention(long retentionMs, long retentionBytes, long logStartOffs
         return retentionMs >= 0 && nowMs - newestMs(segment, nowMs) > retentionMs;
     }
 
-    /// A timestamp in the future would keep a segment for ever, and some segments have no timestamps. For those,
-    /// the time of the last append counts.
+    /// Returns the segment's largest timestamp, or the time of its last append if that timestamp is missing or in
+    /// the future, which would retain the segment forever.
     private static long newestMs(LogSegment segment, long nowMs) {
         var newest = segment.maxTimestamp();
         return newest == TimeIndex.NO_TIMESTAMP || newest > nowMs ? segment.lastAppendMs() : newest;

@@ -24,8 +24,8 @@ public final class SegmentRepair implements AutoCloseable {
     private final long end;
     private long nextOffset;
 
-    /// @param damaged the log's own, which only its shard may touch
-    /// @param end     where the next segment begins
+    /// @param damaged the corrupt segment, which only the log's shard may access
+    /// @param end the base offset of the next segment
     public SegmentRepair(
             Disk disk, Path directory, LogSegment damaged, long end, Compaction.Limits limits, long nowMs) {
         this.damaged = damaged;
@@ -41,7 +41,7 @@ public final class SegmentRepair implements AutoCloseable {
                 CompactionObserver.NONE);
     }
 
-    /// The next offset to fetch from the other replica.
+    /// Returns the next offset to fetch from the other replica.
     public long nextOffset() {
         return nextOffset;
     }
@@ -50,9 +50,9 @@ public final class SegmentRepair implements AutoCloseable {
         return nextOffset >= end;
     }
 
-    /// Takes the next records, as another replica sent them; the last batch may be cut off.
+    /// Appends records fetched from another replica. The last batch may be partial.
     ///
-    /// @return whether any batch was taken
+    /// @return whether the repair has advanced
     public boolean take(ByteBuf records) {
         var before = nextOffset;
         for (var batch : RecordBatches.of(records)) {
@@ -60,7 +60,7 @@ public final class SegmentRepair implements AutoCloseable {
                 break;
             }
             if (batch.baseOffset() >= end) {
-                // Compaction has left nothing there.
+                // Compaction has removed the rest of the segment's range on that replica.
                 nextOffset = end;
                 break;
             }

@@ -20,9 +20,9 @@ import java.util.List;
 /// After a crash between any two steps, the next startup can complete or undo the swap; see
 /// `recovery.InterruptedCompaction`. Runs on the log's shard.
 public record SegmentSwap(Disk disk, Path directory, LogSegments segments, int maxIndexBytes) {
-    /// Does the swap.
+    /// Replaces the group's source segments with the cleaned segment.
     ///
-    /// @return files to be deleted later
+    /// @return the files to delete later
     public List<Path> accept(CleanedGroup group) {
         var base = group.files().baseOffset();
         new SegmentPaths(directory, base, SegmentNames.CLEANED).rename(disk, SegmentNames.SWAP);

@@ -31,13 +31,12 @@ final class TransactionTracker {
         }
     }
 
-    /// @param aborted all aborted transactions that overlap the walk, by first offset
+    /// @param aborted all aborted transactions that overlap the scanned range, sorted by first offset
     TransactionTracker(List<AbortedTransaction> aborted) {
         this.aborted = aborted;
     }
 
-    /// Whether the records of the batch are not needed any more: records that were aborted, or a marker with nothing
-    /// before it.
+    /// Whether the batch contains aborted records, or is a marker whose transaction has no records left.
     boolean isDiscardable(RecordBatch batch) {
         stillIndexed = null;
         while (next < aborted.size() && aborted.get(next).firstOffset() <= batch.lastOffset()) {
@@ -76,8 +75,8 @@ final class TransactionTracker {
         return true;
     }
 
-    /// The transaction that the last batch aborts, if records of it are left. It must be in the new segment's
-    /// index. Null for none.
+    /// Returns the transaction that the last batch aborts if it still has records, or null. The new segment's
+    /// transaction index must include it.
     @Nullable
     AbortedTransaction stillIndexed() {
         return stillIndexed;

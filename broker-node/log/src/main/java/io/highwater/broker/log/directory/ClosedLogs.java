@@ -48,7 +48,7 @@ final class ClosedLogs {
                 .filter(entry -> entry.changedMs() == folder.lastModifiedMs());
     }
 
-    /// Returns when the file is durable. On a full disk there is none: the next start takes longer, and that is all.
+    /// Writes the file durably. On a full disk no file is left, which only slows the next start.
     static void write(Disk disk, Path directory, Collection<ClosedPartition> logs) {
         var changed =
                 disk.list(directory).stream().collect(Collectors.toMap(DiskEntry::name, DiskEntry::lastModifiedMs));
@@ -65,7 +65,7 @@ final class ClosedLogs {
         try {
             disk.replace(directory.resolve(FILE_NAME), ByteBufUtil.getBytes(buffer));
         } catch (DiskFullException _) {
-            // A stop that was interrupted may have left an old file.
+            // An interrupted shutdown may have left an old file.
             delete(disk, directory);
         }
     }
@@ -80,7 +80,7 @@ final class ClosedLogs {
         return (int) crc.getValue();
     }
 
-    /// Nothing is known when the file is missing, damaged, or of another version.
+    /// Reads the file. The result has no entries if the file is missing, corrupt or of another version.
     static ClosedLogs read(Disk disk, Path directory) {
         var file = directory.resolve(FILE_NAME);
         if (!disk.exists(file)) {

@@ -26,7 +26,7 @@ record ForeignUseCheck(Disk disk, Path directory, List<OffsetCheckpointFile> che
         }
     }
 
-    /// The salt of the journal that must not be restored.
+    /// Returns the salt of a journal that must not be replayed because another program has used the directory.
     OptionalLong outdatedSalt() {
         var file = directory.resolve(FILE_NAME);
         if (!disk.exists(file)) {

@@ -38,13 +38,13 @@ public final class LogDirectory implements AutoCloseable {
     private static final String LOG_START_OFFSETS = "log-start-offset-checkpoint";
     private static final String HIGH_WATERMARKS = "replication-offset-checkpoint";
     private static final String CLEANED_OFFSETS = "cleaner-offset-checkpoint";
-    /// Says that compaction has read every batch before the cleaned offsets.
+    /// A marker file that indicates that compaction has read every batch before the cleaned offsets.
     private static final String FULLY_CLEANED = ".highwater_cleaner";
 
     private static final String DELETE_SUFFIX = "-delete";
     private static final String STRAY_SUFFIX = "-stray";
     private static final String COPY_SUFFIX = "-future";
-    /// Marks the folder of a partition that came from another log directory, where an older folder may be left.
+    /// A marker file in a partition that was moved from another log directory, where a stale copy may remain.
     private static final String SUCCESSOR = ".highwater_successor";
     private static final Pattern COPY = Pattern.compile("-(\\d{1,9})\\.[^.]*" + COPY_SUFFIX + "$");
     private static final int MAX_NAME = 255;
@@ -55,7 +55,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Journal journal;
     private final Path path;
     private final DirectoryLock lock;
-    /// Whether no broker has left a lock file.
+    /// Whether the directory had no lock file when it was opened.
     private final boolean isFirst;
 
     private final boolean cleanlyShutDown;
@@ -89,14 +89,14 @@ public final class LogDirectory implements AutoCloseable {
         this.cleanedOffsets = new OffsetCheckpointFile(disk, path.resolve(CLEANED_OFFSETS));
     }
 
-    /// Opens the directory with a journal that takes nothing.
+    /// Opens the directory with the journal disabled.
     public static LogDirectory open(Disk disk, Path path) {
         return open(disk, path, JournalSettings.OFF);
     }
 
-    /// Opens the directory, which is created if it is not there, and restores what its journal holds.
+    /// Opens the directory, creating it if necessary, and replays its journal.
     ///
-    /// @throws io.highwater.broker.log.store.DirectoryInUseException when another broker has it
+    /// @throws io.highwater.broker.log.store.DirectoryInUseException if another broker holds its lock
     public static LogDirectory open(Disk disk, Path path, JournalSettings journal) {
         disk.createDirectories(path);
         var isFirst = !disk.exists(path.resolve(LOCK));
@@ -107,7 +107,7 @@ public final class LogDirectory implements AutoCloseable {
             var brokerEpoch = clean ? brokerEpoch(disk, marker) : epochOfTheKilled(disk, path);
             var closedLogs = clean ? ClosedLogs.read(disk, path) : ClosedLogs.NONE;
             if (clean) {
-                // A clean stop leaves no journal, unless it was the stop of a broker that knows none.
+                // After a clean shutdown, a journal exists only if that broker had no journal support.
                 Journal.discard(disk, path);
             }
             var checkpoints = Stream.of(RECOVERY_POINTS, HIGH_WATERMARKS)
@@ -115,7 +115,7 @@ public final class LogDirectory implements AutoCloseable {
                     .toList();
             var restored =
                     Journal.open(disk, path, journal, new ForeignUseCheck(disk, path, checkpoints).outdatedSalt());
-            // Without its epoch the node is not in sync, and fetches what it has lost from other replicas.
+            // Without its broker epoch, the node counts as out of sync and fetches the lost records from replicas.
             return new LogDirectory(
                     restored, path, lock, isFirst, clean, restored.hasLosses() ? NO_EPOCH : brokerEpoch, closedLogs);
         } catch (RuntimeException e) {
@@ -124,13 +124,13 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    /// See [Journal#isOn].
+    /// Whether the journal is enabled; see [Journal#isOn].
     public boolean hasJournal() {
         return journal.isOn();
     }
 
-    /// The logs are about to change: the marker of a clean stop is removed. A start that fails before leaves everything
-    /// as it was.
+    /// Removes the clean shutdown marker. Call before any log changes, so that a startup that fails earlier leaves
+    /// the directory as it was.
     public void begin() {
         begun = true;
         forgetPartialCleaning();
@@ -140,20 +140,20 @@ public final class LogDirectory implements AutoCloseable {
         if (cleanlyShutDown) {
             disk.delete(path.resolve(CLEAN_SHUTDOWN));
             ClosedLogs.delete(disk, path);
-            // The marker must not come back after a power loss: it would hide an unclean stop.
+            // The marker must not reappear after a power loss, where it would hide an unclean shutdown.
             disk.forceDirectory(path);
         }
     }
 
-    /// Earlier releases passed over large batches. Their keys must be collected before a tombstone goes, so each log is
-    /// compacted from its start once.
+    /// Resets the cleaned offsets once, so that each log is compacted from its start. Earlier releases skipped
+    /// large batches, whose keys must be mapped before a tombstone is removed.
     private void forgetPartialCleaning() {
         if (!disk.exists(path.resolve(FULLY_CLEANED))) {
             cleanedOffsets.delete();
             try {
                 disk.write(path.resolve(FULLY_CLEANED), new byte[0]);
             } catch (DiskFullException _) {
-                // The next start forgets them again, which costs only time.
+                // The next start resets the offsets again, which only costs time.
             }
         }
     }
@@ -163,7 +163,8 @@ public final class LogDirectory implements AutoCloseable {
         return found.find() ? Long.parseLong(found.group(1)) : NO_EPOCH;
     }
 
-    /// The page cache still has everything that the process wrote, even if it was killed.
+    /// Returns the broker epoch of a process killed since the last boot, whose writes survive in the page cache, or
+    /// -1.
     private static long epochOfTheKilled(Disk disk, Path path) {
         var marker = path.resolve(RUNNING);
         var isSameBoot = disk.exists(marker)
@@ -172,28 +173,28 @@ public final class LogDirectory implements AutoCloseable {
         return isSameBoot ? brokerEpoch(disk, marker) : NO_EPOCH;
     }
 
-    /// The cluster and node that it belongs to; empty for a new directory.
+    /// Returns the cluster and node that the directory belongs to, or empty for a new directory.
     public Optional<MetaProperties> metaProperties() {
         var file = path.resolve(MetaProperties.FILE_NAME);
         return disk.exists(file) ? Optional.of(MetaProperties.read(disk, file)) : Optional.empty();
     }
 
-    /// Assigns it to a cluster and node.
+    /// Assigns the directory to a cluster and node.
     public void format(MetaProperties properties) {
         disk.replace(path.resolve(MetaProperties.FILE_NAME), properties.encode());
     }
 
-    /// Whether there is a folder of the partition.
+    /// Whether the partition has a directory here.
     public boolean holds(TopicPartition partition) {
         return disk.exists(path.resolve(partition.toString()));
     }
 
-    /// Whether the last broker closed all logs in it.
+    /// Whether the previous broker closed all logs in this directory.
     public boolean wasCleanlyShutDown() {
         return cleanlyShutDown;
     }
 
-    /// The epoch of the last broker's registration if everything that it wrote here still exists; else -1.
+    /// Returns the previous broker's registration epoch if all its writes to this directory survived, otherwise -1.
     public long formerBrokerEpoch() {
         return formerBrokerEpoch;
     }
@@ -205,7 +206,7 @@ public final class LogDirectory implements AutoCloseable {
     /// @param hasLostFolders whether the checkpoints list a partition that has no directory
     public record Content(List<HostedPartition> partitions, List<UnfinishedCopy> copies, boolean hasLostFolders) {}
 
-    /// Lists its partitions, and completes interrupted deletions.
+    /// Lists the partitions, and completes interrupted deletions.
     public Content content() {
         var folders = disk.list(path).stream().filter(DiskEntry::isDirectory).toList();
         var flushed = recoveryPoints.read();
@@ -272,10 +273,10 @@ public final class LogDirectory implements AutoCloseable {
         return true;
     }
 
-    /// To be called before [#create]. A file system that ignores case, as that of macOS does, would give `Orders-0` the
-    /// folder of `orders-0`.
+    /// Checks that the partition would get its own directory; call before [#create]. A case-insensitive file
+    /// system, as on macOS, would give `Orders-0` the directory of `orders-0`.
     ///
-    /// @throws IllegalStateException if the partition's folder would be that of another one
+    /// @throws IllegalStateException if the directory belongs to another partition
     public void requireOwnFolder(TopicPartition partition) {
         var name = partition.toString();
         if (disk.exists(path.resolve(name))
@@ -286,11 +287,11 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    /// Creates the folder of a new partition; not durable before [#force]. The checkpoints know partitions only by
-    /// name. So entries of an older partition with this name are removed first: a start offset beyond the new log's
-    /// end would make recovery drop the new log.
+    /// Creates a new partition's directory, which is durable only after [#force]. Checkpoints identify partitions
+    /// by name only, so the entries of an older partition with this name are removed first: a log start offset
+    /// beyond the new log's end would make recovery discard the new log.
     ///
-    /// @return its directory, in which [io.highwater.broker.log.PartitionLog#open] creates the log
+    /// @return the directory, in which [io.highwater.broker.log.PartitionLog#open] creates the log
     public Path create(TopicPartition partition, Uuid topicId) {
         forget(partition);
         return createFolder(path.resolve(partition.toString()), topicId);
@@ -309,12 +310,12 @@ public final class LogDirectory implements AutoCloseable {
         return directory;
     }
 
-    /// Creates the folder for a copy of a partition from another directory. The copy has no effect before [#adopt].
+    /// Creates the directory for a copy of a partition from another log directory. It is unused until [#adopt].
     public Path createCopy(TopicPartition partition, Uuid topicId, RandomGenerator random) {
         return createFolder(unique(partition, COPY_SUFFIX, random), topicId);
     }
 
-    /// A copy in another directory is about to replace the partition here.
+    /// Removes the partition's successor marker, because a copy in another log directory is about to replace it.
     public void expectSuccessor(TopicPartition partition) {
         var folder = path.resolve(partition.toString());
         if (disk.exists(folder.resolve(SUCCESSOR))) {
@@ -323,14 +324,14 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    /// Whether the partition came from another directory: if it is found there as well, that one is out of date.
+    /// Whether the partition was moved here from another log directory, so that a copy found there is stale.
     public boolean isSuccessor(TopicPartition partition) {
         return disk.exists(path.resolve(partition.toString()).resolve(SUCCESSOR));
     }
 
-    /// The copy is the partition's log from now on; durable after [#force].
+    /// Makes the copy the partition's log. The change is durable after [#force].
     ///
-    /// @return where it is now
+    /// @return the partition's directory
     public Path adopt(TopicPartition partition, Path copy) {
         forget(partition);
         disk.write(copy.resolve(SUCCESSOR), new byte[0]);
@@ -340,28 +341,28 @@ public final class LogDirectory implements AutoCloseable {
         return directory;
     }
 
-    /// Removes a copy that was not adopted.
+    /// Deletes a copy that was not adopted.
     public void deleteCopy(Path copy) {
         deleteFolder(copy);
     }
 
-    /// Makes the list of partitions durable. One call covers all that were created, deleted or set aside before.
+    /// Fsyncs the log directory, which makes all earlier creations, deletions and renames of partitions durable.
     public void force() {
         disk.forceDirectory(path);
     }
 
-    /// Deletes a partition. Its directory is renamed at once, so that the partition may be created anew. The log
-    /// must have been closed or abandoned.
+    /// Renames a partition's directory for deletion, so that the partition can be recreated immediately. The log
+    /// must be closed or abandoned.
     ///
-    /// @return what is to be deleted later
+    /// @return the task that deletes the files
     public Runnable delete(TopicPartition partition, RandomGenerator random) {
         var target = rename(partition, DELETE_SUFFIX, random);
         return () -> deleteFolder(target);
     }
 
-    /// Takes a partition out that no topic wants, and keeps its data, which may still be needed. As Kafka does.
+    /// Renames a stray partition, which belongs to no topic. Like Kafka, keeps its data, which may still be needed.
     ///
-    /// @return where it is now
+    /// @return the renamed directory
     public Path setAside(TopicPartition partition, RandomGenerator random) {
         return rename(partition, STRAY_SUFFIX, random);
     }
@@ -388,31 +389,30 @@ public final class LogDirectory implements AutoCloseable {
         disk.delete(folder);
     }
 
-    /// The recovery point of each log. Write it after flushes: recovery after a crash begins there.
+    /// Returns the checkpoint of the recovery points, where crash recovery starts. Write it after flushes.
     public OffsetCheckpointFile recoveryPoints() {
         return recoveryPoints;
     }
 
-    /// The start offset of each log, if it is beyond the base offset of the first segment.
+    /// Returns the checkpoint of the log start offsets that exceed their first segment's base offset.
     public OffsetCheckpointFile logStartOffsets() {
         return logStartOffsets;
     }
 
-    /// The high watermark of each replica.
     public OffsetCheckpointFile highWatermarks() {
         return highWatermarks;
     }
 
-    /// The offset up to which each log was compacted. A missing entry costs one extra compaction.
+    /// Returns the checkpoint of the offsets up to which logs are compacted. A missing entry costs one compaction.
     public OffsetCheckpointFile cleanedOffsets() {
         return cleanedOffsets;
     }
 
-    /// Marks a clean stop: all logs were closed without a fault and all checkpoints written. It is a broker's last
-    /// step here.
+    /// Writes the clean shutdown marker. Call last, after all logs have closed without a fault and all checkpoints
+    /// are written.
     ///
-    /// @param brokerEpoch epoch of the broker's registration, -1 when it has none
-    /// @param logs        the state of the logs, so that the next start need not read their files
+    /// @param brokerEpoch the epoch of the broker's registration, or -1 if it has none
+    /// @param logs the state of the logs, so that the next start need not read their files
     public void markCleanShutdown(long brokerEpoch, Collection<ClosedPartition> logs) {
         journal.drain();
         ClosedLogs.write(disk, path, logs);
@@ -421,12 +421,12 @@ public final class LogDirectory implements AutoCloseable {
                 TextChecksum.of("{\"version\":0,\"brokerEpoch\":%s}".formatted(brokerEpoch)));
     }
 
-    /// Notes the process that writes here from now on. If that process is killed, the next one finds everything that it
-    /// wrote, as long as the operating system runs.
+    /// Writes a marker with the broker epoch and the boot id. If this process is killed, the next one can rely on
+    /// all its writes, provided that the operating system has not restarted.
     ///
-    /// @param brokerEpoch epoch of the broker's registration
+    /// @param brokerEpoch the epoch of the broker's registration
     public void markRunning(long brokerEpoch) {
-        // Not forced: after a power loss the marker must not count anyway.
+        // No fsync: after a power loss the marker is invalid anyway.
         var temporary = path.resolve(RUNNING + ".tmp");
         disk.write(
                 temporary,
@@ -444,7 +444,6 @@ public final class LogDirectory implements AutoCloseable {
         return path;
     }
 
-    /// The disk it lies on.
     public Disk disk() {
         return disk;
     }

@@ -15,7 +15,7 @@ public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
     static final String FILE_NAME = "meta.properties";
 
     byte[] encode() {
-        // The seal has a line of its own: white space would be part of a value.
+        // The checksum gets its own line, because its whitespace would otherwise become part of a value.
         return TextChecksum.of("""
             version=1
             cluster.id=%s
@@ -24,7 +24,7 @@ public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
             """.formatted(clusterId, nodeId, directoryId));
     }
 
-    /// An operator may have changed the file by hand, so one with a broken seal is reported and taken.
+    /// Reads the file. A checksum mismatch is reported but accepted, because an operator may have edited the file.
     static MetaProperties read(Disk disk, Path file) {
         byte[] content = disk.readAll(file);
         var found = decode(content, file);
@@ -36,9 +36,9 @@ public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
         return found;
     }
 
-    /// Reads the file's content.
+    /// Parses the file's content.
     ///
-    /// @throws UnusableDirectoryException when it is not of version 1 or lacks an entry
+    /// @throws UnusableDirectoryException if the version is not 1 or an entry is missing
     static MetaProperties decode(byte[] content, Path file) {
         var properties = properties(new String(content, UTF_8));
         try {

@@ -27,7 +27,7 @@ public final class OffsetCheckpointFile {
         this.file = file;
     }
 
-    /// Replaces the file. Blocking: returns when the new content is durable.
+    /// Replaces the file, and blocks until the new content is durable.
     public synchronized void write(Map<TopicPartition, Long> offsets) {
         var lines = new ArrayList<String>(offsets.size());
         offsets.forEach(
@@ -36,21 +36,21 @@ public final class OffsetCheckpointFile {
         content = Map.copyOf(offsets);
     }
 
-    /// Replaces one offset. Blocking, as [#write].
+    /// Replaces one partition's offset. Blocks like [#write].
     public synchronized void put(TopicPartition partition, long offset) {
         var offsets = new HashMap<>(content == null ? read() : content);
         offsets.put(partition, offset);
         write(offsets);
     }
 
-    /// The offset of one partition, 0 when there is none.
+    /// Returns a partition's offset, or 0 if it has no entry.
     public synchronized long offset(TopicPartition partition) {
         var known = content == null ? read() : content;
         return known.getOrDefault(partition, 0L);
     }
 
-    /// Removes the entry of an older partition with this name, which must not count for a new one. Blocking if
-    /// there is an entry.
+    /// Removes a partition's entry, so that it does not apply to a new one of that name. Blocks if there is an
+    /// entry.
     synchronized void forget(TopicPartition partition) {
         var known = content == null ? read() : content;
         if (known.containsKey(partition)) {
@@ -60,7 +60,7 @@ public final class OffsetCheckpointFile {
         }
     }
 
-    /// Removes all entries, also on a full disk. Blocking if there is a file.
+    /// Removes all entries by deleting the file, which also works on a full disk. Blocks if the file exists.
     synchronized void delete() {
         if (disk.exists(file)) {
             disk.delete(file);
@@ -69,7 +69,7 @@ public final class OffsetCheckpointFile {
         content = Map.of();
     }
 
-    /// Whether it has entries that another program has written, or a release without seals.
+    /// Whether the file has entries but no checksum: it was written by another program or an earlier release.
     boolean isForeign() {
         if (!disk.exists(file)) {
             return false;
@@ -78,7 +78,7 @@ public final class OffsetCheckpointFile {
         return bytes.length > CheckpointFile.encode(List.of()).length && !TextChecksum.isOn(bytes);
     }
 
-    /// The offsets in the file; none when it is missing or damaged.
+    /// Reads the offsets. Returns an empty map if the file is missing or corrupt.
     synchronized Map<TopicPartition, Long> read() {
         var found = new HashMap<TopicPartition, Long>();
         CheckpointFile.read(

@@ -21,7 +21,7 @@ final class PartitionMetadataFile {
         disk.write(directory.resolve(FILE_NAME), ("version: 0\n" + TOPIC_ID + topicId).getBytes(UTF_8));
     }
 
-    /// [Uuid#ZERO] when there is no such file, or none that can be understood.
+    /// Reads the topic id. Returns [Uuid#ZERO] if the file is missing or cannot be parsed.
     static Uuid read(Disk disk, Path directory) {
         var file = directory.resolve(FILE_NAME);
         if (!disk.exists(file)) {

@@ -5,10 +5,8 @@ package io.highwater.broker.log.epoch;
 /// @param epoch the largest known epoch that is not greater than the requested one, or [#UNDEFINED_EPOCH]
 /// @param endOffset the offset after the last record of that epoch, or [#UNDEFINED_OFFSET]
 public record EpochEnd(int epoch, long endOffset) {
-    /// No such epoch.
     public static final int UNDEFINED_EPOCH = -1;
-    /// No such offset.
     public static final long UNDEFINED_OFFSET = -1;
-    /// The answer when nothing is known.
+    /// The result for an unknown epoch.
     public static final EpochEnd UNDEFINED = new EpochEnd(UNDEFINED_EPOCH, UNDEFINED_OFFSET);
 }

@@ -16,8 +16,8 @@ public final class LeaderEpochCache {
     private int count;
     private long version;
 
-    /// Notes that `epoch` starts at `startOffset`. Entries that contradict it (a later epoch, or a start at this
-    /// offset or later) come from a leader that was replaced, and are dropped.
+    /// Records that `epoch` starts at `startOffset`. Removes conflicting entries (a later epoch, or a start at or
+    /// after this offset), which come from a replaced leader.
     public void assign(int epoch, long startOffset) {
         if (epoch < 0 || startOffset < 0) {
             throw new IllegalArgumentException("epoch %s cannot start at offset %s".formatted(epoch, startOffset));
@@ -32,8 +32,8 @@ public final class LeaderEpochCache {
         version++;
     }
 
-    /// A batch of `epoch` lies at `offset`. An entry that contradicts this dates from before a truncation, and so
-    /// do all later entries.
+    /// Records that a batch of `epoch` is at `offset`. A conflicting entry and all later entries predate a
+    /// truncation, and are removed.
     public void confirm(int epoch, long offset) {
         if (epoch >= 0 && epoch != epochOf(offset)) {
             truncateFromEnd(offset);
@@ -51,7 +51,7 @@ public final class LeaderEpochCache {
         count++;
     }
 
-    /// The newest epoch, or [EpochEnd#UNDEFINED_EPOCH].
+    /// Returns the latest epoch, or [EpochEnd#UNDEFINED_EPOCH] if there is none.
     public int latestEpoch() {
         return count == 0 ? UNDEFINED_EPOCH : epochs[count - 1];
     }
@@ -73,24 +73,24 @@ public final class LeaderEpochCache {
         return new EpochEnd(floor, startOffsets[higher]);
     }
 
-    /// Epoch that wrote `offset`, or [EpochEnd#UNDEFINED_EPOCH].
+    /// Returns the epoch in which `offset` was written, or [EpochEnd#UNDEFINED_EPOCH].
     public int epochOf(long offset) {
         var found = Arrays.binarySearch(startOffsets, 0, count, offset);
         var slot = found >= 0 ? found : -found - 2;
         return slot < 0 ? UNDEFINED_EPOCH : epochs[slot];
     }
 
-    /// Whether the epoch of the batch at `offset` is damaged. No checksum covers it, and the epochs here may be wrong
-    /// as well. So it must contradict them and also break the order of the batches beside it.
+    /// Whether the leader epoch of the batch at `offset` is corrupt. No checksum covers it, and the cache may be
+    /// wrong too, so the epoch must both contradict the cache and be out of order with the adjacent batches.
     ///
-    /// @param before the epoch of the batch before
-    /// @param after  that of the batch after
+    /// @param before the epoch of the preceding batch
+    /// @param after the epoch of the following batch
     public boolean isDamaged(long offset, int before, int epoch, int after) {
         var breaksOrder = before <= after && (epoch < before || epoch > after);
         return breaksOrder && epoch != UNDEFINED_EPOCH && after != UNDEFINED_EPOCH && epoch != epochOf(offset);
     }
 
-    /// The epochs as they are now, for another thread.
+    /// Returns a copy for use on another thread.
     public LeaderEpochCache copy() {
         var copy = new LeaderEpochCache();
         for (var i = 0; i < count; i++) {
@@ -99,7 +99,7 @@ public final class LeaderEpochCache {
         return copy;
     }
 
-    /// Forgets the epochs that begin at `endOffset` or later.
+    /// Removes the epochs that start at or after `endOffset`.
     public void truncateFromEnd(long endOffset) {
         while (count > 0 && startOffsets[count - 1] >= endOffset) {
             count--;
@@ -107,7 +107,7 @@ public final class LeaderEpochCache {
         }
     }
 
-    /// Forgets what lies before `startOffset`; the epoch of that offset then starts there.
+    /// Removes the epochs before `startOffset`. The epoch that contains that offset then starts there.
     public void truncateFromStart(long startOffset) {
         var before = 0;
         while (before < count && startOffsets[before] <= startOffset) {
@@ -123,28 +123,26 @@ public final class LeaderEpochCache {
         version++;
     }
 
-    /// Forgets everything.
     public void clear() {
         count = 0;
         version++;
     }
 
-    /// How many epochs are known.
     public int count() {
         return count;
     }
 
-    /// The epoch in slot `i`, oldest first.
+    /// Returns the epoch of entry `i`, where 0 is the oldest.
     public int epochAt(int i) {
         return epochs[i];
     }
 
-    /// The start offset in slot `i`, oldest first.
+    /// Returns the start offset of entry `i`, where 0 is the oldest.
     public long startOffsetAt(int i) {
         return startOffsets[i];
     }
 
-    /// Rises with every change, so that the writer of the checkpoint knows whether the file is up to date.
+    /// Returns a counter that increases with every change, to show whether the checkpoint file is up to date.
     public long version() {
         return version;
     }

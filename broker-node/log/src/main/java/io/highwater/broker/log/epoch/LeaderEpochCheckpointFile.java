@@ -8,20 +8,18 @@ import java.util.stream.IntStream;
 
 /// The file `leader-epoch-checkpoint`: a [CheckpointFile] with a line `epoch startOffset` for each epoch.
 public final class LeaderEpochCheckpointFile {
-    /// Name of the file in a partition's directory.
     public static final String FILE_NAME = "leader-epoch-checkpoint";
 
     private LeaderEpochCheckpointFile() {}
 
-    /// The content of the file for `epochs` as they are now.
     public static byte[] encode(LeaderEpochCache epochs) {
         return CheckpointFile.encode(IntStream.range(0, epochs.count())
                 .mapToObj(index -> epochs.epochAt(index) + " " + epochs.startOffsetAt(index))
                 .toList());
     }
 
-    /// Reads the file in `directory`. A file that is missing or damaged gives no epochs: recovery finds them again in
-    /// the batches.
+    /// Reads the file in `directory`. If it is missing or corrupt, the cache is empty, and recovery rebuilds it
+    /// from the batches that it reads.
     public static LeaderEpochCache read(Disk disk, Path directory) {
         var epochs = new LeaderEpochCache();
         CheckpointFile.read(

@@ -7,7 +7,7 @@ package io.highwater.broker.log.index;
 /// @param lastStableOffset the first offset of the oldest transaction still open at the marker, or the offset after the
 ///     marker if there was none; a read that ends by this offset can ignore later entries
 public record AbortedTransaction(long producerId, long firstOffset, long lastOffset, long lastStableOffset) {
-    /// Whether it concerns a reader of the offsets from `from` up to, but not including, `upper`.
+    /// Whether the transaction overlaps the offsets from `from` (inclusive) to `upper` (exclusive).
     public boolean overlaps(long from, long upper) {
         return lastOffset >= from && firstOffset < upper;
     }

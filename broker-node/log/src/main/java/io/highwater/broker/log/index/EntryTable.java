@@ -31,7 +31,7 @@ final class EntryTable implements AutoCloseable {
     private long fileSize;
     private byte @Nullable [] small;
     private @Nullable MappedFile mapping;
-    /// How many entries the file has; the others are in `small` only.
+    /// The number of entries in the file. Later entries are only in `small`.
     private int written;
 
     /// Writes one entry at a byte position in the table.
@@ -39,8 +39,7 @@ final class EntryTable implements AutoCloseable {
         void write(MemorySegment table, long at);
     }
 
-    /// A table over `file`, of which the first `count` entries are there already and which is `fileSize` bytes
-    /// long.
+    /// Creates a table for a file of `fileSize` bytes that already contains `count` entries.
     EntryTable(Disk disk, Path file, int entrySize, int maxBytes, int count, long fileSize) {
         this.disk = disk;
         this.file = file;
@@ -63,12 +62,12 @@ final class EntryTable implements AutoCloseable {
         return count >= maxCount;
     }
 
-    /// Whether only one more entry fits.
+    /// Whether at most one more entry fits.
     boolean isAlmostFull() {
         return count >= maxCount - 1;
     }
 
-    /// The entries, loaded by the first call.
+    /// Returns the entries, loading them on first use.
     MemorySegment bytes() {
         if (mapping != null) {
             return mapping.bytes();
@@ -85,7 +84,7 @@ final class EntryTable implements AutoCloseable {
         return mapping.bytes();
     }
 
-    /// The table on the heap, with room for so many entries.
+    /// Returns the heap table, with capacity for at least `entries` entries.
     private byte[] small(int entries) {
         if (small == null) {
             small = read();
@@ -100,13 +99,13 @@ final class EntryTable implements AutoCloseable {
         var content = count > 0 && disk.exists(file) ? disk.readAll(file) : new byte[0];
         var entries = Arrays.copyOf(content, count * entrySize);
         if (content.length < entries.length) {
-            // If a part of the file was removed, nothing there must look like an entry.
+            // If the file was truncated, the missing part must not look like valid entries.
             Arrays.fill(entries, content.length, entries.length, (byte) -1);
         }
         return entries;
     }
 
-    /// Adds an entry behind the last one. Everything stays as it was when the disk has no room.
+    /// Appends an entry. A full disk leaves the table unchanged.
     void add(Entry entry) {
         if (isFull()) {
             throw new IllegalStateException("index %s is full with %s entries".formatted(file, count));
@@ -115,7 +114,6 @@ final class EntryTable implements AutoCloseable {
         count++;
     }
 
-    /// Writes over the last entry.
     void replaceLast(Entry entry) {
         put(count - 1, entry);
     }
@@ -150,7 +148,7 @@ final class EntryTable implements AutoCloseable {
         var from = written * entrySize;
         var news = new byte[(count - written + 1) * entrySize];
         System.arraycopy(small, from, news, 0, news.length - entrySize);
-        // Also when there is no room: then an unknown part of it was written.
+        // Update the size first: on a full disk, the write may be partial.
         fileSize = Math.max(fileSize, from + news.length);
         try (var open = disk.open(file)) {
             open.write(Unpooled.wrappedBuffer(news), from);
@@ -158,7 +156,7 @@ final class EntryTable implements AutoCloseable {
         written = count;
     }
 
-    /// Makes the new entries visible in the file. Without room on the disk they follow later.
+    /// Writes the new entries to the file. On a full disk, a later call writes them.
     void publish() {
         try {
             writeSmall();
@@ -167,8 +165,8 @@ final class EntryTable implements AutoCloseable {
         }
     }
 
-    /// Reads the entries that the file has now, later and on any thread; blocking. What lies behind them may date from
-    /// before a crash or a truncation.
+    /// Returns a blocking supplier, usable on any thread, of the entries written so far. It omits later bytes of
+    /// the file, which may predate a crash or truncation.
     Supplier<byte[]> stored() {
         var size = (small == null ? count : written) * entrySize;
         return () -> {
@@ -177,21 +175,20 @@ final class EntryTable implements AutoCloseable {
         };
     }
 
-    /// Forgets all entries from slot `newCount` on.
+    /// Removes all entries from slot `newCount` on.
     void cutTo(int newCount) {
         count = Math.min(count, newCount);
         written = Math.min(written, count);
     }
 
-    /// Creates the file if no entry has created it yet.
     void ensureFile() {
         if (fileSize == 0 && count == 0 && !disk.exists(file)) {
             disk.write(file, new byte[0]);
         }
     }
 
-    /// Writes what is in memory only, takes the mapping away, and cuts the file to its content. Without room on
-    /// the disk the file stays empty, which the next start does not trust.
+    /// Writes the buffered entries, unmaps the file and trims it to its content. On a full disk the file is left
+    /// empty, and the next start does not trust it.
     void seal() {
         unmap();
         try {
@@ -219,7 +216,7 @@ final class EntryTable implements AutoCloseable {
         }
     }
 
-    /// Frees the memory and leaves the file as it is.
+    /// Frees the memory without changing the file.
     @Override
     public void close() {
         small = null;

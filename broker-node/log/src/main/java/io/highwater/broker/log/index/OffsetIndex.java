@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /// An entry is 8 bytes: i32 offset relative to the segment's base offset, i32 position. The offset is the last one of
 /// the batch that begins at the position. Thread-safety: none; owned by the log's shard.
 public final class OffsetIndex implements AutoCloseable {
-    /// Bytes of one entry.
+    /// The size of an entry in bytes.
     public static final int ENTRY_SIZE = 8;
 
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(BIG_ENDIAN);
@@ -21,15 +21,15 @@ public final class OffsetIndex implements AutoCloseable {
     private final EntryTable table;
     private final long baseOffset;
 
-    /// The index in a sealed file of `fileSize` bytes. Its entries are not looked at before [#isSane]. A new index has
-    /// none; its file is created with the first entry.
+    /// Opens the index in a sealed file of `fileSize` bytes, without reading entries until [#isSane]. A new index
+    /// has size 0, and its file is created with the first entry.
     public OffsetIndex(Disk disk, Path file, long baseOffset, int maxBytes, long fileSize) {
         var count = (int) (fileSize / ENTRY_SIZE);
         this.table = new EntryTable(disk, file, ENTRY_SIZE, maxBytes, count, fileSize);
         this.baseOffset = baseOffset;
     }
 
-    /// Whether the entries fit a log file of `logSize` bytes: they rise and point into it.
+    /// Whether the entries are ascending and point into a log file of `logSize` bytes.
     public boolean isSane(long logSize) {
         var previousOffset = -1;
         var previousPosition = -1;
@@ -45,7 +45,7 @@ public final class OffsetIndex implements AutoCloseable {
         return true;
     }
 
-    /// Adds an entry; `lastOffset` must be beyond the last one added.
+    /// Adds an entry. `lastOffset` must be greater than the last entry's offset.
     public void append(long lastOffset, int position) {
         var relative = Math.toIntExact(lastOffset - baseOffset);
         if (table.count() > 0 && relative <= relativeOffset(table.count() - 1)) {
@@ -58,21 +58,19 @@ public final class OffsetIndex implements AutoCloseable {
         });
     }
 
-    /// Position of a batch that begins at or before `offset`; 0 when no entry is that early.
+    /// Returns the position of a batch that starts at or before `offset`, or 0 if there is no such entry.
     public int floorPosition(long offset) {
         var slot = floorSlot(offset);
         return slot < 0 ? 0 : position(slot);
     }
 
-    /// An offset of a batch that begins at or before `position`, and not long before; the base offset when no entry
-    /// is that early.
+    /// Returns an offset of the last indexed batch that starts at or before `position`, or else the base offset.
     public long offsetBefore(int position) {
         var slot = slotAfter(position);
         return slot == 0 ? baseOffset : baseOffset + relativeOffset(slot - 1);
     }
 
-    /// An offset of a batch that begins after `position`, and not long after; [Long#MAX_VALUE] when no entry is that
-    /// late.
+    /// Returns an offset of the first indexed batch that starts after `position`, or else [Long#MAX_VALUE].
     public long offsetAfter(int position) {
         var slot = slotAfter(position);
         return slot == table.count() ? Long.MAX_VALUE : baseOffset + relativeOffset(slot);
@@ -121,28 +119,25 @@ public final class OffsetIndex implements AutoCloseable {
         return table.bytes().get(INT, (long) slot * ENTRY_SIZE + 4);
     }
 
-    /// Forgets everything from `offset` on.
+    /// Removes the entries at or after `offset`.
     public void truncateTo(long offset) {
         table.cutTo(floorSlot(offset - 1) + 1);
     }
 
-    /// Forgets everything.
     public void clear() {
         table.cutTo(0);
     }
 
-    /// How many entries there are.
     public int count() {
         return table.count();
     }
 
-    /// Whether no entry fits any more.
     public boolean isFull() {
         return table.isFull();
     }
 
-    /// Creates the file even without entries, because Kafka's tools expect it beside every time index. If the disk
-    /// is full, the file is missing, which affects only those tools.
+    /// Creates the file even without entries, because Kafka's tools expect one next to every time index. On a full
+    /// disk it is not created, which affects only those tools.
     public void ensureFile() {
         try {
             table.ensureFile();
@@ -151,22 +146,21 @@ public final class OffsetIndex implements AutoCloseable {
         }
     }
 
-    /// Makes the new entries visible in the file.
+    /// Writes the new entries to the file.
     public void publish() {
         table.publish();
     }
 
-    /// No more entries will come for now: the file gets exactly the size of its content.
+    /// Trims the file to the size of its content, once the segment stops receiving appends.
     public void seal() {
         table.seal();
     }
 
-    /// Reads the entries that the file has now, later and on any thread; blocking.
+    /// Returns a blocking supplier, usable on any thread, of the entries written to the file so far.
     public Supplier<byte[]> stored() {
         return table.stored();
     }
 
-    /// The file.
     public Path file() {
         return table.file();
     }

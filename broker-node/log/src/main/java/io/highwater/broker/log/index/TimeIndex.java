@@ -13,10 +13,9 @@ import java.util.function.Supplier;
 /// An entry is 12 bytes: i64 timestamp, i32 relative offset. (T, O) means that T is the largest timestamp up to offset
 /// O. Both columns increase. Thread-safety: none; owned by the log's shard.
 public final class TimeIndex implements AutoCloseable {
-    /// Bytes of one entry.
+    /// The size of an entry in bytes.
     public static final int ENTRY_SIZE = 12;
 
-    /// Timestamp of no record.
     public static final long NO_TIMESTAMP = -1;
 
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(BIG_ENDIAN);
@@ -25,15 +24,15 @@ public final class TimeIndex implements AutoCloseable {
     private final EntryTable table;
     private final long baseOffset;
 
-    /// The index in a sealed file of `fileSize` bytes. Its entries are not looked at before [#isSane]. A new index has
-    /// none; its file is created with the first entry.
+    /// Opens the index in a sealed file of `fileSize` bytes, without reading entries until [#isSane]. A new index
+    /// has size 0, and its file is created with the first entry.
     public TimeIndex(Disk disk, Path file, long baseOffset, int maxBytes, long fileSize) {
         var count = (int) (fileSize / ENTRY_SIZE);
         this.table = new EntryTable(disk, file, ENTRY_SIZE, maxBytes, count, fileSize);
         this.baseOffset = baseOffset;
     }
 
-    /// Whether both columns rise.
+    /// Whether the timestamps and the offsets are ascending.
     public boolean isSane() {
         var previousTimestamp = Long.MIN_VALUE;
         var previousOffset = -1;
@@ -49,7 +48,7 @@ public final class TimeIndex implements AutoCloseable {
         return true;
     }
 
-    /// Adds an entry unless `timestamp` is not beyond the last one.
+    /// Adds an entry if `timestamp` is greater than the last entry's timestamp.
     public void append(long timestamp, long offset) {
         if (timestamp <= lastTimestamp()) {
             return;
@@ -78,17 +77,17 @@ public final class TimeIndex implements AutoCloseable {
         };
     }
 
-    /// Largest timestamp of the index, [#NO_TIMESTAMP] when it is empty.
+    /// Returns the largest timestamp, or [#NO_TIMESTAMP] if the index is empty.
     public long lastTimestamp() {
         return table.count() == 0 ? NO_TIMESTAMP : timestamp(table.count() - 1);
     }
 
-    /// Offset that belongs to [#lastTimestamp]; the base offset when the index is empty.
+    /// Returns the offset of [#lastTimestamp], or the base offset if the index is empty.
     public long lastOffset() {
         return table.count() == 0 ? baseOffset : baseOffset + relativeOffset(table.count() - 1);
     }
 
-    /// The offset from which on to search for the first record at or after `timestamp`.
+    /// Returns the offset at which to start searching for the first record at or after `timestamp`.
     public long floorOffset(long timestamp) {
         var low = 0;
         var high = table.count();
@@ -103,7 +102,7 @@ public final class TimeIndex implements AutoCloseable {
         return low == 0 ? baseOffset : baseOffset + relativeOffset(low - 1);
     }
 
-    /// Forgets every entry whose offset is `offset` or later.
+    /// Removes the entries at or after `offset`.
     public void truncateTo(long offset) {
         var count = table.count();
         while (count > 0 && baseOffset + relativeOffset(count - 1) >= offset) {
@@ -112,37 +111,34 @@ public final class TimeIndex implements AutoCloseable {
         table.cutTo(count);
     }
 
-    /// Forgets everything.
     public void clear() {
         table.cutTo(0);
     }
 
-    /// How many entries there are.
     public int count() {
         return table.count();
     }
 
-    /// Whether only the closing entry of the segment fits any more.
+    /// Whether the index has space for at most the segment's closing entry.
     public boolean isFull() {
         return table.isAlmostFull();
     }
 
-    /// Makes the new entries visible in the file.
+    /// Writes the new entries to the file.
     public void publish() {
         table.publish();
     }
 
-    /// No more entries will come for now: the file gets exactly the size of its content.
+    /// Trims the file to the size of its content, once the segment stops receiving appends.
     public void seal() {
         table.seal();
     }
 
-    /// Reads the entries that the file has now, later and on any thread; blocking.
+    /// Returns a blocking supplier, usable on any thread, of the entries written to the file so far.
     public Supplier<byte[]> stored() {
         return table.stored();
     }
 
-    /// The file.
     public Path file() {
         return table.file();
     }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /// first entry creates the file. A segment may have millions, so they are read from the file on demand; a read past the
 /// last one does not access it. Thread-safety: none; owned by the log's shard.
 public final class TransactionIndex {
-    /// Bytes of one entry.
+    /// The size of an entry in bytes.
     public static final int ENTRY_SIZE = 34;
 
     private static final short VERSION = 0;
@@ -26,7 +26,7 @@ public final class TransactionIndex {
     private final Path file;
     private final long baseOffset;
 
-    /// Entries that the disk had no room for. They follow those in the file.
+    /// The entries not yet written because the disk was full. They follow those in the file.
     private final List<AbortedTransaction> pending = new ArrayList<>(0);
 
     private boolean checked;
@@ -36,12 +36,12 @@ public final class TransactionIndex {
 
     private int written;
 
-    /// No marker of an entry lies behind it.
+    /// An upper bound for the marker offsets of all entries.
     private long lastOffset;
 
     private boolean forced = true;
 
-    /// The index in `file`, if it is there.
+    /// Opens the index in `file`, which need not exist.
     public TransactionIndex(Disk disk, Path file, long baseOffset) {
         this.disk = disk;
         this.file = file;
@@ -49,13 +49,13 @@ public final class TransactionIndex {
         this.lastOffset = baseOffset - 1;
     }
 
-    /// Whether the file holds only valid entries in rising order. The index ends before the first invalid one.
+    /// Whether the file contains only valid, ascending entries. The index ends before the first invalid one.
     public boolean isSane() {
         check();
         return sane;
     }
 
-    /// No valid entry has its marker here or later.
+    /// Returns an offset that is greater than the marker offset of every valid entry.
     public long nextOffset() {
         check();
         return lastOffset + 1;
@@ -67,9 +67,9 @@ public final class TransactionIndex {
         return all;
     }
 
-    /// Shows the entries whose marker is at `offset` or later, until the visitor returns false.
+    /// Visits the entries whose marker is at or after `offset`, until the visitor returns false.
     ///
-    /// @return whether the visitor wants more
+    /// @return false if the visitor stopped the iteration
     public boolean visitFrom(long offset, Predicate<AbortedTransaction> visitor) {
         check();
         if (written > 0 && offset <= lastOffset) {
@@ -85,7 +85,7 @@ public final class TransactionIndex {
                         .allMatch(visitor);
     }
 
-    /// Counts the valid entries of the file, at the first use.
+    /// Counts the file's valid entries on first use.
     private void check() {
         if (!checked && disk.exists(file)) {
             try (var open = disk.open(file)) {
@@ -121,7 +121,7 @@ public final class TransactionIndex {
         return true;
     }
 
-    /// The first entry in the file whose marker is at `offset` or later.
+    /// Returns the slot of the file's first entry whose marker is at or after `offset`.
     private int slotOf(LogFile open, long offset) {
         var bytes = Unpooled.buffer(Long.BYTES);
         var low = 0;
@@ -138,7 +138,7 @@ public final class TransactionIndex {
         return low;
     }
 
-    /// Adds an entry. Where the disk has no room for it, it waits for [#writePending].
+    /// Adds an entry. On a full disk, it stays in memory until [#writePending] succeeds.
     public void append(AbortedTransaction transaction) {
         check();
         pending.add(transaction);
@@ -146,7 +146,7 @@ public final class TransactionIndex {
         writePending();
     }
 
-    /// Writes what the disk had no room for. Returns whether all is written.
+    /// Writes the pending entries, and returns false if the disk is full.
     public boolean writePending() {
         if (pending.isEmpty()) {
             return true;
@@ -170,19 +170,19 @@ public final class TransactionIndex {
         return true;
     }
 
-    /// Offset of the first marker whose entry is not in the file yet; all are there if [#writePending] says so.
+    /// Returns the marker offset of the first entry that is not in the file yet, or `Long.MAX_VALUE` if none.
     public long firstPending() {
         return pending.isEmpty() ? Long.MAX_VALUE : pending.getFirst().lastOffset();
     }
 
-    /// Whether something was written since the last call: the file is to be forced.
+    /// Whether the file was written since the last call, and so needs an fsync.
     public boolean takeUnforced() {
         var result = !forced;
         forced = true;
         return result;
     }
 
-    /// Removes the transactions that were aborted at `offset` or later, and invalid entries.
+    /// Removes invalid entries and the transactions aborted at or after `offset`.
     public void truncateTo(long offset) {
         check();
         pending.removeIf(entry -> entry.lastOffset() >= offset);
@@ -197,7 +197,6 @@ public final class TransactionIndex {
         lastOffset = Math.min(lastOffset, offset - 1);
     }
 
-    /// The file.
     public Path file() {
         return file;
     }

@@ -57,7 +57,7 @@ final class Frame {
         buffer.setIndex(0, HEADER_BYTES);
     }
 
-    /// Returns false when the segment is shorter than that.
+    /// Adds a range of a segment to the frame. Returns false if the segment ends before the range does.
     boolean add(byte[] name, LogFile segment, long position, int length) {
         begin(name, position, length);
         return segment.read(buffer, position, length) == length;
@@ -71,7 +71,7 @@ final class Frame {
         buffer.writeShort(name.length).writeBytes(name).writeLong(position).writeInt(length);
     }
 
-    /// Completes the frame, and adds zeros up to `paddedBytes`.
+    /// Completes the frame's header, and pads the frame with zeros to `paddedBytes`.
     ByteBuf seal(Stamp stamp, int paddedBytes) {
         var length = buffer.writerIndex();
         buffer.setInt(LENGTH_AT, length).setLong(SALT_AT, stamp.salt()).setLong(LAP_AT, stamp.lap());
@@ -79,24 +79,24 @@ final class Frame {
         return buffer.writeZero(paddedBytes - length);
     }
 
-    /// A block that is no frame.
+    /// Returns a block of zeros, which is not a valid frame.
     ByteBuf blank() {
         return buffer.clear().writeZero(Disk.BLOCK_BYTES);
     }
 
-    /// The room that it takes in the file, in bytes.
+    /// Returns the frame's size in the file, in bytes, rounded up to whole blocks.
     int size() {
         return Math.ceilDiv(buffer.writerIndex(), Disk.BLOCK_BYTES) * Disk.BLOCK_BYTES;
     }
 
     // ---- reading ----
 
-    /// Reads the frame at `position`; empty when there is no whole one.
+    /// Reads the frame at `position`, or returns empty if there is no intact frame.
     Optional<Stamp> read(LogFile file, long position) {
         return claim(file, position).filter(_ -> load(file, position, length()) && isWhole());
     }
 
-    /// The stamp in the header at `position`, whether or not there is a frame.
+    /// Returns the stamp in the header at `position`, without validating the frame.
     Optional<Stamp> claim(LogFile file, long position) {
         return file.read(buffer.clear(), position, HEADER_BYTES) < HEADER_BYTES
                 ? Optional.empty()

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: any thread. Methods block, and writes are serialized.
 public final class Journal implements AutoCloseable {
-    /// The most that the [Tail#bytes] of one commit may add up to.
+    /// The maximum sum of [Tail#bytes] in one commit.
     public static final int MAX_COMMIT_BYTES = Frame.MAX_BYTES - Frame.HEADER_BYTES;
 
-    /// A journal would take too much of a disk that has less than so many times its size free.
+    /// The journal is disabled if the disk's free space is less than this multiple of the journal's size.
     private static final int MIN_ROOM_IN_JOURNALS = 8;
 
     private final Disk disk;
@@ -36,7 +36,7 @@ public final class Journal implements AutoCloseable {
     private final WriteBehind writeBehind = new WriteBehind();
     private @Nullable Frame frame;
     private long lap;
-    /// This lap and all before it need no replay.
+    /// The last erased lap. Laps up to this one need no replay.
     private long erasedLap = -1;
 
     private boolean isCheckpointDue;
@@ -55,8 +55,7 @@ public final class Journal implements AutoCloseable {
                 .toList();
     }
 
-    /// Restores what the last journal of the directory has left, and begins an empty one. Its files are created when
-    /// they are first needed.
+    /// Replays the directory's previous journal and starts an empty one, whose files are created on first use.
     public static Journal open(Disk disk, Path directory, JournalSettings settings) {
         return open(disk, directory, settings, OptionalLong.empty());
     }
@@ -69,7 +68,7 @@ public final class Journal implements AutoCloseable {
         return new Journal(disk, directory, fits ? settings : JournalSettings.OFF, hasLosses);
     }
 
-    /// Whether the last journal could not be restored whole.
+    /// Whether the previous journal could not be replayed completely.
     public boolean hasLosses() {
         return hasLosses;
     }
@@ -79,27 +78,27 @@ public final class Journal implements AutoCloseable {
         return settings.salt();
     }
 
-    /// Removes what a journal has left without a look at it.
+    /// Deletes a journal's files without replaying them.
     public static void discard(Disk disk, Path directory) {
         JournalFile.paths(directory).forEach(disk::delete);
     }
 
-    /// The disk through which all files of the directory are to be opened and changed.
+    /// Returns the disk through which all files of the directory must be opened and changed.
     public Disk disk() {
         return isOn() ? new JournaledDisk(disk, this) : disk;
     }
 
-    /// False when it takes nothing: its size is 0, or the disk had too little room at the start.
+    /// Whether the journal is enabled. It is not if its size is 0, or the disk had too little space at startup.
     public boolean isOn() {
         return settings.bytes() > 0;
     }
 
     // ---- commits ----
 
-    /// Makes the tails durable, all or none. Their files must be open until it returns.
+    /// Makes the tails durable atomically. Their files must stay open until this method returns.
     ///
-    /// @return false when the journal or the disk is full, or a tail may be out of date
-    /// @throws DirectoryFaultException when the disk fails, now or earlier
+    /// @return false if the journal or the disk is full, or a tail may be stale
+    /// @throws DirectoryFaultException if the disk fails or has failed earlier
     public synchronized boolean commit(List<Tail> tails) {
         requireNoFault();
         try {
@@ -145,10 +144,10 @@ public final class Journal implements AutoCloseable {
 
     // ---- checkpoints ----
 
-    /// The checkpoint that commits have made due, or a step towards the next one; once. It is to run on another thread
-    /// while commits go on. If it fails, the next commit throws.
+    /// Returns the due checkpoint or a write-behind step, each only once. Run it on another thread while commits
+    /// continue. If it fails, the next commit throws.
     public synchronized Optional<Runnable> takeCheckpoint() {
-        // One at a time: the operating system tells only one force of a file that pages were lost.
+        // One task at a time: the operating system reports lost pages to only one fsync of a file.
         if (isForcing) {
             return Optional.empty();
         }
@@ -177,7 +176,7 @@ public final class Journal implements AutoCloseable {
         };
     }
 
-    /// Keeps a fault for later: after it, nothing is erased.
+    /// Fsyncs a segment. A fault is stored instead of thrown, and prevents all later erasing.
     private void force(Path segment) {
         try {
             disk.force(segment);
@@ -194,7 +193,7 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    /// Forces all segments and removes the journal's files, so that the segments alone hold everything.
+    /// Fsyncs all journaled segments and deletes the journal's files, which are then redundant.
     public synchronized void drain() {
         settings.forces().forEach(names.upTo(lap), this::force);
         erase(lap);
@@ -202,9 +201,9 @@ public final class Journal implements AutoCloseable {
         files.forEach(JournalFile::delete);
     }
 
-    // ---- segments that change ----
+    // ---- revocation ----
 
-    /// A file or a folder is about to be cut, renamed or deleted. Waits for the disk only if there are entries for it.
+    /// Revokes the entries of a path that is about to be truncated, renamed or deleted. Blocks only if it has any.
     void release(Path path) {
         var segments = names.changing(path);
         if (!segments.isEmpty()) {
@@ -231,7 +230,7 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    // ---- the end ----
+    // ---- failure and closing ----
 
     void fail(DirectoryFaultException cause) {
         if (fault == null) {
@@ -246,14 +245,14 @@ public final class Journal implements AutoCloseable {
         }
     }
 
-    /// Closes the files and leaves them to the next start.
+    /// Closes the files, which remain for replay at the next start.
     @Override
     public synchronized void close() {
         isClosed = true;
         files.forEach(JournalFile::close);
     }
 
-    // ---- plain facts ----
+    // ---- accessors ----
 
     long changes() {
         return names.changes();

@@ -33,20 +33,20 @@ final class JournalFile implements AutoCloseable {
         return List.of(directory.resolve(".highwater_journal.0"), directory.resolve(".highwater_journal.1"));
     }
 
-    /// The frame that fills it may reach beyond its size, and so may revocations.
+    /// Whether the lap has reached its size. The last frame and revocations may extend beyond that size.
     boolean isFull() {
         return position >= lapBytes;
     }
 
-    /// Returns when the frame is durable, or with false when the disk is full.
+    /// Writes a frame and blocks until it is durable. Returns false if the disk is full.
     boolean append(Frame frame, Frame.Stamp stamp) {
         var size = frame.size();
-        // The file grows in large steps, so that few frames of the first lap pay for it.
+        // Grow the file in large steps, so that few frames of the first lap bear the allocation cost.
         var padded = position + size > allocated ? Math.clamp(lapBytes - position, size, Frame.MAX_BYTES) : size;
         try {
             file().write(frame.seal(stamp, padded), position);
         } catch (DiskFullException _) {
-            // The frame may be there without all of its zeros. It must not outlive a later revocation.
+            // The frame may have been written without its full padding. It must not outlive a later revocation.
             if (open != null && open.size() > position) {
                 cutAt(position);
             }
@@ -58,7 +58,7 @@ final class JournalFile implements AutoCloseable {
         return true;
     }
 
-    /// Ends the lap: no start finds its frames any more.
+    /// Erases the lap, so that its frames are not replayed.
     void erase(Supplier<Frame> frame) {
         if (position == 0) {
             return;
@@ -67,7 +67,7 @@ final class JournalFile implements AutoCloseable {
             file().write(frame.get().blank(), 0);
             force();
         } catch (DiskFullException _) {
-            // A file system that copies on write needs room for this too.
+            // A copy-on-write file system needs free space even to overwrite a block.
             cutAt(0);
         }
         position = 0;
@@ -96,7 +96,7 @@ final class JournalFile implements AutoCloseable {
         return open;
     }
 
-    /// Removes the file, which must have been erased.
+    /// Deletes the file, which must have been erased.
     void delete() {
         close();
         disk.delete(path);

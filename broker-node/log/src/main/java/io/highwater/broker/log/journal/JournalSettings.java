@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /// @param salt a random number unknown to clients, so that no record can be mistaken for a frame
 /// @param forces runs the fsyncs of many files
 public record JournalSettings(long bytes, long salt, Parallel forces) {
-    /// A journal that takes nothing, and still restores what an earlier one has left.
+    /// Settings that disable the journal. A leftover journal is still replayed.
     public static final JournalSettings OFF = new JournalSettings(0, 0, Collection::forEach);
 
     /// Applies an action to all elements, in any order and on any threads, and returns when all are done.

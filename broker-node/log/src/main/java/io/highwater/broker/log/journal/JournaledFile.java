@@ -55,7 +55,7 @@ final class JournaledFile extends ForwardingLogFile {
     @Override
     public void truncate(long size) {
         var written = mark().position();
-        // What a refused append has left was never in a tail.
+        // The remains of a failed append were never in a tail, so removing them needs no revocation.
         if (written == UNKNOWN || size < written) {
             journal.release(path());
             synchronized (this) {
@@ -73,7 +73,7 @@ final class JournaledFile extends ForwardingLogFile {
         try {
             super.force();
         } catch (DirectoryFaultException e) {
-            // The operating system reports lost pages once. A checkpoint would not learn of them.
+            // The operating system reports lost pages only once, so a later checkpoint would not detect them.
             journal.fail(e);
             throw e;
         }

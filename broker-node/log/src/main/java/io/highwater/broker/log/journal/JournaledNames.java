@@ -16,13 +16,13 @@ final class JournaledNames {
 
     private record Laps(long first, long last) {}
 
-    /// Rises whenever a file of the directory is about to be cut, renamed or deleted. A tail from before may be of that
-    /// file.
+    /// Returns a counter that increases before each truncation, rename or deletion in the directory. A tail with an
+    /// older count may be stale.
     synchronized long changes() {
         return changes;
     }
 
-    /// Notes tails that are about to be written; or returns false if one may be out of date.
+    /// Registers tails that are about to be written. Returns false if one of them may be stale.
     synchronized boolean add(List<Tail> tails, long lap) {
         for (var tail : tails) {
             if (tail.changes != changes) {
@@ -38,13 +38,13 @@ final class JournaledNames {
         return true;
     }
 
-    /// A file or folder is about to change. Returns the segments with entries that this concerns.
+    /// Records that a file or directory is about to change, and returns the affected segments that have entries.
     synchronized List<Path> changing(Path path) {
         changes++;
         if (laps.containsKey(path)) {
             return List.of(path);
         }
-        // The name of a segment begins with a digit, so the segments of a folder follow each other from here.
+        // Segment names start with a digit, so a directory's segments are contiguous from this key on.
         return laps.tailMap(path.resolve("0")).keySet().stream()
                 .takeWhile(segment -> segment.startsWith(path))
                 .toList();
@@ -54,7 +54,7 @@ final class JournaledNames {
         segments.forEach(laps::remove);
     }
 
-    /// The segments with entries in this lap or an earlier one.
+    /// Returns the segments with entries in `lap` or an earlier lap.
     synchronized List<Path> upTo(long lap) {
         return laps.entrySet().stream()
                 .filter(segment -> segment.getValue().first() <= lap)

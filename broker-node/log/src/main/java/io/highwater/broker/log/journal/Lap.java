@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 record Lap(LogFile file, Frame.Stamp stamp, List<Long> positions, int repaired, boolean hasGaps) {
     private static final Frame.Stamp BLANK = new Frame.Stamp(0, 0);
 
-    /// Without frames when the file was erased.
+    /// Scans a journal file. An erased file has no frames.
     static Lap of(LogFile file, Frame frame) {
         var claimed = frame.claim(file, 0).orElse(BLANK);
         var first = read(file, 0, frame);
@@ -26,12 +26,12 @@ record Lap(LogFile file, Frame.Stamp stamp, List<Long> positions, int repaired, 
             return new Lap(file, BLANK, List.of(), 0, false);
         }
         var lap = walk(file, first.orElse(claimed), frame);
-        // Frames of an erased lap lie behind a first frame that is torn, but they have its salt.
+        // A torn first frame can be followed by frames of an erased lap, but those have the same salt.
         var isGarbled = lap.positions.isEmpty() && hasOtherSalt(file, claimed, frame);
         return isGarbled ? new Lap(file, claimed, List.of(), 0, true) : lap;
     }
 
-    /// Reads a frame, if need be with one bit repaired.
+    /// Reads a frame, correcting one flipped bit if necessary.
     static Optional<Frame.Stamp> read(LogFile file, long position, Frame frame) {
         return frame.read(file, position).or(() -> frame.readRepaired(file, position));
     }

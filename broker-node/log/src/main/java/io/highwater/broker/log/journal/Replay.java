@@ -30,7 +30,7 @@ import java.util.function.ObjLongConsumer;
 final class Replay implements AutoCloseable {
     private static final String KEPT_SUFFIX = ".damaged";
 
-    /// A torn batch may announce any size.
+    /// The size of the largest batch to compare, because a torn batch can declare any size.
     private static final int MAX_COMPARED_BYTES = 8 * 1024 * 1024;
 
     private final Disk disk;
@@ -44,10 +44,10 @@ final class Replay implements AutoCloseable {
 
     private final Map<String, Optional<LogFile>> segments = new LinkedHashMap<>();
 
-    /// Segments that end before one of their entries begins.
+    /// The segments that end before the position of one of their journal entries.
     private final Set<String> incomplete = new TreeSet<>();
 
-    /// Segments that hold other batches than their entries.
+    /// The segments whose batches differ from their journal entries.
     private final Set<String> changed = new TreeSet<>();
 
     private Replay(Disk disk, Path directory) {
@@ -55,8 +55,8 @@ final class Replay implements AutoCloseable {
         this.directory = directory;
     }
 
-    /// @param outdatedSalt of a journal whose directory another program has used since
-    /// @return whether records may be missing that were committed
+    /// @param outdatedSalt the salt of a journal that is stale because another program has used the directory
+    /// @return whether committed records may be missing
     static boolean run(Disk disk, Path directory, JournalSettings.Parallel forces, OptionalLong outdatedSalt) {
         var paths = JournalFile.paths(directory).stream().filter(disk::exists).toList();
         if (paths.isEmpty()) {
@@ -90,7 +90,7 @@ final class Replay implements AutoCloseable {
         var findings = isOutdated
                 ? List.of("another program has used the directory since, so nothing was restored")
                 : findings();
-        // The older lap goes first, because the newer one may revoke its entries.
+        // Remove the older lap first, because the newer one may revoke its entries.
         for (var lap : laps) {
             var path = lap.file().path();
             if (findings.isEmpty()) {
@@ -161,13 +161,14 @@ final class Replay implements AutoCloseable {
         }
     }
 
-    /// Empty when an operator has removed it.
+    /// Opens a segment, or returns empty if an operator has deleted it.
     private Optional<LogFile> segment(String name) {
         var path = directory.resolve(name);
         return disk.exists(path) ? Optional.of(disk.open(path)) : Optional.empty();
     }
 
-    /// A crash leaves the same batches or broken ones. A whole one with another checksum was written later.
+    /// Whether the segment was rewritten. A crash leaves identical or torn batches, never a valid one with another
+    /// CRC.
     private static boolean holdsOtherBatch(LogFile segment, Frame.Entry entry) {
         var ours = entry.bytes();
         var theirs = Unpooled.buffer();
@@ -192,7 +193,7 @@ final class Replay implements AutoCloseable {
         return false;
     }
 
-    /// Everything before an entry was durable, or is in the entries before it. A segment gets no hole.
+    /// Writes an entry unless that would leave a hole. The bytes before it were durable or are in earlier entries.
     private void copy(Frame.Entry entry, LogFile segment) {
         if (entry.position() <= segment.size()) {
             segment.write(entry.bytes(), entry.position());

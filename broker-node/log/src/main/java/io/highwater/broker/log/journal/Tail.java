@@ -5,13 +5,13 @@ import java.util.Optional;
 
 /// The unflushed end of a segment. Captured on the log's thread, and passed to [Journal#commit] on any thread.
 public final class Tail {
-    /// A longer tail is not worth being written twice.
+    /// The maximum size of a tail. A larger one is not worth writing twice.
     static final int MAX_BYTES = 256 * 1024;
 
     final JournaledFile file;
     final JournaledFile.Mark end;
     final int length;
-    /// See [JournaledNames#changes].
+    /// The value of [JournaledNames#changes] when the tail was created.
     final long changes;
 
     Tail(JournaledFile file, JournaledFile.Mark end, int length, long changes) {
@@ -21,13 +21,12 @@ public final class Tail {
         this.changes = changes;
     }
 
-    /// Empty when the file needs a force of its own: it has no journal, was not forced since it was opened or cut, or
-    /// has grown by more than 256 KiB.
+    /// Returns the file's tail, or empty if the file needs its own fsync: it has no journal, was not fsynced since
+    /// it was opened or truncated, or has grown by more than 256 KiB.
     public static Optional<Tail> of(LogFile file) {
         return file instanceof JournaledFile journaled ? journaled.tail() : Optional.empty();
     }
 
-    /// The journal that can take it.
     public Journal journal() {
         return file.journal();
     }

@@ -28,7 +28,7 @@ final class WriteBehind {
         }
     }
 
-    /// A segment that is a step by itself, and is now to be forced without waiting for a checkpoint.
+    /// Removes and returns a segment with a full step of unflushed data, to be fsynced ahead of the checkpoint.
     Optional<Path> takeBusy() {
         if (due.isEmpty()) {
             return Optional.empty();
@@ -38,7 +38,7 @@ final class WriteBehind {
         return Optional.of(segment);
     }
 
-    /// Divides the segments of a checkpoint into steps, and begins to count anew.
+    /// Divides a checkpoint's segments into steps, and resets the byte counts.
     List<List<Path>> takeSteps(List<Path> segments) {
         var steps = new ArrayList<List<Path>>();
         long bytes = STEP_BYTES;

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /// determines the first unstable offset. For readers, a marker is settled when the high watermark has passed it; for
 /// compaction, when it is flushed. Thread-safety: none.
 final class OpenTransactions {
-    /// Producer by first offset.
+    /// The producer id of each open transaction, by its first offset.
     private final TreeMap<Long, Long> open = new TreeMap<>();
 
     private final Ended forReaders = new Ended();
@@ -25,7 +25,7 @@ final class OpenTransactions {
         private static final int MOST = 64;
         private static final int JOINED = MOST / 2;
 
-        /// The older half is joined to this many, or twice as many.
+        /// The older half is merged into about this many ranges, or up to twice as many.
         private static final int RANGES = 8;
 
         /// The ranges, ascending in both offsets. A transaction that lies within a later one is redundant and
@@ -42,7 +42,8 @@ final class OpenTransactions {
             }
         }
 
-        /// The ranges are aligned to a power of two. Otherwise the oldest would grow each time, and never settle.
+        /// Merges the older half into ranges aligned to a power of two. Otherwise the oldest would grow and
+        /// never settle.
         private void joinOld() {
             var span = byMarker.getLast().markerOffset() - byMarker.getFirst().markerOffset();
             var width = Long.highestOneBit(span / RANGES);
@@ -69,7 +70,7 @@ final class OpenTransactions {
         open.put(firstOffset, producerId);
     }
 
-    /// Returns where the oldest transaction begins that is still open, one past the marker if there is none.
+    /// Ends a transaction. Returns the first offset of the oldest open one, or the offset after the marker if none.
     long end(long firstOffset, long markerOffset) {
         open.remove(firstOffset);
         var ended = new Extent(firstOffset, markerOffset);
@@ -78,21 +79,21 @@ final class OpenTransactions {
         return open.isEmpty() ? markerOffset + 1 : open.firstKey();
     }
 
-    /// First offset that is not stable for readers; [Long#MAX_VALUE] when there is none.
+    /// Returns the first offset that is unstable for readers, or [Long#MAX_VALUE] if there is none.
     ///
-    /// @param highWatermark never falls, unless the log was truncated and all this was built anew
+    /// @param highWatermark must not decrease between calls; a truncation rebuilds this object
     long firstUnstableOffset(long highWatermark) {
         return Math.min(firstOpen(), forReaders.firstOffset(highWatermark));
     }
 
-    /// First offset that compaction must leave alone; [Long#MAX_VALUE] when there is none.
+    /// Returns the first offset that must not be compacted, or [Long#MAX_VALUE] if there is none.
     ///
-    /// @param durableEnd never falls, as above
+    /// @param durableEnd must not decrease between calls
     long firstUnsettledOffset(long durableEnd) {
         return Math.min(firstOpen(), forCompaction.firstOffset(durableEnd));
     }
 
-    /// The producer of the oldest open transaction.
+    /// Returns the producer id of the oldest open transaction.
     Optional<Long> oldestProducer() {
         return Optional.ofNullable(open.firstEntry()).map(Map.Entry::getValue);
     }

@@ -9,14 +9,13 @@ public record ProducerReplay(ProducerStateManager producers) {
     /// A callback for each transaction that a replayed marker completes.
     @FunctionalInterface
     public interface Listener {
-        /// A listener that ignores everything.
         Listener NONE = _ -> {};
 
-        /// A marker with data before it.
+        /// Called for each marker that ends a transaction with data.
         void ended(CompletedTransaction transaction);
     }
 
-    /// Takes note of every batch from the one that holds `fromOffset` to the one before `end`.
+    /// Applies all batches from the one that contains `fromOffset` up to `end`, exclusive.
     public void replay(LogSegments segments, long fromOffset, long end, Listener listener) {
         for (var i = segments.floor(fromOffset);
                 i < segments.count() && segments.get(i).baseOffset() < end;
@@ -40,17 +39,17 @@ public record ProducerReplay(ProducerStateManager producers) {
         }
     }
 
-    /// Takes note of one batch. A control batch must be whole; of any other the header is enough.
+    /// Applies one batch to the producer state. The header is sufficient unless it is a control batch.
     ///
-    /// @param activeMs when its producer was last active
-    /// @return the transaction that it ended
+    /// @param activeMs the time of the producer's last activity
+    /// @return the transaction that the batch ended, if any
     public Optional<CompletedTransaction> note(RecordBatch batch, long activeMs) {
         if (!batch.hasProducerId()) {
             return Optional.empty();
         }
         if (batch.isControl()) {
             if (batch.recordCount() == 0) {
-                // Compaction removed the marker and kept the header, which names the producer's epoch.
+                // Compaction removed the marker but kept the header, which has the producer's epoch.
                 producers.epochSeen(batch.producerId(), batch.producerEpoch(), activeMs);
             }
             return TransactionMarker.of(batch).flatMap(marker -> {

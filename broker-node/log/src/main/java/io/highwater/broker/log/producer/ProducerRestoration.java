@@ -11,11 +11,10 @@ import java.util.Optional;
 /// retry any of its last five. The log before the snapshot is therefore scanned too. The scanned range grows until it
 /// holds five batches of each producer that occurs in it, or [#FARTHEST] bytes.
 public record ProducerRestoration(ProducerSnapshots snapshots, LogSegments segments) {
-    /// How many bytes to look back at first. Enough for most logs: five batches of 16 KiB, with batches of other
-    /// producers between them.
+    /// The initial scan distance in bytes. Enough for most logs: five batches of 16 KiB, interleaved with batches
+    /// of other producers.
     private static final int NEAREST = 256 * 1024;
-    /// Limit in bytes for the search for batches that might be sent again: three producers with five batches of
-    /// 1 MiB. It bounds the time that a start takes.
+    /// The maximum scan distance in bytes, which bounds the startup time: three producers with five 1 MiB batches.
     private static final int FARTHEST = 16 * 1024 * 1024;
 
     private static final int GROWTH = 8;
@@ -25,7 +24,7 @@ public record ProducerRestoration(ProducerSnapshots snapshots, LogSegments segme
     /// @param fromOffset the offset of the snapshot, or the start of the scan if there was none
     public record Restored(long fromOffset, ProducerStateManager producers) {}
 
-    /// The producers as of `end`.
+    /// Restores the producer state as of offset `end`.
     public Restored upTo(long end, long logStartOffset) {
         return upTo(end, logStartOffset, end, ProducerReplay.Listener.NONE);
     }
@@ -39,12 +38,12 @@ public record ProducerRestoration(ProducerSnapshots snapshots, LogSegments segme
         if (auxState.isPresent() && snapshot.offset() < auxState.get().offset()) {
             producers = auxState.get().producers();
         } else if (snapshot.offset() < segments.first().baseOffset()) {
-            // The records between the snapshot and the log are gone. They may have ended a transaction that it names.
+            // The deleted records between the snapshot and the first segment may have ended its open transactions.
             producers = new ProducerStateManager();
         } else if (producers.count() > 0) {
             recall(producers, snapshot.offset(), logStartOffset, auxState);
         }
-        // The marker of an open transaction may be among deleted records; missed, it would stay open for ever.
+        // An open transaction's marker may be before the log start offset. If skipped, it would stay open forever.
         var start =
                 producers.oldestInTransaction().isPresent() ? segments.first().baseOffset() : logStartOffset;
         var from = Math.max(snapshot.offset(), start);
@@ -64,7 +63,7 @@ public record ProducerRestoration(ProducerSnapshots snapshots, LogSegments segme
             try {
                 new ProducerReplay(seen).replay(segments, from, end, ProducerReplay.Listener.NONE);
             } catch (CorruptBatchException _) {
-                // Below the snapshot nothing depends on it; a reader of that part gets an error.
+                // The snapshot does not depend on these batches. A consumer that reads them gets an error.
                 return;
             }
             if (from == logStartOffset || seen.areFullyKnown() || distance == FARTHEST) {
@@ -74,7 +73,7 @@ public record ProducerRestoration(ProducerSnapshots snapshots, LogSegments segme
         }
     }
 
-    /// An offset that lies about `distance` bytes before `offset`.
+    /// Returns an offset about `distance` bytes before `offset`.
     private long offsetBefore(long offset, int distance) {
         var slot = segments.floor(offset - 1);
         var segment = segments.get(slot);

@@ -12,7 +12,6 @@ import java.util.zip.CRC32C;
 /// epoch, i32 last sequence, i64 last offset, i32 offset delta, i64 timestamp, i32 coordinator epoch, i64 first offset
 /// of the open transaction. Only the newest of a producer's five batches is stored.
 public final class ProducerSnapshot {
-    /// Ending of the file name.
     public static final String SUFFIX = ".snapshot";
 
     private static final short VERSION = 1;
@@ -23,7 +22,6 @@ public final class ProducerSnapshot {
 
     private ProducerSnapshot() {}
 
-    /// The content of the file for `producers` as they are now.
     public static byte[] encode(ProducerStateManager producers) {
         var buffer = ByteBuffer.allocate(HEADER_SIZE + producers.count() * ENTRY_SIZE);
         buffer.putShort(VERSION).putInt(0).putInt(producers.count());
@@ -45,7 +43,7 @@ public final class ProducerSnapshot {
         return (int) crc.getValue();
     }
 
-    /// Reads a snapshot; empty when the file is torn or of another version: the next older one will do.
+    /// Reads a snapshot. Returns empty if the file is torn or of another version; an older snapshot can replace it.
     public static Optional<ProducerStateManager> read(Disk disk, Path file) {
         return decode(disk.readAll(file));
     }

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 ///
 /// Thread-safety: none; owned by the log's shard.
 public final class ProducerSnapshots {
-    /// How many are kept.
+    /// The number of snapshots to retain.
     public static final int KEPT = 3;
 
     private final Disk disk;
@@ -27,9 +27,9 @@ public final class ProducerSnapshots {
         this.directory = directory;
     }
 
-    /// The snapshots among the files in `directory`.
+    /// Finds the snapshots among the files in `directory`.
     ///
-    /// @param names all files that lie there
+    /// @param names the names of all files in the directory
     public static ProducerSnapshots among(Collection<String> names, Disk disk, Path directory) {
         var snapshots = new ProducerSnapshots(disk, directory);
         for (var name : names) {
@@ -38,14 +38,14 @@ public final class ProducerSnapshots {
         return snapshots;
     }
 
-    /// The snapshots at these offsets, which are known to be in `directory`.
+    /// Creates the set from the offsets of snapshots that are known to exist in `directory`.
     public static ProducerSnapshots at(Collection<Long> offsets, Disk disk, Path directory) {
         var snapshots = new ProducerSnapshots(disk, directory);
         snapshots.offsets.addAll(offsets);
         return snapshots;
     }
 
-    /// The offsets for which there is one, lowest first.
+    /// Returns the offsets of the snapshots, in ascending order.
     public SortedSet<Long> offsets() {
         return Collections.unmodifiableSortedSet(offsets);
     }
@@ -53,8 +53,8 @@ public final class ProducerSnapshots {
     /// The producer state as of an offset.
     public record Restored(long offset, ProducerStateManager producers) {}
 
-    /// The newest readable snapshot at or before `offset`; no producers at offset 0 when there is none. Unreadable
-    /// ones are deleted.
+    /// Returns the newest readable snapshot at or before `offset`, or an empty state at offset 0 if there is none.
+    /// Deletes the unreadable snapshots that it encounters.
     public Restored newestUpTo(long offset) {
         var candidate = offsets.floor(offset);
         while (candidate != null) {
@@ -75,10 +75,10 @@ public final class ProducerSnapshots {
         return RemoteLogAuxState.read(disk, directory, offset);
     }
 
-    /// Writes a snapshot for a log that ends at `offset`, and deletes the oldest if there are too many. Not forced:
-    /// the checksum reveals a torn one.
+    /// Writes a snapshot for a log that ends at `offset`, and deletes the oldest if there are too many. No fsync:
+    /// the checksum reveals a torn file.
     ///
-    /// @throws DiskFullException when there is no room; no part of the snapshot stays
+    /// @throws DiskFullException if the disk is full; no partial file remains
     public void take(ProducerStateManager producers, long offset) {
         try {
             disk.write(file(offset), ProducerSnapshot.encode(producers));
@@ -92,17 +92,15 @@ public final class ProducerSnapshots {
         }
     }
 
-    /// The offset of the newest one; 0 when there is none.
+    /// Returns the offset of the newest snapshot, or 0 if there is none.
     public long newestOffset() {
         return offsets.isEmpty() ? 0 : offsets.getLast();
     }
 
-    /// Whether there is one for this offset.
     public boolean contains(long offset) {
         return offsets.contains(offset);
     }
 
-    /// Deletes those that lie beyond `offset`.
     public void deleteAfter(long offset) {
         while (!offsets.isEmpty() && offsets.getLast() > offset) {
             delete(offsets.getLast());

@@ -7,13 +7,10 @@ import java.util.Optional;
 ///
 /// A client has at most five requests in flight, and may retry any of them. Thread-safety: none.
 public final class ProducerState {
-    /// Batches remembered.
+    /// The number of recent batches retained per producer.
     public static final int BATCHES = 5;
-    /// No sequence number.
     public static final int NO_SEQUENCE = -1;
-    /// No producer epoch.
     public static final short NO_EPOCH = -1;
-    /// No offset.
     public static final long NO_OFFSET = -1;
 
     private final long producerId;
@@ -50,7 +47,7 @@ public final class ProducerState {
         return baseSequence == sequenceAfter(lastSequence()) ? SequenceCheck.NEXT : SequenceCheck.OUT_OF_ORDER;
     }
 
-    /// The slot of the batch that has exactly these sequence numbers, or -1.
+    /// Returns the slot of the batch with exactly this epoch and these sequence numbers, or -1.
     int duplicateSlot(short batchEpoch, int baseSequence, int lastSequence) {
         if (batchEpoch != epoch) {
             return -1;
@@ -69,7 +66,7 @@ public final class ProducerState {
         return new BatchMetadata(lastOffsets[slot] - offsetDeltas[slot], lastOffsets[slot], timestamps[slot]);
     }
 
-    /// Takes note of a batch of data that was appended.
+    /// Records an appended data batch.
     void appended(short batchEpoch, int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {
         startEpoch(batchEpoch);
         lastSequences[next] = lastSequence;
@@ -81,7 +78,7 @@ public final class ProducerState {
         count = Math.min(count + 1, BATCHES);
     }
 
-    /// A newer epoch starts from sequence 0, whatever the older ones had sent.
+    /// Switches to the epoch. A new epoch discards the retained batches, because its sequence starts at 0.
     void startEpoch(short batchEpoch) {
         if (batchEpoch != epoch) {
             epoch = batchEpoch;
@@ -90,8 +87,7 @@ public final class ProducerState {
         }
     }
 
-    /// Takes over the batches that a walk through the log has seen, if the walk ended with the same batch: a snapshot
-    /// names the last one only.
+    /// Copies the batches found by a log scan, if it ended with the same batch. A snapshot has only the last batch.
     void recall(ProducerState seen) {
         if (seen.epoch == epoch && seen.lastOffset() == lastOffset() && seen.lastSequence() == lastSequence()) {
             copyBatches(seen);
@@ -107,12 +103,12 @@ public final class ProducerState {
         count = seen.count;
     }
 
-    /// Whether a batch before `end` is remembered, so that [#truncateTo] leaves the right sequence behind.
+    /// Whether a batch before `end` is retained, so that [#truncateTo] restores the correct sequence number.
     boolean reachesBefore(long end) {
         return count > 0 && lastOffsets[(next + BATCHES - count) % BATCHES] < end;
     }
 
-    /// Forgets the batches from `end` on.
+    /// Removes the batches at or after `end`.
     void truncateTo(long end) {
         while (lastOffset() >= end) {
             next = newest();
@@ -120,7 +116,7 @@ public final class ProducerState {
         }
     }
 
-    /// Whether no older batch of this epoch could still be sent again.
+    /// Whether all batches of this epoch that the client could still retry are retained.
     boolean isFullyKnown() {
         var oldest = (next + BATCHES - count) % BATCHES;
         return count == BATCHES || count == 0 || sequenceMinus(lastSequences[oldest], offsetDeltas[oldest]) == 0;
@@ -143,13 +139,14 @@ public final class ProducerState {
         coordinatorEpoch = markersCoordinatorEpoch;
     }
 
-    /// Takes over what a snapshot says.
+    /// Restores the transaction state from a snapshot.
     void restore(int snapshotCoordinatorEpoch, long txnFirstOffset) {
         coordinatorEpoch = snapshotCoordinatorEpoch;
         currentTxnFirstOffset = txnFirstOffset;
     }
 
-    /// A copy without its transaction and the batches from `end` on; empty if all that it remembers are among those.
+    /// Returns a copy without the open transaction and the batches from `end` on, or empty if that removes all
+    /// batches.
     Optional<ProducerState> before(long end) {
         if (count > 0 && !reachesBefore(end)) {
             return Optional.empty();
@@ -178,7 +175,7 @@ public final class ProducerState {
         buffer.writeInt(coordinatorEpoch).writeLong(currentTxnFirstOffset);
     }
 
-    /// Reads what [#write] has written, without the id at the beginning and the transaction at the end.
+    /// Reads the output of [#write], except for the leading producer id and the trailing transaction state.
     void read(ByteBuf buffer) {
         var writtenEpoch = buffer.readShort();
         startEpoch(writtenEpoch);
@@ -188,7 +185,7 @@ public final class ProducerState {
         }
     }
 
-    /// Sequence numbers run from 0 to 2^31 - 1 and start over.
+    /// Returns the next sequence number, wrapping from 2^31 - 1 to 0.
     static int sequenceAfter(int sequence) {
         return sequence == Integer.MAX_VALUE ? 0 : sequence + 1;
     }
@@ -211,12 +208,12 @@ public final class ProducerState {
         return epoch;
     }
 
-    /// Sequence number of its last record, or [#NO_SEQUENCE].
+    /// Returns the sequence number of the producer's last record, or [#NO_SEQUENCE].
     public int lastSequence() {
         return count == 0 ? NO_SEQUENCE : lastSequences[newest()];
     }
 
-    /// Offset of its last record, or [#NO_OFFSET].
+    /// Returns the offset of the producer's last record, or [#NO_OFFSET].
     public long lastOffset() {
         return count == 0 ? NO_OFFSET : lastOffsets[newest()];
     }
@@ -225,28 +222,27 @@ public final class ProducerState {
         return count == 0 ? 0 : offsetDeltas[newest()];
     }
 
-    /// When it was last active.
+    /// Returns the time of the producer's last activity.
     public long lastTimestampMs() {
         return lastTimestampMs;
     }
 
-    /// Epoch of the transaction coordinator that wrote its last marker, or -1.
+    /// Returns the epoch of the transaction coordinator that wrote the producer's last marker, or -1.
     public int coordinatorEpoch() {
         return coordinatorEpoch;
     }
 
-    /// Whether its last transaction has not ended yet.
     public boolean hasOpenTransaction() {
         return currentTxnFirstOffset != NO_OFFSET;
     }
 
-    /// First offset of its open transaction, or [#NO_OFFSET].
+    /// Returns the first offset of the producer's open transaction, or [#NO_OFFSET].
     public long currentTxnFirstOffset() {
         return currentTxnFirstOffset;
     }
 
-    /// The timestamp of its last batch or marker, which is the same on every replica. [#lastTimestampMs] is by the
-    /// clock of this node.
+    /// Returns the timestamp of the producer's last batch or marker, which is the same on every replica. In
+    /// contrast, [#lastTimestampMs] uses this node's clock.
     public long lastRecordTimestampMs() {
         if (markerTimestampMs >= 0) {
             return markerTimestampMs;

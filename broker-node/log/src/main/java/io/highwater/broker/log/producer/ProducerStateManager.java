@@ -17,14 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// most [#LIMIT] producers are kept. Beyond that, the least recently active ones are evicted, as if they had expired.
 /// Thread-safety: none; owned by the log's shard. Source: KIP-98, KIP-360.
 public final class ProducerStateManager {
-    /// Producer id of a batch without one.
     public static final long NO_PRODUCER_ID = -1;
 
-    /// How many producers are remembered at most, those with an open transaction not counted: about 280 bytes each,
-    /// so that logs that are opened at the same time leave most of a small heap alone.
+    /// The maximum number of producers, not counting those with an open transaction. At about 280 bytes each, logs
+    /// that are opened concurrently leave most of a small heap free.
     public static final int LIMIT = (int) Math.min(100_000, Runtime.getRuntime().maxMemory() / (4 * 1024));
 
-    /// How many are forgotten at once when the limit is reached, so that the search for them is rare.
+    /// The number of producers to evict at once at the limit, so that the search for them is rare.
     private static final int ROOM = LIMIT / 16;
 
     private final LongObjectHashMap<ProducerState> producers = new LongObjectHashMap<>();
@@ -37,7 +36,7 @@ public final class ProducerStateManager {
         return state == null ? SequenceCheck.NEXT : state.check(epoch, baseSequence, lastSequence);
     }
 
-    /// The batch that [SequenceCheck#DUPLICATE] speaks of.
+    /// Returns the original of a batch that was classified as [SequenceCheck#DUPLICATE].
     public Optional<BatchMetadata> duplicateOf(long producerId, short epoch, int baseSequence, int lastSequence) {
         var state = producers.get(producerId);
         if (state == null) {
@@ -47,9 +46,10 @@ public final class ProducerStateManager {
         return slot < 0 ? Optional.empty() : Optional.of(state.batchIn(slot));
     }
 
-    /// Takes note of a data batch that is in the log now.
+    /// Records an appended data batch.
     ///
-    /// @param activeMs when the producer was active: the time of the append, or the batch's timestamp in recovery
+    /// @param activeMs the producer's activity time: the time of the append, or the batch's timestamp during
+    ///     recovery
     public void dataAppended(
             long producerId,
             short epoch,
@@ -72,12 +72,12 @@ public final class ProducerStateManager {
         }
     }
 
-    /// Takes note of a transaction marker that is in the log now. A marker is activity: a producer must not expire
-    /// between a transaction's data and its end.
+    /// Records an appended transaction marker. A marker counts as activity: a producer must not expire between a
+    /// transaction's data and its end.
     ///
-    /// @param offset   offset of the marker
-    /// @param activeMs as in [#dataAppended]
-    /// @return the transaction that it ended; empty when the log has nothing of it
+    /// @param offset the offset of the marker
+    /// @param activeMs see [#dataAppended]
+    /// @return the completed transaction, or empty if the producer had no open transaction in this log
     public Optional<CompletedTransaction> markerAppended(
             long producerId, short epoch, TransactionMarker marker, long offset, long activeMs) {
         if (producerId == NO_PRODUCER_ID) {
@@ -97,14 +97,14 @@ public final class ProducerStateManager {
                 new CompletedTransaction(producerId, firstOffset, offset, lastStableOffset, marker.commits()));
     }
 
-    /// The timestamp of a marker that was just noted.
+    /// Sets the timestamp of the marker that was just recorded.
     void markerAt(long producerId, long timestampMs) {
         if (producerId != NO_PRODUCER_ID) {
             state(producerId).markerAt(timestampMs);
         }
     }
 
-    /// Takes note of an epoch of which nothing else is known.
+    /// Records a producer epoch without a batch or marker.
     void epochSeen(long producerId, short epoch, long activeMs) {
         hasSeenTransactions = true;
         var state = state(producerId);
@@ -112,7 +112,7 @@ public final class ProducerStateManager {
         state.active(activeMs);
     }
 
-    /// Takes over a producer from a snapshot.
+    /// Restores a producer's transaction state from a snapshot.
     void restore(ProducerState state, int coordinatorEpoch, long txnFirstOffset) {
         hasSeenTransactions |= coordinatorEpoch >= 0 || txnFirstOffset != NO_OFFSET;
         state.restore(coordinatorEpoch, txnFirstOffset);
@@ -121,7 +121,7 @@ public final class ProducerStateManager {
         }
     }
 
-    /// Writes down all that is known, for [#read]: more than a [ProducerSnapshot] has room for.
+    /// Writes the full state for [#read], which is more than a [ProducerSnapshot] can store.
     public void write(ByteBuf buffer) {
         buffer.writeInt(producers.size());
         producers.values().forEach(state -> state.write(buffer));
@@ -136,7 +136,7 @@ public final class ProducerStateManager {
         earlier.forEach(state -> state.write(buffer));
     }
 
-    /// The producers that [#write] has written down.
+    /// Reads the output of [#write].
     public static ProducerStateManager read(ByteBuf buffer) {
         var all = new ProducerStateManager();
         for (var left = buffer.readInt(); left > 0; left--) {
@@ -147,14 +147,14 @@ public final class ProducerStateManager {
         return all;
     }
 
-    /// First offset of the oldest transaction that is open, or was ended behind the high watermark;
-    /// [Long#MAX_VALUE] when there is none.
+    /// Returns the first offset of the oldest transaction that is open or whose marker is at or above the high
+    /// watermark, or [Long#MAX_VALUE] if there is none.
     public long firstUnstableOffset(long highWatermark) {
         return transactions.firstUnstableOffset(highWatermark);
     }
 
-    /// First offset of the oldest transaction that is open, or was ended behind `durableEnd`; [Long#MAX_VALUE] when
-    /// there is none.
+    /// Returns the first offset of the oldest transaction that is open or whose marker is at or above `durableEnd`,
+    /// or [Long#MAX_VALUE] if there is none.
     public long firstUnsettledOffset(long durableEnd) {
         return transactions.firstUnsettledOffset(durableEnd);
     }
@@ -181,9 +181,9 @@ public final class ProducerStateManager {
         leaving.forEach(state -> producers.remove(state.producerId()));
     }
 
-    /// Forgets producers without an open transaction that were inactive for `expirationMs`.
+    /// Removes the producers that have no open transaction and have been inactive for `expirationMs`.
     ///
-    /// @return how many were forgotten
+    /// @return the number of producers removed
     public int expire(long nowMs, long expirationMs) {
         var before = producers.size();
         producers
@@ -192,10 +192,10 @@ public final class ProducerStateManager {
         return before - producers.size();
     }
 
-    /// Forgets the batches from `end` on, which were cut off the log.
+    /// Removes the batches at or after `end`, following a truncation of the log.
     ///
-    /// @return false, and nothing is forgotten, when the earlier state can only be read from the log: after
-    /// transactions, or when no older batch of a producer is remembered
+    /// @return false, without any change, if the earlier state must be replayed from the log: the log has had
+    ///     transactions, or a producer has no retained batch before `end`
     public boolean truncateTo(long end) {
         if (hasSeenTransactions || !producers.values().stream().allMatch(state -> state.reachesBefore(end))) {
             return false;
@@ -204,7 +204,7 @@ public final class ProducerStateManager {
         return true;
     }
 
-    /// Takes over what a walk through the end of the log has seen of the same producers.
+    /// Copies the recent batches that a scan of the log's end has found for the same producers.
     void recall(ProducerStateManager seen) {
         for (var known : producers.values()) {
             var walked = seen.producers.get(known.producerId());
@@ -214,7 +214,7 @@ public final class ProducerStateManager {
         }
     }
 
-    /// Whether no older batch of any producer could still be sent again.
+    /// Whether all batches that any producer could still retry are retained.
     boolean areFullyKnown() {
         return producers.values().stream().allMatch(ProducerState::isFullyKnown);
     }
@@ -224,27 +224,26 @@ public final class ProducerStateManager {
         return producers.get(producerId);
     }
 
-    /// The producer whose transaction has been open longest.
+    /// Returns the producer with the oldest open transaction.
     public Optional<ProducerState> oldestInTransaction() {
         return transactions.oldestProducer().map(producers::get);
     }
 
-    /// Whether anything is remembered of a producer.
+    /// Whether state exists for the producer.
     public boolean knows(long producerId) {
         return producers.containsKey(producerId);
     }
 
-    /// When each producer was last active, in no particular order.
+    /// Returns the time of each producer's last activity, in no particular order.
     public LongStream activity() {
         return producers.values().stream().mapToLong(ProducerState::lastTimestampMs);
     }
 
-    /// How many producers are known.
     public int count() {
         return producers.size();
     }
 
-    /// Shows every producer, in no particular order.
+    /// Visits every producer, in no particular order.
     public void forEach(Consumer<ProducerState> visitor) {
         producers.values().forEach(visitor);
     }

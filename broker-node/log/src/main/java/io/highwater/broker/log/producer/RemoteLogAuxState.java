@@ -20,7 +20,6 @@ import java.util.OptionalLong;
 /// Format: u32 CRC-32C of the rest, i16 version, i64 offset, i32 count, for each epoch i32 epoch and i64 start offset,
 /// then [ProducerStateManager#write], then an optional i64 [#manifestRevision]. Thread-safety: immutable.
 public final class RemoteLogAuxState {
-    /// Ending of the file name.
     public static final String SUFFIX = ".prehistory";
 
     private static final short VERSION = 1;
@@ -71,7 +70,7 @@ public final class RemoteLogAuxState {
         return new RemoteLogAuxState(ByteBufUtil.getBytes(buffer.setInt(0, checksum(buffer))));
     }
 
-    /// Empty when the bytes are not those of [#toBytes].
+    /// Parses the output of [#toBytes]. Returns empty if the checksum or version is wrong.
     public static Optional<RemoteLogAuxState> of(byte[] content) {
         var buffer = Unpooled.wrappedBuffer(content);
         return content.length > COUNT_POSITION
@@ -81,7 +80,7 @@ public final class RemoteLogAuxState {
                 : Optional.empty();
     }
 
-    /// Empty when there is no such file, or it is damaged, which is reported.
+    /// Reads the state at `offset`. Returns empty if the file is missing or corrupt, and reports corruption.
     public static Optional<RemoteLogAuxState> read(Disk disk, Path directory, long offset) {
         var file = file(directory, offset);
         if (offset == 0 || !disk.exists(file)) {
@@ -94,7 +93,7 @@ public final class RemoteLogAuxState {
         return found;
     }
 
-    /// False when there is no file, or an earlier release has left it empty on a full disk.
+    /// Whether the file exists and is not empty. Earlier releases left an empty file on a full disk.
     public static boolean wasSaved(Disk disk, Path directory, long offset) {
         var file = file(directory, offset);
         return disk.exists(file) && disk.readAll(file).length > 0;
@@ -113,7 +112,7 @@ public final class RemoteLogAuxState {
         return Unpooled.wrappedBuffer(content).getLong(OFFSET_POSITION);
     }
 
-    /// Replaces what `epochs` says about the records before the offset.
+    /// Replaces the entries of `epochs` before this state's offset with the stored ones.
     public void restore(LeaderEpochCache epochs) {
         var own = epochs.copy();
         epochs.clear();
@@ -128,12 +127,12 @@ public final class RemoteLogAuxState {
         }
     }
 
-    /// A new copy each time.
+    /// Returns a new copy of the producer state.
     public ProducerStateManager producers() {
         return ProducerStateManager.read(afterEpochs());
     }
 
-    /// The revision of the store's manifest that had the records when they left the disk.
+    /// Returns the revision of the object store's manifest that listed the records when they were deleted locally.
     public OptionalLong manifestRevision() {
         var rest = afterProducers();
         return rest.isReadable() ? OptionalLong.of(rest.readLong()) : OptionalLong.empty();

@@ -2,12 +2,12 @@ package io.highwater.broker.log.producer;
 
 /// The result of validating a batch's producer epoch and sequence numbers.
 public enum SequenceCheck {
-    /// The next batch of its producer, or the first one.
+    /// The batch is the producer's next or first one.
     NEXT,
-    /// A retry of one of the last batches: answer with the original offset, append nothing.
+    /// The batch is a retry of a recent one. Respond with the original offset, and append nothing.
     DUPLICATE,
-    /// Batches are missing in between, or this one is older than what is remembered.
+    /// There is a sequence gap, or the batch is older than the retained batches.
     OUT_OF_ORDER,
-    /// The batch has an older epoch: a newer instance of the producer has written already.
+    /// The batch has an older producer epoch: a newer instance of the producer has already written.
     FENCED
 }

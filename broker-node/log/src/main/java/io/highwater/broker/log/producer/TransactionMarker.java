@@ -19,7 +19,7 @@ public record TransactionMarker(boolean commits, int coordinatorEpoch) {
     private static final short VERSION = 0;
     private static final int VALUE_SIZE = Short.BYTES + Integer.BYTES;
 
-    /// The control batch that ends a producer's transaction with this marker. The caller releases it.
+    /// Builds the control batch that ends a producer's transaction with this marker. The caller releases it.
     public ByteBuf batch(ProducerIdAndEpoch producer, long nowMs) {
         var type = commits ? ControlRecordType.COMMIT : ControlRecordType.ABORT;
         var value = ByteBuffer.allocate(VALUE_SIZE).putShort(VERSION).putInt(coordinatorEpoch);
@@ -31,10 +31,10 @@ public record TransactionMarker(boolean commits, int coordinatorEpoch) {
                 .build(ByteBufAllocator.DEFAULT);
     }
 
-    /// The marker in a whole control batch; empty when it is none, or when compaction took the record away because
-    /// nothing of the transaction was left.
+    /// Reads the marker from a complete control batch. Returns empty for another type of control record, or if
+    /// compaction has removed the marker because its transaction had no records left.
     ///
-    /// @throws io.highwater.broker.protocol.record.MalformedRecordException when the record cannot be read
+    /// @throws io.highwater.broker.protocol.record.MalformedRecordException if the record is unreadable
     public static Optional<TransactionMarker> of(RecordBatch batch) {
         var records = batch.records();
         if (!records.hasNext()) {

@@ -24,10 +24,10 @@ import java.util.TreeSet;
 ///
 /// The state is valid only for the files as they were at the close. With [#UNKNOWN], [LogRecovery] reads the files.
 public final class ClosedLog {
-    /// Nothing is known: the files must tell.
+    /// No saved state: the log must be loaded from its files.
     public static final ClosedLog UNKNOWN = new ClosedLog(new byte[0]);
 
-    /// A log with more producers is read from its files, because every start reads all that is kept here.
+    /// A log with more producers is loaded from its files instead, because every start reads all saved state.
     private static final int MAX_PRODUCERS = 1_000;
 
     private final byte[] content;
@@ -36,8 +36,8 @@ public final class ClosedLog {
         this.content = content;
     }
 
-    /// The state of a log that has just been closed; [#UNKNOWN] when its directory has left-over files, which a
-    /// recovery must remove.
+    /// Captures the state of a log that was just closed. Returns [#UNKNOWN] if it has too many producers, or
+    /// leftover files that recovery must remove.
     public static ClosedLog of(Disk disk, Path directory, RecoveredLog log) {
         if (log.producers().count() > MAX_PRODUCERS || hasLeftovers(disk, directory)) {
             return UNKNOWN;
@@ -65,8 +65,8 @@ public final class ClosedLog {
                         || entry.name().endsWith(SWAP));
     }
 
-    /// The log as it was; empty when the size of its newest file has changed, which a recovery must examine. No
-    /// file is opened.
+    /// Restores the log without opening any file. Returns empty if the size of its newest segment has changed,
+    /// which requires recovery.
     public Optional<RecoveredLog> open(Disk disk, Path directory, int maxIndexBytes, RecoveryListener listener) {
         var buffer = Unpooled.wrappedBuffer(content);
         var logStartOffset = buffer.readLong();
@@ -133,7 +133,7 @@ public final class ClosedLog {
         return content.length == 0 ? UNKNOWN : new ClosedLog(content.clone());
     }
 
-    /// Whether [#open] works.
+    /// Whether there is a saved state for [#open].
     public boolean isKnown() {
         return content.length > 0;
     }

@@ -29,7 +29,7 @@ final class InterruptedCompaction {
         this.listener = listener;
     }
 
-    /// Leaves neither `.cleaned` nor `.swap` files behind. Returns whether anything was changed.
+    /// Renames or deletes all `.cleaned` and `.swap` files. Returns whether anything changed.
     boolean settle(List<DiskEntry> entries) {
         if (entries.stream()
                 .noneMatch(
@@ -67,7 +67,7 @@ final class InterruptedCompaction {
         return OptionalLong.empty();
     }
 
-    /// This includes index files of segments whose log file is gone already: they do not fit the new segment.
+    /// Deletes the files that a swap segment replaces, including orphaned indexes, which would not match it.
     private void deleteCovered(String swap, List<String> names) {
         var from = offset(swap, SWAP).orElseThrow();
         var to = nextOffset(directory.resolve(swap), from);

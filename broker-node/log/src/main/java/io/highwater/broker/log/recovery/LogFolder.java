@@ -40,7 +40,7 @@ final class LogFolder {
     /// @param hasEpochs whether a leader epoch checkpoint file exists
     record Content(List<LogSegment> segments, ProducerSnapshots snapshots, boolean hasEpochs) {}
 
-    /// Removes left-over files and returns the rest.
+    /// Deletes leftover files and returns the remaining content.
     Content content() {
         var entries = disk.list(directory);
         if (new InterruptedCompaction(disk, directory, listener).settle(entries)) {
@@ -92,7 +92,7 @@ final class LogFolder {
         return entry == null ? SegmentFiles.MISSING : entry.size();
     }
 
-    /// A crash may bring back some of the segments that were dropped in favour of the object store, and not others.
+    /// Deletes the segments before the local log start. A crash can undo some deletions of tiered segments.
     private void removeTiered(Map<String, DiskEntry> files, NavigableMap<Long, SegmentFiles> found) {
         long localStart = found.descendingKeySet().stream()
                 .filter(offset -> files.containsKey(SegmentNames.name(offset, RemoteLogAuxState.SUFFIX)))
@@ -103,7 +103,7 @@ final class LogFolder {
         tiered.clear();
     }
 
-    /// An index without a log is what a crash between two deletions leaves.
+    /// Deletes indexes and auxiliary states without a log file, which a crash between two deletions leaves.
     private void removeOrphans(Map<String, DiskEntry> files, Map<Long, SegmentFiles> found) {
         for (var name : files.keySet()) {
             for (var suffix : List.of(

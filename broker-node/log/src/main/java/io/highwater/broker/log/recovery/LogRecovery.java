@@ -33,14 +33,14 @@ public final class LogRecovery {
     private long nextOffset;
     private int lastEpoch = RecordBatch.NO_LEADER_EPOCH;
 
-    /// The last batch, whose epoch counts only when the next batch has been seen.
+    /// The last batch, whose leader epoch is accepted only after the next batch has been read.
     private @Nullable Unconfirmed unconfirmed;
     /// Whether a transaction ended beyond the recovery point.
     private boolean markersFound;
 
     private record Unconfirmed(long offset, int epochBefore) {}
 
-    /// A recovery of the log in `directory`, which must exist.
+    /// Prepares the recovery of the log in `directory`, which must exist.
     public LogRecovery(Disk disk, Path directory, RecoverySettings settings, RecoveryListener listener) {
         this.disk = disk;
         this.directory = directory;
@@ -51,7 +51,7 @@ public final class LogRecovery {
         this.epochsVersionOnDisk = epochs.version();
     }
 
-    /// Runs the recovery of a log that is wholly on the disk.
+    /// Recovers a log that is not tiered.
     public RecoveredLog recover() {
         return recover(false);
     }
@@ -75,7 +75,7 @@ public final class LogRecovery {
         }
         var localStartOffset = Math.max(logStartOffset, segments.first().baseOffset());
         logStartOffset = isTiered ? Math.max(0, logStartOffset) : localStartOffset;
-        // A disk without room for the auxiliary state may have had none for the checkpoint of the epochs either.
+        // A disk that was too full for the auxiliary state may also have been too full for the epoch checkpoint.
         if (logStartOffset < localStartOffset && !RemoteLogAuxState.wasSaved(disk, directory, localStartOffset)) {
             epochs.truncateFromStart(localStartOffset);
         }
@@ -107,17 +107,16 @@ public final class LogRecovery {
             }
             if (endsHere) {
                 found.subList(i + 1, found.size()).forEach(this::drop);
-                // Dropped segments must not come back after the next crash, because the log may have
-                // reached their offsets by then.
+                // Deleted segments must not reappear after another crash, when the log may have reached their offsets
+                // again.
                 disk.forceDirectory(directory);
                 return;
             }
         }
     }
 
-    /// Returns whether the log ends in this segment although others follow: because it was cut, or because records
-    /// are missing between its end and the next segment. (Compaction leaves such gaps too, but only in the flushed
-    /// part.)
+    /// Loads a segment, and returns whether the log ends in it: it was truncated, or records are missing before the
+    /// next segment. Compaction also leaves such gaps, but only in the flushed part.
     private boolean load(LogSegment segment, boolean isLast, long end) {
         var before = segment.size();
         if (settings.cleanShutdown()) {
@@ -126,26 +125,24 @@ public final class LogRecovery {
             }
             return !resumes(segment) && check(segment, before);
         }
-        // A segment that ends exactly at the recovery point is read as well: it may have been sealed after the
-        // flush, and its indexes never forced. All its records were flushed, so a gap at its end comes from
-        // compaction.
+        // A segment that ends exactly at the recovery point is scanned too: it may have been sealed after the flush,
+        // without an fsync of its indexes. Its records are all flushed, so a gap at its end is from compaction.
         return end >= settings.recoveryPoint()
                 && (check(segment, before) || (!isLast && nextOffset < end && end > settings.recoveryPoint()));
     }
 
-    /// Goes on where a clean stop left off. Returns false when the end or the indexes are not what a clean stop leaves.
+    /// Resumes the active segment after a clean shutdown. Returns false if its end or its indexes are inconsistent.
     private boolean resumes(LogSegment segment) {
         nextOffset = segment.baseOffset();
         try {
             return segment.resume((batch, _) -> nextOffset = batch.nextOffset()).isEmpty();
         } catch (CorruptBatchException _) {
-            // The indexes were wrong, and the damaged file did not allow to build them anew. The check
-            // finds the damage.
+            // The indexes were wrong, and corruption prevented their rebuild. The full check locates it.
             return false;
         }
     }
 
-    /// Walks through the whole segment. Returns whether it was cut.
+    /// Scans the whole segment and rebuilds its indexes. Returns whether it was truncated.
     private boolean check(LogSegment segment, int before) {
         nextOffset = segment.baseOffset();
         var damage = segment.rebuild(settings.indexIntervalBytes(), this::faultOf);
@@ -154,9 +151,9 @@ public final class LogRecovery {
         return damage.isPresent();
     }
 
-    /// Offset and epoch are not covered by the checksum, so they are compared with those of the batch before.
-    /// Offsets have no gaps unless the topic is compacted. Epochs never fall: a batch of an older leader was
-    /// truncated once, and a crash brought it back.
+    /// Returns why the batch is invalid, or an empty string. The CRC covers neither offset nor epoch, so both are
+    /// compared with the preceding batch. Only compacted topics have offset gaps. A lower epoch indicates an older
+    /// leader's batch whose truncation was undone by a crash.
     private String faultOf(BatchScanner walk) {
         if (walk.batch().lastOffset() >= settings.recoveryPoint()) {
             if (!walk.isValidCrc()) {
@@ -182,7 +179,8 @@ public final class LogRecovery {
         lastEpoch = batch.partitionLeaderEpoch();
     }
 
-    /// A damaged epoch would displace the right ones, and a high one would be that of all later appends.
+    /// Adds the last batch's epoch to the cache unless it is corrupt. A corrupt epoch would evict correct entries,
+    /// and a high one would be used for all later appends.
     private void confirmLast(int epochAfter) {
         if (!(unconfirmed instanceof Unconfirmed(long offset, int epochBefore))) {
             return;

@@ -23,9 +23,9 @@ final class ProducerRecovery {
         this.listener = listener;
     }
 
-    /// Starts from the newest snapshot, unless transactions have to be indexed from further back.
+    /// Restores the producers from the newest snapshot, or from an earlier point if transactions must be reindexed.
     ///
-    /// @param markersFound whether there are markers behind the recovery point
+    /// @param markersFound whether there are markers at or after the recovery point
     ProducerStateManager recover(LogSegments segments, long logStartOffset, long nextOffset, boolean markersFound) {
         var trusted = Math.min(trustedIndexEnd(segments), nextOffset);
         cutIndexes(segments, trusted);
@@ -46,14 +46,14 @@ final class ProducerRecovery {
         return restored.producers();
     }
 
-    /// Whether a replay from `heardOf` has lacked a snapshot of the dropped segments, which a newer snapshot covers.
+    /// Whether a replay from `heardOf` missed the producers of deleted segments, which only a newer snapshot has.
     private boolean hasPassedOverProducers(long firstOffset, long heardOf) {
         var covering = snapshots.offsets().tailSet(firstOffset);
         return firstOffset > 0 && !covering.isEmpty() && covering.first() > heardOf;
     }
 
-    /// The indexes know all markers before this offset. The valid part of a torn index stays: it may be flushed, and
-    /// the next recovery would not miss it if this one were interrupted.
+    /// Returns the offset before which the transaction indexes are complete. The valid part of a torn index is
+    /// kept: it may be flushed, and if this recovery were interrupted, the next one would not notice its loss.
     private long trustedIndexEnd(LogSegments segments) {
         var flushed = settings.cleanShutdown() ? Long.MAX_VALUE : settings.recoveryPoint();
         for (var i = 0; i < segments.count(); i++) {

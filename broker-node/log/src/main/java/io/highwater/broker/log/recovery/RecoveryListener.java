@@ -3,7 +3,6 @@ package io.highwater.broker.log.recovery;
 /// Receives the events of a log's recovery, on the recovering thread.
 @FunctionalInterface
 public interface RecoveryListener {
-    /// A listener that ignores everything.
     RecoveryListener NONE = _ -> {};
 
     /// Called for each event, in order of occurrence.

@@ -18,7 +18,7 @@ public final class BatchFile {
     private int size;
     private Damages damages;
 
-    /// The first `size` bytes of the file at `path`.
+    /// Creates a view of the first `size` bytes of the file at `path`.
     BatchFile(Disk disk, Path path, long size) {
         if (size > Integer.MAX_VALUE) {
             throw new CorruptBatchException(
@@ -30,14 +30,14 @@ public final class BatchFile {
         this.damages = new Damages(path, List.of());
     }
 
-    /// Creates the file. If it exists, anything behind the counted bytes is cut off.
+    /// Creates the file, or truncates an existing one to the known size.
     void create() {
         if (open().file().size() > size) {
             truncateTo(size);
         }
     }
 
-    /// Writes whole batches at the end. If the disk is full, the file stays as it was.
+    /// Appends complete batches. A full disk leaves the file unchanged.
     void append(ByteBuf batches) {
         try {
             open().file().write(batches, size);
@@ -48,23 +48,22 @@ public final class BatchFile {
         size += batches.readableBytes();
     }
 
-    /// Cuts off everything from `position` on.
     public void truncateTo(int position) {
         open().file().truncate(position);
         size = position;
     }
 
-    /// Makes the content durable. Blocking.
+    /// Fsyncs the file. Blocking.
     public void force() {
         open().file().force();
     }
 
-    /// A walk from the batch at `position` to the end.
+    /// Returns a scanner from the batch at `position` to the end of the file.
     BatchScanner scan(int position, int windowSize) {
         return new BatchScanner(open().file(), position, size, windowSize);
     }
 
-    /// The whole batch at `position`, in a buffer that the caller releases.
+    /// Reads the complete batch at `position` into a buffer, which the caller must release.
     public ByteBuf readBatch(int position, int bytes) {
         var buffer = Unpooled.buffer(bytes, bytes);
         if (open().file().read(buffer, position, bytes) < bytes) {
@@ -74,27 +73,26 @@ public final class BatchFile {
         return buffer;
     }
 
-    /// The bytes from `position` on as a counted slice, which ends before known damage.
+    /// Returns a reference-counted slice that starts at `position` and ends before any known corruption.
     ///
-    /// @throws CorruptBatchException when the damage begins at `position`
+    /// @throws CorruptBatchException if the corruption starts at `position`
     public FileRecords slice(int position, int bytes) {
         return new FileRecords(open(), position, damages.goodBytes(position, bytes));
     }
 
-    /// Throws if the batch at `position`, found by a search for `offset`, is known to be damaged, or if a damaged batch
-    /// was passed over.
+    /// Throws if the search for `offset` found or skipped a batch that is known to be corrupt.
     void requireGood(long offset, int position, long baseOffset) {
         damages.requireGood(offset, position, baseOffset);
     }
 
-    /// Whether a scrub has found damage.
+    /// Whether a scrub has found corruption.
     public boolean isDamaged() {
         return !damages.ranges().isEmpty();
     }
 
-    /// Remembers all damage that a scrub of the whole file found. Has no effect if the file was replaced since.
+    /// Stores the corrupt ranges from a scrub of the whole file. Has no effect if the file was replaced since.
     ///
-    /// @return the damage that was not known before
+    /// @return the ranges that were not known before
     public List<DamagedRange> markDamaged(SegmentFile scrubbed, List<DamagedRange> found) {
         if (open != scrubbed) {
             return List.of();
@@ -106,7 +104,7 @@ public final class BatchFile {
         return fresh;
     }
 
-    /// The open file with one more share of its count, which the caller gives back.
+    /// Returns the open file with its reference count incremented. The caller must release it.
     public SegmentFile retain() {
         var file = open();
         file.retain();
@@ -120,7 +118,7 @@ public final class BatchFile {
         return open;
     }
 
-    /// Gives back the segment's share. The next use opens the file again.
+    /// Releases the segment's reference to the file. The next use reopens it.
     void release() {
         if (open != null) {
             open.release();
@@ -128,7 +126,7 @@ public final class BatchFile {
         }
     }
 
-    /// Bytes of whole batches.
+    /// Returns the total size of the complete batches, in bytes.
     public int size() {
         return size;
     }

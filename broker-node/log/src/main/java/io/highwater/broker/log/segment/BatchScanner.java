@@ -14,9 +14,9 @@ import java.util.zip.CRC32C;
 /// Every length is validated: a batch must fit into the file. The checksum is verified only on request, one window at a
 /// time, so a corrupt length causes no large allocation.
 public final class BatchScanner implements AutoCloseable {
-    /// Read-ahead for long walks, such as recovery.
+    /// The read-ahead in bytes for long scans, such as recovery.
     public static final int LONG_WALK = 256 * 1024;
-    /// Read-ahead for a step or two, such as a lookup between two index entries.
+    /// The read-ahead in bytes for short scans, such as a lookup between two index entries.
     public static final int SHORT_WALK = 2 * HEADER_SIZE;
 
     private static final int SMALL = 16 * 1024;
@@ -33,14 +33,14 @@ public final class BatchScanner implements AutoCloseable {
     /// The description of the corruption at the current position; empty if there is none.
     private String fault = "";
 
-    /// A walk from `position`, where a batch must begin, to `end`, exclusive.
+    /// Creates a scanner from `position`, which must be the start of a batch, to `end`, exclusive.
     public BatchScanner(LogFile file, long position, long end, int windowSize) {
         this.file = file;
         this.end = end;
         this.next = position;
         this.position = position;
         var capacity = (int) Math.max(SHORT_WALK, Math.min(windowSize, end - position));
-        // A small direct buffer costs more to allocate than the copy that it spares.
+        // Allocating a small direct buffer costs more than the copy that it saves.
         this.window =
                 capacity <= SMALL ? Unpooled.buffer(capacity, capacity) : Unpooled.directBuffer(capacity, capacity);
         this.batch = new RecordBatch(window, 0);
@@ -49,11 +49,11 @@ public final class BatchScanner implements AutoCloseable {
 
     /// The result of advancing the scanner.
     public enum Step {
-        /// A batch: see [#batch].
+        /// A batch was found; see [#batch].
         BATCH,
-        /// The end of the range, exactly.
+        /// The scan has reached exactly the end of the range.
         END,
-        /// No batch can begin here: see [#damage].
+        /// The bytes cannot be the start of a batch; see [#damage].
         DAMAGED
     }
 
@@ -63,7 +63,7 @@ public final class BatchScanner implements AutoCloseable {
     /// @param reason a description of the corruption, for the operator
     public record Damage(int position, String reason) {}
 
-    /// Goes to the next batch.
+    /// Advances to the next batch.
     public Step advance() {
         position = next;
         if (position == end) {
@@ -78,9 +78,9 @@ public final class BatchScanner implements AutoCloseable {
         return judgeHeader();
     }
 
-    /// Goes to the next batch. Returns false at the end of the range.
+    /// Advances to the next batch, or returns false at the end of the range.
     ///
-    /// @throws CorruptBatchException when no batch can begin there
+    /// @throws CorruptBatchException if the bytes cannot be the start of a batch
     public boolean advanceOrFail() {
         var step = advance();
         if (step == Step.DAMAGED) {
@@ -89,7 +89,7 @@ public final class BatchScanner implements AutoCloseable {
         return step == Step.BATCH;
     }
 
-    /// @throws CorruptBatchException unless the current batch has the right checksum and lies between two offsets
+    /// @throws CorruptBatchException unless the current batch has a valid CRC and is within the offset range
     public void requireValid(long fromOffset, long endOffset) {
         if (!isValidCrc() || batch().baseOffset() < fromOffset || batch().nextOffset() > endOffset) {
             throw new CorruptBatchException(file.path(), position, "its checksum or its offset is wrong");
@@ -116,7 +116,6 @@ public final class BatchScanner implements AutoCloseable {
         return Step.DAMAGED;
     }
 
-    /// Whether the current batch's checksum is right.
     public boolean isValidCrc() {
         var expected = batch.crc();
         checksum.reset();
@@ -136,8 +135,8 @@ public final class BatchScanner implements AutoCloseable {
         return showHeader() && checksum.getValue() == expected;
     }
 
-    /// Puts the view on the header of the current batch, reading it if it is not in the window; false if the file
-    /// is shorter.
+    /// Points the view at the current batch's header, reading it if necessary. Returns false if the file is too
+    /// short.
     private boolean showHeader() {
         if (position < windowStart || position + HEADER_SIZE > windowStart + window.writerIndex()) {
             fill(position);
@@ -152,8 +151,8 @@ public final class BatchScanner implements AutoCloseable {
         file.read(window, from, (int) Math.min(window.capacity(), end - from));
     }
 
-    /// A view of the current batch's header; its records may lie outside of the view's buffer. Valid until the
-    /// next step.
+    /// Returns a view of the current batch's header, valid until the scanner advances. The batch's records may be
+    /// outside the view's buffer.
     public RecordBatch batch() {
         return batch;
     }
@@ -173,7 +172,7 @@ public final class BatchScanner implements AutoCloseable {
         return fault.isEmpty() ? Optional.empty() : Optional.of(new Damage(position(), fault));
     }
 
-    /// The whole current batch in a buffer of its own, which the caller releases.
+    /// Reads the complete current batch into a new buffer, which the caller must release.
     public ByteBuf readBatch() {
         var size = (int) (next - position);
         var buffer = Unpooled.directBuffer(size, size);

@@ -10,7 +10,6 @@ public final class CorruptBatchException extends RuntimeException {
         super("corrupt batch in %s at position %s: %s".formatted(file, position, reason));
     }
 
-    /// The damage that a walk through `file` has found.
     CorruptBatchException(Path file, BatchScanner.Damage damage) {
         this(file, damage.position(), damage.reason());
     }

@@ -12,10 +12,10 @@ record Damages(Path file, List<DamagedRange> ranges) {
         ranges = List.copyOf(ranges);
     }
 
-    /// Throws if a search has found a damaged batch, or has passed over one as if compaction had removed it.
+    /// Throws if a search has found a corrupt batch, or has skipped one as if compaction had removed it.
     ///
-    /// @param position   where the batch begins that a search for `offset` has found
-    /// @param baseOffset of that batch
+    /// @param position the position of the batch that the search for `offset` found
+    /// @param baseOffset the base offset of that batch
     void requireGood(long offset, int position, long baseOffset) {
         for (var range : ranges) {
             var isPassedOver = range.end() == position && range.offset() <= offset && offset < baseOffset;

@@ -28,7 +28,7 @@ public final class FileRecords implements Records {
         this.hasMore = hasMore;
     }
 
-    /// The first `size` bytes of a file that is no segment. It closes when the last share is given back.
+    /// Wraps the first `size` bytes of a file that is not a segment. Releasing the last reference closes the file.
     public static FileRecords owning(LogFile file, int size) {
         var counted = new SegmentFile(file);
         var records = new FileRecords(counted, 0, size);
@@ -41,7 +41,7 @@ public final class FileRecords implements Records {
         return size;
     }
 
-    /// Whether the read that found these records has left others behind, because its limit or its file ended first.
+    /// Whether more records were available than the read returned, because of its size limit or the segment's end.
     public boolean hasMore() {
         return hasMore;
     }
@@ -51,41 +51,42 @@ public final class FileRecords implements Records {
         return new FileRecords(file, position, size, true);
     }
 
-    /// First byte in the file.
+    /// Returns the position of the first byte in the file.
     public long position() {
         return position;
     }
 
-    /// The channel to transfer from.
+    /// Returns the channel for a zero-copy transfer.
     ///
     /// @throws UnsupportedOperationException on a simulated disk; use [#readInto] there
     public FileChannel channel() {
         return file.file().channel();
     }
 
-    /// Copies the bytes, for transports that cannot take them from the file, TLS above all.
+    /// Copies the bytes, for transports without zero-copy transfer, such as TLS.
     ///
-    /// @return how many; fewer than the size only when the log was truncated meanwhile
+    /// @return the number of bytes copied; less than the size only if the log was truncated in the meantime
     public int readInto(ByteBuf target) {
         return file.file().read(target, position, size);
     }
 
-    /// The bytes as a stream, which is valid while the caller has its share.
+    /// Returns the bytes as a stream, which is valid while the caller holds its reference.
     public InputStream stream() {
         return new FileStream(file.file(), position, position + size);
     }
 
-    /// A walk through the headers, which the caller closes. It takes a last batch that is cut off for damage.
+    /// Returns a scanner of the batch headers, which the caller must close. It reports a partial last batch as
+    /// corrupt.
     public BatchScanner scan(int windowSize) {
         return new BatchScanner(file.file(), position, position + size, windowSize);
     }
 
-    /// The bytes between two positions of a [#scan], with a share of their own.
+    /// Returns the bytes between two positions of a [#scan], with their own reference to the file.
     public FileRecords between(int from, int to) {
         return new FileRecords(file, from, to - from);
     }
 
-    /// Gives one share back.
+    /// Releases one reference to the file.
     public void release() {
         file.release();
     }

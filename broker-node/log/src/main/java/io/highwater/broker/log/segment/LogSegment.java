@@ -44,13 +44,12 @@ public final class LogSegment implements AutoCloseable {
 
     // ---- creation ----
 
-    /// A new, empty segment.
     public static LogSegment create(Disk disk, Path directory, long baseOffset, int maxIndexBytes, long nowMs) {
         return create(disk, SegmentPaths.inUse(directory, baseOffset), maxIndexBytes, nowMs);
     }
 
-    /// A new, empty segment that compaction fills while the segments it replaces are still in use. Files that a failed
-    /// attempt has left are deleted first.
+    /// Creates an empty segment for compaction to fill while the source segments are still in use. First deletes
+    /// any files left by a failed attempt.
     public static LogSegment cleaned(Disk disk, Path directory, long baseOffset, int maxIndexBytes, long nowMs) {
         var paths = new SegmentPaths(directory, baseOffset, SegmentNames.CLEANED);
         paths.delete(disk);
@@ -63,12 +62,12 @@ public final class LogSegment implements AutoCloseable {
         return segment;
     }
 
-    /// A segment on the disk. Index files that are missing or of an odd size are built anew at their first use.
+    /// Opens an existing segment. Index files that are missing or have an invalid size are rebuilt on first use.
     public static LogSegment existing(Disk disk, Path directory, SegmentFiles files, int maxIndexBytes) {
         return new LogSegment(disk, SegmentPaths.inUse(directory, files.baseOffset()), files, maxIndexBytes);
     }
 
-    /// A segment whose files are as its summary says. None of them is opened before its first use.
+    /// Restores a segment from its summary. Its files are opened on first use.
     public static LogSegment closed(Disk disk, Path directory, SegmentSummary summary, int maxIndexBytes) {
         var segment = existing(disk, directory, summary.files(), maxIndexBytes);
         segment.firstTimestamp = summary.firstTimestamp();
@@ -84,8 +83,8 @@ public final class LogSegment implements AutoCloseable {
 
     // ---- append ----
 
-    /// Appends whole batches whose offsets and epochs are final. If it throws, the segment is as it was, except after a
-    /// [io.highwater.broker.log.store.DirectoryFaultException].
+    /// Appends complete batches with final offsets and epochs. An exception leaves the segment unchanged, except
+    /// for a [io.highwater.broker.log.store.DirectoryFaultException].
     public void append(ByteBuf records, int indexIntervalBytes, long nowMs) {
         indexes.prepareFor(records.readableBytes(), indexIntervalBytes);
         var start = batches.size();
@@ -104,7 +103,7 @@ public final class LogSegment implements AutoCloseable {
         lastAppendMs = nowMs;
     }
 
-    /// Whether there is no room for `bytes` bytes more that reach up to `lastOffset`.
+    /// Whether the segment cannot accept another `bytes` bytes that end at `lastOffset`.
     public boolean isFull(long lastOffset, int bytes, int segmentBytes) {
         return size() > segmentBytes - bytes || indexes.areFull() || !canHold(lastOffset);
     }
@@ -114,7 +113,7 @@ public final class LogSegment implements AutoCloseable {
         return indexes.canHold(offset);
     }
 
-    /// Age of the segment: by the timestamps of the records if they have any, else since its creation.
+    /// Returns the segment's age according to record timestamps, or since its creation if they are missing.
     public long ageMs(long nowMs, long incomingTimestamp) {
         if (size() == 0) {
             return 0;
@@ -127,9 +126,9 @@ public final class LogSegment implements AutoCloseable {
 
     // ---- lookup ----
 
-    /// The batch that holds `offset`, or the next one where compaction left a gap; empty at the end of the segment.
+    /// Finds the batch that contains `offset`, or the next one after a compaction gap. Empty at the segment's end.
     ///
-    /// @throws CorruptBatchException when that batch is known to be damaged
+    /// @throws CorruptBatchException if that batch is known to be corrupt
     public Optional<BatchPosition> find(long offset) {
         try (var walk = batches.scan(indexes.positionBefore(offset), BatchScanner.SHORT_WALK)) {
             while (walk.advanceOrFail()) {
@@ -155,8 +154,8 @@ public final class LogSegment implements AutoCloseable {
         }
     }
 
-    /// The first batch from `fromOffset` on whose largest timestamp is `timestamp` or later, as bytes that the caller
-    /// releases.
+    /// Reads the first batch from `fromOffset` on whose largest timestamp is at least `timestamp`. The caller must
+    /// release the buffer.
     public Optional<ByteBuf> findByTimestamp(long timestamp, long fromOffset) {
         var start = Math.max(indexes.offsetBeforeTime(timestamp), fromOffset);
         try (var walk = batches.scan(indexes.positionBefore(start), BatchScanner.SHORT_WALK)) {
@@ -169,7 +168,7 @@ public final class LogSegment implements AutoCloseable {
         }
     }
 
-    /// Visits the headers from the batch that holds `offset` on.
+    /// Visits the batch headers, starting with the batch that contains `offset`.
     public void forEachFrom(long offset, BatchVisitor visitor) {
         try (var walk = batches.scan(indexes.positionBefore(offset), BatchScanner.LONG_WALK)) {
             while (walk.advanceOrFail()) {
@@ -180,43 +179,43 @@ public final class LogSegment implements AutoCloseable {
         }
     }
 
-    /// Offset of a batch that begins at or shortly before `position`.
+    /// Returns an offset of a batch that starts at or shortly before `position`.
     public long offsetBefore(int position) {
         return indexes.offsetBefore(position);
     }
 
-    /// Position of a batch that begins at or before `position`, by the index alone.
+    /// Returns the position of a batch that starts at or before `position`, using only the index.
     public int batchStartBefore(int position) {
         return indexes.batchStartBefore(position);
     }
 
-    /// Offset of a batch that begins shortly after `position`; [Long#MAX_VALUE] near the end.
+    /// Returns an offset of a batch that starts shortly after `position`, or [Long#MAX_VALUE] near the end.
     public long offsetAfter(int position) {
         return indexes.offsetAfter(position);
     }
 
     // ---- recovery ----
 
-    /// Builds the indexes anew by a walk through the whole segment.
+    /// Rebuilds the indexes by scanning the whole segment.
     ///
-    /// @param check looks at each batch before it is counted
-    /// @return the first damage; the caller cuts the segment off there, see [BatchFile#truncateTo]
+    /// @param check validates each batch before it is indexed
+    /// @return the first corruption, at which the caller must truncate the segment with [BatchFile#truncateTo]
     public Optional<Damage> rebuild(int indexIntervalBytes, BatchCheck check) {
         return indexes.rebuild(indexIntervalBytes, check);
     }
 
-    /// Prepares the active segment for appends after a clean stop, by a walk from the last index entry to the end.
+    /// Prepares the active segment for appends after a clean shutdown, by scanning from the last index entry.
     ///
-    /// @return the damage, if the end is not what a clean stop leaves; recovery must look at it then
+    /// @return the corruption at the end of the segment, if any, which then requires recovery
     public Optional<Damage> resume(BatchVisitor visitor) {
         return indexes.resume(visitor);
     }
 
     // ---- life cycle ----
 
-    /// Drops the batch that holds `offset` and everything after it.
+    /// Removes the batch that contains `offset` and all later batches.
     ///
-    /// @return where the log ends now: `offset`, or the beginning of that batch
+    /// @return the new log end offset: `offset`, or the base offset of that batch
     public long truncateTo(long offset) {
         var found = find(offset);
         indexes.truncateTo(offset);
@@ -236,14 +235,14 @@ public final class LogSegment implements AutoCloseable {
         return Math.min(offset, found.get().baseOffset());
     }
 
-    /// No appends come for now: completes the indexes and cuts them to size.
+    /// Completes and trims the indexes, once the segment stops receiving appends.
     public void seal() {
         indexes.seal();
     }
 
-    /// Closes the files and renames them, so that no start takes them for a part of the log.
+    /// Closes the files and renames them, so that a restart does not load them as part of the log.
     ///
-    /// @return the files, which are to be deleted some time later
+    /// @return the renamed files, for later deletion
     public List<Path> retire() {
         close();
         return paths.rename(disk, SegmentNames.DELETED);
@@ -256,34 +255,34 @@ public final class LogSegment implements AutoCloseable {
         batches.release();
     }
 
-    // ---- plain facts ----
+    // ---- accessors ----
 
-    /// Offset in the file name: no record here is before it.
+    /// Returns the offset in the file name, which is a lower bound for the segment's offsets.
     public long baseOffset() {
         return paths.baseOffset();
     }
 
-    /// Bytes of whole batches.
+    /// Returns the total size of the complete batches, in bytes.
     public int size() {
         return batches.size();
     }
 
-    /// The log file.
     public BatchFile batches() {
         return batches;
     }
 
-    /// The files of the offset index and the time index.
+    /// Returns the paths of the offset index and the time index.
     public List<Path> indexPaths() {
         return indexes.paths();
     }
 
-    /// Read the entries that the files of the offset index and the time index have now, later and on any thread.
+    /// Returns suppliers, usable on any thread, of the entries written so far to the offset index and the time
+    /// index.
     public List<Supplier<byte[]>> storedIndexes() {
         return indexes.stored();
     }
 
-    /// The transactions that were aborted by a marker in this segment.
+    /// Returns the index of the transactions whose abort marker is in this segment.
     public TransactionIndex transactionIndex() {
         return transactionIndex;
     }
@@ -293,7 +292,7 @@ public final class LogSegment implements AutoCloseable {
         return indexes.files(lastAppendMs);
     }
 
-    /// Timestamp of the first batch, -1 when it has none.
+    /// Returns the largest timestamp of the first batch, or -1 if there is none.
     public long firstTimestamp() {
         if (!firstTimestampKnown && size() > 0) {
             try (var walk = batches.scan(0, BatchScanner.SHORT_WALK)) {
@@ -306,19 +305,19 @@ public final class LogSegment implements AutoCloseable {
         return firstTimestamp;
     }
 
-    /// Largest timestamp in the segment, -1 when no record has one.
+    /// Returns the segment's largest timestamp, or -1 if no record has one.
     public long maxTimestamp() {
         return indexes.maxTimestamp();
     }
 
-    /// When the last batch was appended, as well as this process or the file system knows.
+    /// Returns the time of the last append by this process, or else the file's modification time.
     public long lastAppendMs() {
         return lastAppendMs;
     }
 
-    /// Builds the offset index and the time index anew from the batches.
+    /// Rebuilds the offset index and the time index from the batches.
     ///
-    /// @throws CorruptBatchException when these are damaged
+    /// @throws CorruptBatchException if a batch is corrupt
     public void repairIndexes() {
         indexes.repair();
     }

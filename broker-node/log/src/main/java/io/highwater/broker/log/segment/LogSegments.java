@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 public final class LogSegments {
     private final List<LogSegment> segments = new ArrayList<>();
 
-    /// Adds a segment behind all others.
+    /// Appends a segment, which becomes the active one.
     public void add(LogSegment segment) {
         if (!segments.isEmpty() && segment.baseOffset() <= active().baseOffset()) {
             throw new IllegalStateException(
@@ -20,12 +20,11 @@ public final class LogSegments {
         segments.add(segment);
     }
 
-    /// Whether there is none yet.
     public boolean isEmpty() {
         return segments.isEmpty();
     }
 
-    /// Bytes of all.
+    /// Returns the total size of all segments, in bytes.
     public long size() {
         var total = 0L;
         for (var segment : segments) {
@@ -34,7 +33,7 @@ public final class LogSegments {
         return total;
     }
 
-    /// Slot of the oldest segment that is known to be damaged; the active one is never checked.
+    /// Returns the slot of the oldest segment that is known to be corrupt, ignoring the active segment.
     public OptionalInt firstDamaged() {
         for (var i = 0; i < segments.size() - 1; i++) {
             if (segments.get(i).batches().isDamaged()) {
@@ -44,27 +43,24 @@ public final class LogSegments {
         return OptionalInt.empty();
     }
 
-    /// How many there are.
     public int count() {
         return segments.size();
     }
 
-    /// The one that takes appends.
     public LogSegment active() {
         return segments.getLast();
     }
 
-    /// The oldest one.
     public LogSegment first() {
         return segments.getFirst();
     }
 
-    /// The segment in slot `i`, oldest first.
+    /// Returns the segment in slot `i`, where 0 is the oldest.
     public LogSegment get(int i) {
         return segments.get(i);
     }
 
-    /// Slot of the segment that would hold `offset`; 0 for an offset before all of them.
+    /// Returns the slot of the segment that would contain `offset`, or 0 for an offset before all segments.
     public int floor(long offset) {
         var low = 0;
         var high = segments.size();
@@ -84,29 +80,27 @@ public final class LogSegments {
         return i + 1 < segments.size() ? segments.get(i + 1).baseOffset() : nextOffset;
     }
 
-    /// Takes the oldest one out.
     public LogSegment removeFirst() {
         return segments.removeFirst();
     }
 
-    /// Takes the newest one out.
     public LogSegment removeLast() {
         return segments.removeLast();
     }
 
-    /// Puts one segment in the place of `replaced`, which follow each other.
+    /// Replaces consecutive segments with a single one.
     public void replace(List<LogSegment> replaced, LogSegment replacement) {
         var slot = segments.indexOf(replaced.getFirst());
         segments.subList(slot, slot + replaced.size()).clear();
         segments.add(slot, replacement);
     }
 
-    /// Whether all of these are still here.
+    /// Whether all the given segments are still part of the log.
     public boolean contain(List<LogSegment> wanted) {
         return segments.containsAll(wanted);
     }
 
-    /// The batch that holds `offset`, or the first one behind it, looked for in all segments.
+    /// Searches all segments for the batch that contains `offset`, or else the first batch after it.
     public Optional<Location> find(long offset) {
         for (var i = floor(offset); i < segments.size(); i++) {
             var found = segments.get(i).find(offset);

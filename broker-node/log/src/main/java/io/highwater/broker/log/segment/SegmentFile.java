@@ -13,7 +13,7 @@ public final class SegmentFile extends AbstractReferenceCounted {
         this.file = file;
     }
 
-    /// The file; not to be kept beyond the caller's share of the count.
+    /// Returns the file, which must not be used after the caller has released its reference.
     public LogFile file() {
         return file;
     }

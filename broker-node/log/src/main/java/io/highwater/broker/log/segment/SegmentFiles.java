@@ -11,11 +11,11 @@ import io.highwater.broker.log.index.TimeIndex;
 /// @param timeIndexSize the size of the time index in bytes, [#MISSING] if there is none
 /// @param lastModifiedMs when the log file was last written
 public record SegmentFiles(long baseOffset, long logSize, long indexSize, long timeIndexSize, long lastModifiedMs) {
-    /// Size of a file that is not there.
+    /// The size that denotes a missing file.
     public static final long MISSING = -1;
 
-    /// Whether an index file is cut in the middle of an entry, or missing although the log is long enough to need
-    /// one, or the time index lacks even its closing entry, for which a full disk had no room.
+    /// Whether an index ends in a partial entry, the offset index is missing although the segment is large enough
+    /// to need one, or the time index lacks even its closing entry, as after a full disk.
     boolean hasDoubtfulIndexes(int indexIntervalBytes) {
         var missing = indexSize == MISSING && logSize > 2L * indexIntervalBytes;
         var neverClosed = timeIndexSize <= 0 && logSize > 0;

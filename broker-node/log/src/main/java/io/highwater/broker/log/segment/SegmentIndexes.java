@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 ///
 /// Thread-safety: none; owned by the log's shard.
 final class SegmentIndexes implements AutoCloseable {
-    /// Distance of the entries when a lookup, which knows no settings, builds the indexes anew.
+    /// The index interval for a rebuild during a lookup, which has no access to the topic's settings.
     private static final int DEFAULT_INTERVAL_BYTES = 4096;
 
     private final Disk disk;
@@ -38,9 +38,9 @@ final class SegmentIndexes implements AutoCloseable {
     private long maxTimestamp = NO_TIMESTAMP;
     private long offsetOfMaxTimestamp;
 
-    /// The indexes of `batches`. Their files are created with the first entry.
+    /// Opens the indexes of `batches`. Missing files are created with the first entry.
     ///
-    /// @param files sizes of the files that exist
+    /// @param files the sizes of the existing files
     SegmentIndexes(Disk disk, SegmentPaths paths, SegmentFiles files, int maxBytes, BatchFile batches) {
         this.disk = disk;
         this.batches = batches;
@@ -53,23 +53,23 @@ final class SegmentIndexes implements AutoCloseable {
         this.offsetOfMaxTimestamp = baseOffset;
     }
 
-    /// Takes over what was known when the segment was closed.
+    /// Restores the state that was saved when the segment was closed.
     void restore(SegmentSummary summary) {
         maxTimestamp = summary.maxTimestamp();
         offsetOfMaxTimestamp = summary.offsetOfMaxTimestamp();
         bytesSinceEntry = summary.bytesSinceIndexEntry();
     }
 
-    // ---- growth ----
+    // ---- append ----
 
-    /// Makes sure that batches of `bytes` bytes can be added: an entry must not follow entries that are wrong.
+    /// Verifies the indexes if appending `bytes` bytes may add an entry, which must not follow invalid entries.
     void prepareFor(int bytes, int intervalBytes) {
         if (bytesSinceEntry > intervalBytes - bytes) {
             trust();
         }
     }
 
-    /// Takes in the next batch of the log file.
+    /// Registers the next batch of the log file, and adds index entries if the interval has passed.
     void add(RecordBatch batch, int position, int intervalBytes) {
         var lastOffset = batch.lastOffset();
         var timestamp = newestRecord(batch);
@@ -84,16 +84,16 @@ final class SegmentIndexes implements AutoCloseable {
         hasGrown = true;
     }
 
-    /// Compaction leaves a batch without records where the last sequence of a producer is still needed. No lookup may
-    /// find it.
+    /// Returns the batch's largest timestamp, or `NO_TIMESTAMP` if it is empty. Compaction leaves empty batches to
+    /// preserve a producer's last sequence number, and a timestamp lookup must not find them.
     static long newestRecord(RecordBatch batch) {
         return batch.recordCount() == 0 ? NO_TIMESTAMP : batch.maxTimestamp();
     }
 
-    /// Returns false when the disk is full. One entry less only makes lookups longer, and the next batch tries again.
+    /// Returns false if the disk is full. A missing entry only slows lookups, and the next batch retries.
     private boolean addEntry(long lastOffset, int position) {
         try {
-            // The time index must never know less than the offset index.
+            // The time index must never lag behind the offset index.
             times.append(maxTimestamp, offsetOfMaxTimestamp);
             offsets.append(lastOffset, position);
             return true;
@@ -112,7 +112,7 @@ final class SegmentIndexes implements AutoCloseable {
         return offsets.isFull() || times.isFull();
     }
 
-    /// No more entries come for now: adds the closing time entry and cuts the files to the size of their content.
+    /// Adds the closing time index entry and trims the files, once the segment stops receiving appends.
     void seal() {
         if (!trusted && !hasGrown) {
             return;
@@ -130,10 +130,10 @@ final class SegmentIndexes implements AutoCloseable {
 
     // ---- recovery ----
 
-    /// Builds the indexes anew from the log file.
+    /// Rebuilds the indexes from the log file.
     ///
-    /// @param check looks at each batch before it is added
-    /// @return the first damage, where the indexes end
+    /// @param check validates each batch before it is indexed
+    /// @return the first corruption, at which the indexes end
     Optional<Damage> rebuild(int intervalBytes, BatchCheck check) {
         clear();
         trusted = true;
@@ -158,14 +158,14 @@ final class SegmentIndexes implements AutoCloseable {
                 : check.faultOf(walk);
     }
 
-    /// Whether an entry can name `offset`, which it stores relative to the base offset.
+    /// Whether `offset` fits in an entry, which stores it relative to the base offset.
     boolean canHold(long offset) {
         return offset - baseOffset <= Integer.MAX_VALUE;
     }
 
-    /// Finds out what came after the last entry, by a walk from there to the end of the log file.
+    /// Restores the state after the last index entry, by scanning from there to the end of the log file.
     ///
-    /// @return the first damage
+    /// @return the first corruption, if any
     Optional<Damage> resume(BatchVisitor visitor) {
         trust();
         maxTimestamp = times.lastTimestamp();
@@ -194,20 +194,19 @@ final class SegmentIndexes implements AutoCloseable {
                 throw new CorruptBatchException(batches.path(), damage);
             });
             seal();
-            // Torn by a crash, entries of before and after could look sane together.
+            // Without an fsync, a crash could leave a mix of old and new entries that passes the sanity check.
             paths().forEach(disk::force);
         }
         trusted = true;
     }
 
-    /// Builds them anew because they were found to be wrong.
+    /// Rebuilds indexes that were found to be wrong.
     void repair() {
         doubtful = true;
         trusted = false;
         trust();
     }
 
-    /// Forgets all entries.
     void clear() {
         offsets.clear();
         times.clear();
@@ -216,7 +215,7 @@ final class SegmentIndexes implements AutoCloseable {
         offsetOfMaxTimestamp = baseOffset;
     }
 
-    /// Forgets the entries from `offset` on.
+    /// Removes the entries at or after `offset`.
     void truncateTo(long offset) {
         trust();
         offsets.truncateTo(offset);
@@ -225,13 +224,13 @@ final class SegmentIndexes implements AutoCloseable {
 
     // ---- lookup ----
 
-    /// Position of a batch that begins at or before `offset`.
+    /// Returns the position of a batch that starts at or before `offset`.
     int positionBefore(long offset) {
         trust();
         return offsets.floorPosition(offset);
     }
 
-    /// Offset of a batch that begins at or shortly before `position`.
+    /// Returns an offset of a batch that starts at or shortly before `position`.
     long offsetBefore(int position) {
         trust();
         return offsets.offsetBefore(position);
@@ -249,13 +248,13 @@ final class SegmentIndexes implements AutoCloseable {
         return offsets.offsetAfter(position);
     }
 
-    /// The offset from which to search for the first record at or after `timestamp`.
+    /// Returns the offset at which to start searching for the first record at or after `timestamp`.
     long offsetBeforeTime(long timestamp) {
         trust();
         return times.floorOffset(timestamp);
     }
 
-    /// Largest timestamp of the segment, [TimeIndex#NO_TIMESTAMP] when no record has one.
+    /// Returns the segment's largest timestamp, or [TimeIndex#NO_TIMESTAMP] if no record has one.
     long maxTimestamp() {
         if (maxTimestamp == NO_TIMESTAMP && batches.size() > 0) {
             trust();
@@ -265,7 +264,7 @@ final class SegmentIndexes implements AutoCloseable {
         return maxTimestamp;
     }
 
-    // ---- plain facts ----
+    // ---- accessors ----
 
     List<Path> paths() {
         return List.of(offsets.file(), times.file());
@@ -294,7 +293,7 @@ final class SegmentIndexes implements AutoCloseable {
                 files(lastModifiedMs), firstTimestamp, maxTimestamp, offsetOfMaxTimestamp, bytesSinceEntry);
     }
 
-    /// Gives back the memory and leaves the files as they are.
+    /// Frees the memory without changing the files.
     @Override
     public void close() {
         offsets.close();

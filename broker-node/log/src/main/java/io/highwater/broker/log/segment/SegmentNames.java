@@ -6,39 +6,37 @@ import java.util.OptionalLong;
 
 /// The file names of a segment: the base offset in 20 digits, and a suffix.
 public final class SegmentNames {
-    /// Record batches.
     public static final String LOG = ".log";
-    /// Offset index.
+    /// The suffix of the offset index.
     public static final String INDEX = ".index";
-    /// Time index.
     public static final String TIME_INDEX = ".timeindex";
-    /// Index of aborted transactions.
+    /// The suffix of the index of aborted transactions.
     public static final String TXN_INDEX = ".txnindex";
     /// The suffixes of all files of a segment.
     public static final List<String> SUFFIXES = List.of(LOG, INDEX, TIME_INDEX, TXN_INDEX);
-    /// Added to a name when the file only waits for its deletion.
+    /// The additional suffix of a file that awaits deletion.
     public static final String DELETED = ".deleted";
-    /// Added to a name while compaction writes the file.
+    /// The additional suffix of a file that compaction is writing.
     public static final String CLEANED = ".cleaned";
-    /// Added to a name when compaction has finished the file and it is to replace others.
+    /// The additional suffix of a compacted file that is complete and about to replace its sources.
     public static final String SWAP = ".swap";
 
     private static final int DIGITS = 20;
 
     private SegmentNames() {}
 
-    /// The file of the segment, or snapshot, at `offset`.
+    /// Returns the path of the segment or snapshot file at `offset`.
     public static Path file(Path directory, long offset, String suffix) {
         return directory.resolve(name(offset, suffix));
     }
 
-    /// The name of that file.
+    /// Returns the file name: the zero-padded offset and the suffix.
     public static String name(long offset, String suffix) {
         var digits = Long.toString(offset);
         return "0".repeat(DIGITS - digits.length()) + digits + suffix;
     }
 
-    /// The offset in a file name of this ending; empty for any other name.
+    /// Parses the offset from a file name with this suffix, or returns empty for any other name.
     public static OptionalLong offset(String name, String suffix) {
         if (name.length() != DIGITS + suffix.length() || !name.endsWith(suffix)) {
             return OptionalLong.empty();

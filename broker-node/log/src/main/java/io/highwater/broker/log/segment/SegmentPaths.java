@@ -10,19 +10,20 @@ import java.util.List;
 /// @param state the extra suffix: empty for files in use, else [SegmentNames#CLEANED], [SegmentNames#SWAP] or
 ///     [SegmentNames#DELETED]
 public record SegmentPaths(Path directory, long baseOffset, String state) {
-    /// The files of a segment that is part of the log.
+    /// Returns the paths of a segment that is part of the log.
     public static SegmentPaths inUse(Path directory, long baseOffset) {
         return new SegmentPaths(directory, baseOffset, "");
     }
 
-    /// The file of one kind, such as [SegmentNames#LOG].
+    /// Returns the path of the file with a suffix such as [SegmentNames#LOG].
     Path of(String suffix) {
         return SegmentNames.file(directory, baseOffset, suffix + state);
     }
 
-    /// Renames the files that exist. The log file goes first: an index without a log file would pass for an old one.
+    /// Renames the existing files, the log file first: an index without its log file would be mistaken for a stale
+    /// one.
     ///
-    /// @return the files under their new names
+    /// @return the new paths
     public List<Path> rename(Disk disk, String newState) {
         var target = new SegmentPaths(directory, baseOffset, newState);
         var renamed = new ArrayList<Path>();
@@ -35,7 +36,6 @@ public record SegmentPaths(Path directory, long baseOffset, String state) {
         return renamed;
     }
 
-    /// Deletes the files that exist.
     void delete(Disk disk) {
         SegmentNames.SUFFIXES.forEach(suffix -> disk.delete(of(suffix)));
     }

@@ -12,17 +12,17 @@ import java.util.function.Function;
 public final class CheckpointFile {
     private CheckpointFile() {}
 
-    /// @param entries each with its fields between spaces
+    /// @param entries one line per entry, with its fields separated by spaces
     public static byte[] encode(List<String> entries) {
         return entries.isEmpty()
                 ? "0\n0\n".getBytes(UTF_8)
                 : TextChecksum.of("0\n" + entries.size() + "\n" + String.join("\n", entries));
     }
 
-    /// The entries of a file; none when it is missing, or damaged, which is reported.
+    /// Reads a file's entries. Returns an empty list if the file is missing or corrupt, and reports corruption.
     ///
-    /// @param entry       makes one from its fields; may throw what parsing a number throws
-    /// @param consequence of damage, for the operator
+    /// @param entry creates an entry from its fields; may throw `NumberFormatException`
+    /// @param consequence the effect of corruption, as text for the operator
     public static <T> List<T> read(Disk disk, Path file, Function<String[], T> entry, String consequence) {
         if (!disk.exists(file)) {
             return List.of();
@@ -38,7 +38,7 @@ public final class CheckpointFile {
         var lines = text.lines().toList();
         try {
             if (lines.isEmpty()) {
-                // Apache Kafka creates its checkpoints so.
+                // Apache Kafka creates its checkpoints as empty files.
                 return Optional.of(List.of());
             }
             if (!lines.getFirst().equals("0") || Integer.parseInt(lines.get(1)) != lines.size() - 2) {

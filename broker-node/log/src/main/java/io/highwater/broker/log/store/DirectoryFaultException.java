@@ -10,12 +10,12 @@ import java.nio.file.Path;
 /// The directory's owner takes it offline. A log that has thrown this exception must not acknowledge anything more,
 /// because after a failed write or fsync the page cache may differ from the disk.
 public class DirectoryFaultException extends RuntimeException {
-    /// Stands for "no position": the fault concerns the file as a whole.
+    /// The position value for a fault that concerns the whole file.
     public static final long WHOLE_FILE = -1;
 
     private static final long serialVersionUID = 1;
 
-    /// A fault of `path` while doing `action` at byte `position`, or [#WHOLE_FILE].
+    /// Creates the exception for a failed `action` on `path`, at byte `position` or [#WHOLE_FILE].
     public DirectoryFaultException(String action, Path path, long position, IOException cause) {
         super(describe(action, path, position, cause), cause);
     }
@@ -25,7 +25,7 @@ public class DirectoryFaultException extends RuntimeException {
         return "cannot %s %s%s: %s".formatted(action, path, where, FileFault.reason(path, cause));
     }
 
-    /// Whether only the permissions of this one file are missing, which says nothing about the disk.
+    /// Whether access to this one file was denied, which does not indicate a disk failure.
     public boolean isPermission() {
         return getCause() instanceof AccessDeniedException;
     }

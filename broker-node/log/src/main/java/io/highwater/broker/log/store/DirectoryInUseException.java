@@ -6,7 +6,6 @@ import java.nio.file.Path;
 public final class DirectoryInUseException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /// The lock `file` is held by another process.
     public DirectoryInUseException(Path file) {
         super("the log directory %s is in use by another broker (%s is locked): stop that one or set another log.dirs"
                 .formatted(file.getParent(), file.getFileName()));

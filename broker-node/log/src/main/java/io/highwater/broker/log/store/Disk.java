@@ -8,79 +8,76 @@ import java.util.List;
 /// Nothing is durable until it is forced (fsynced): a file's content by [LogFile#force] or [#force], and its name by
 /// [#forceDirectory]. Thread-safety: all methods may be called from any thread.
 public interface Disk {
-    /// The unit of [#openDirect].
+    /// The alignment that [#openDirect] requires, in bytes.
     int BLOCK_BYTES = 4096;
 
-    /// Opens a file for reading and writing; creates it when it is not there.
+    /// Opens a file for reading and writing, creating it if necessary.
     LogFile open(Path file);
 
-    /// Opens an empty file for writes that pass by the page cache, where the file system allows it. It may get a block
-    /// of zeros. Position, length and address of each write must be multiples of [#BLOCK_BYTES].
+    /// Opens an empty file for writes that bypass the page cache, if the file system supports that. May write a
+    /// block of zeros to it. The position, length and address of each write must be multiples of [#BLOCK_BYTES].
     default LogFile openDirect(Path file) {
         return open(file);
     }
 
-    /// Maps the first `size` bytes of a file, which is created or extended with zeros where it is shorter.
+    /// Maps the first `size` bytes of a file, creating it or extending it with zeros if necessary.
     MappedFile map(Path file, long size);
 
-    /// Whether a file or directory of this name is there.
     boolean exists(Path path);
 
-    /// Bytes of a file, -1 when it is not there.
+    /// Returns the file's size in bytes, or -1 if it does not exist.
     long size(Path file);
 
-    /// Files and directories directly inside `directory`, in no particular order.
+    /// Lists the files and directories directly inside `directory`, in no particular order.
     List<DiskEntry> list(Path directory);
 
-    /// Creates the directory and its parents where they are missing.
+    /// Creates the directory and any missing parents.
     void createDirectories(Path directory);
 
-    /// Renames atomically; an existing file of the new name is replaced.
+    /// Renames atomically, replacing an existing target file.
     void move(Path from, Path to);
 
-    /// Deletes a file or an empty directory; it is fine when it is not there.
+    /// Deletes a file or an empty directory, if it exists.
     void delete(Path path);
 
-    /// Cuts a file down to `size` bytes.
     void truncate(Path file, long size);
 
-    /// Makes a file look as if it had last been written at `timeMs`.
     void setLastModified(Path file, long timeMs);
 
-    /// Makes the content of a file durable. Does nothing when the file is not there any more: it was deleted
-    /// meanwhile.
+    /// Fsyncs a file's content. Does nothing if the file has been deleted in the meantime.
     void force(Path file);
 
-    /// Makes names durable: creations, renames and deletions inside `directory`.
+    /// Fsyncs `directory`, which makes creations, renames and deletions inside it durable.
     void forceDirectory(Path directory);
 
-    /// The whole content of a small file.
+    /// Reads the whole content of a small file.
     byte[] readAll(Path file);
 
-    /// Writes a whole small file, not atomically and without forcing it.
+    /// Writes a whole small file, not atomically and without an fsync.
     void write(Path file, byte[] content);
 
-    /// How many bytes may still be written to the file system of `directory`.
+    /// Returns the usable space of the file system that contains `directory`.
     default long usableBytes(Path directory) {
         return Long.MAX_VALUE;
     }
 
-    /// The size of the file system of `directory`; 0 when it is unknown, and then [#usableBytes] means nothing.
+    /// Returns the size of the file system that contains `directory`. 0 means that it and [#usableBytes] are
+    /// unknown.
     default long totalBytes(Path directory) {
         return 0;
     }
 
-    /// Names the run of the operating system that holds what was written and not forced. While it stays the same,
-    /// nothing of that is gone; empty when it is unknown.
+    /// Returns the id of the operating system's current boot, or an empty string if unknown. While it is unchanged,
+    /// no write is lost, even without an fsync.
     String bootId();
 
-    /// Takes the exclusive lock that `file` stands for.
+    /// Acquires an exclusive lock on `file`.
     ///
-    /// @throws DirectoryInUseException when another process or another log directory of this process holds it
+    /// @throws DirectoryInUseException if another process, or another log directory of this process, holds it
     DirectoryLock lock(Path file);
 
-    /// Replaces a small file so that after a crash either the old or the new content is there, and returns when
-    /// the new content is durable: write beside it, force, rename, force the directory.
+    /// Atomically replaces a small file, so that a crash leaves the old or the new content, and blocks until it is
+    /// durable: writes a temporary file, fsyncs and renames it, and fsyncs the directory.
     default void replace(Path file, byte[] content) {
         var temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try {

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 public final class DiskFullException extends DirectoryFaultException {
     private static final long serialVersionUID = 1;
 
-    /// No room while doing `action` on `path` at byte `position`.
+    /// Creates the exception for an `action` on `path` that ran out of space at byte `position`.
     public DiskFullException(String action, Path path, long position, IOException cause) {
         super(action, path, position, cause);
     }
 
-    /// No room for `action` on `path`, although the operating system has reported no error.
+    /// Creates the exception for a lack of space that has no underlying operating system error.
     public DiskFullException(String action, Path path, String reason) {
         this(action, path, WHOLE_FILE, new IOException(reason));
     }

@@ -43,7 +43,7 @@ final class DiskFullMessages {
             var text = (MemorySegment) function.invokeExact(error);
             return Optional.of(text.reinterpret(Long.MAX_VALUE).getString(0));
         } catch (Throwable _) {
-            // A method handle declares no less. The caller reports the fault of the disk either way.
+            // invokeExact declares Throwable. The caller reports the disk fault either way.
             return Optional.empty();
         }
     }

@@ -9,15 +9,15 @@ public final class FlippedBit {
 
     private FlippedBit() {}
 
-    /// Flips the bit back, if a single one explains why the bytes have another checksum than `expected`.
+    /// Corrects a single flipped bit, if that explains why the checksum of the bytes differs from `expected`.
     ///
-    /// @return whether the bytes are right now; also when the bit was one of the checksum
+    /// @return whether the bytes are correct afterwards, which includes a flipped bit in the checksum itself
     public static boolean repair(ByteBuf bytes, int from, int length, int expected) {
         int difference = expected ^ (int) Crc32C.compute(bytes, from, length);
         if (Integer.bitCount(difference) <= 1) {
             return true;
         }
-        // The checksum is linear: `effect` is what a flip does to it, from the last bit backwards.
+        // The CRC is linear: `effect` is the change that flipping one bit causes, from the last bit backwards.
         int effect = 1;
         for (long bit = 8L * length - 1; bit >= 0; bit--) {
             effect = (effect >>> 1) ^ (-(effect & 1) & POLYNOMIAL);

@@ -8,30 +8,29 @@ import java.nio.file.Path;
 ///
 /// Thread-safety: one thread writes; any thread may read or force at the same time.
 public interface LogFile extends AutoCloseable {
-    /// The name it was opened by; a later rename is not seen here.
+    /// Returns the path with which the file was opened, even after a rename.
     Path path();
 
-    /// Size in bytes.
+    /// Returns the size in bytes.
     long size();
 
-    /// Writes the readable bytes of `source` at `position` without moving its reader index. Either all of them are
-    /// written or an exception is thrown, and then an unknown part of them was.
+    /// Writes all readable bytes of `source` at `position`, without moving its reader index. After an exception, an
+    /// unknown part of them has been written.
     void write(ByteBuf source, long position);
 
-    /// Appends up to `length` bytes from `position` on to `target`.
+    /// Reads up to `length` bytes at `position` and appends them to `target`.
     ///
-    /// @return how many; fewer than `length` only at the end of the file, 0 behind it
+    /// @return the number of bytes read; less than `length` only at the end of the file, and 0 beyond it
     int read(ByteBuf target, long position, int length);
 
-    /// Cuts the file down to `size` bytes.
     void truncate(long size);
 
-    /// Makes the content durable.
+    /// Fsyncs the file's content.
     void force();
 
-    /// The channel behind it, for zero-copy transfer only.
+    /// Returns the underlying channel, for zero-copy transfer only.
     ///
-    /// @throws UnsupportedOperationException where there is none (simulated disks)
+    /// @throws UnsupportedOperationException on a simulated disk
     FileChannel channel();
 
     @Override

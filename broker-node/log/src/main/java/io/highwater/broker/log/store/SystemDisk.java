@@ -41,20 +41,20 @@ public final class SystemDisk implements Disk {
     @Override
     public LogFile openDirect(Path file) {
         try {
-            // The JDK demands multiples of the file system's own block, which is larger on ZFS and NFS.
+            // The JDK requires multiples of the file system's block size, which is larger on ZFS and NFS.
             if (BLOCK_BYTES % Files.getFileStore(file).getBlockSize() == 0) {
-                // By name, because a JDK need not have the option.
+                // Uses reflection, because not every JDK has this option.
                 var direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
                         .getField("DIRECT")
                         .get(null);
                 try (var trial = FileChannel.open(file, StandardOpenOption.WRITE, direct)) {
-                    // Some file systems refuse only the write.
+                    // Some file systems accept the option but reject the write.
                     trial.write(ByteBuffer.allocate(BLOCK_BYTES), 0);
                 }
                 return new SystemLogFile(file, FileChannel.open(file, StandardOpenOption.WRITE, direct));
             }
         } catch (IOException | UnsupportedOperationException | ReflectiveOperationException _) {
-            // Not every file system can. Any other fault comes again below.
+            // Not every file system supports direct I/O. Any other fault recurs in the ordinary open below.
         }
         return open(file);
     }
@@ -82,8 +82,8 @@ public final class SystemDisk implements Disk {
         }
     }
 
-    /// On a full disk, the first access to a hole in a mapped file would end the process. Writing the bytes gives
-    /// an exception instead.
+    /// Allocates the file's blocks. On a full disk, accessing a hole in a mapped file would crash the process,
+    /// whereas a write throws an exception.
     private static void fillWithZeros(FileChannel channel, long size) throws IOException {
         var position = channel.size();
         while (position < size) {
@@ -130,14 +130,13 @@ public final class SystemDisk implements Disk {
                     attributes.lastModifiedTime().toMillis(),
                     attributes.isDirectory()));
         } catch (NoSuchFileException _) {
-            // The file was deleted after the listing, as the files of a retired segment are.
+            // The file was deleted after the listing, for example with a retired segment.
         }
     }
 
     @Override
     public void createDirectories(Path directory) {
-        // For an existing directory the JDK throws and catches an exception, and a start does this for every
-        // partition.
+        // For an existing directory, the JDK throws and catches an exception, which startup would pay per partition.
         attempt(
                 "create",
                 directory,
@@ -178,7 +177,7 @@ public final class SystemDisk implements Disk {
                 channel.force(true);
                 return true;
             } catch (NoSuchFileException _) {
-                // Deleted since the flush was planned: what is gone needs no force.
+                // The file was deleted after the flush was prepared, and needs no fsync.
                 return false;
             }
         });
@@ -233,7 +232,7 @@ public final class SystemDisk implements Disk {
                     return new SystemLock(file, channel);
                 }
             } catch (OverlappingFileLockException _) {
-                // This process holds the lock itself, which the JDK reports in this way.
+                // The JDK throws this exception if this process already holds the lock.
             }
             channel.close();
             throw new DirectoryInUseException(file);
@@ -248,7 +247,7 @@ public final class SystemDisk implements Disk {
         }
     }
 
-    /// The exception for an I/O error: a full disk is temporary, any other fault is not.
+    /// Translates an I/O error into an exception. A full disk is temporary, and any other fault is permanent.
     static DirectoryFaultException fault(String action, Path file, long position, IOException cause) {
         return DiskFullMessages.match(cause)
                 ? new DiskFullException(action, file, position, cause)

@@ -76,7 +76,7 @@ final class SystemLogFile implements LogFile {
     @Override
     public void force() {
         try {
-            // Content and size are enough: fdatasync spares the write of the time stamps.
+            // Content and size are enough: fdatasync avoids writing the file's timestamps.
             channel.force(false);
         } catch (IOException e) {
             throw SystemDisk.fault("force", path, WHOLE_FILE, e);

@@ -13,14 +13,14 @@ import java.util.Optional;
 public final class TextChecksum {
     private static final int BYTES = 1 + Integer.SIZE + 1;
 
-    /// A seal is still recognised with so many bytes that are no white space.
+    /// The maximum number of unexpected bytes with which a checksum is still recognized as one.
     private static final int MAX_BLEMISHES = 4;
 
     private TextChecksum() {}
 
-    /// The bytes of a sealed file.
+    /// Returns the file content: the text followed by its checksum.
     ///
-    /// @param text without its last line break
+    /// @param text the text, without its last line break
     public static byte[] of(String text) {
         var sealed = new StringBuilder(text).append(' ');
         byte[] bytes = text.getBytes(UTF_8);
@@ -35,9 +35,9 @@ public final class TextChecksum {
         return content.length >= BYTES && blemishes(content) <= MAX_BLEMISHES;
     }
 
-    /// The text of a file without its seal. A flipped bit is repaired and reported.
+    /// Reads a file's text without its checksum. A single flipped bit is corrected and reported.
     ///
-    /// @return empty when the text is not what was sealed; the caller reports that
+    /// @return the text, or empty if it does not match the checksum, which the caller must report
     public static Optional<String> read(Disk disk, Path file) {
         byte[] content = disk.readAll(file);
         if (!isOn(content)) {
