@@ -161,17 +161,17 @@ public enum ErrorCode {
         this.message = message;
     }
 
-    /// The error with this code; [#UNKNOWN_SERVER_ERROR] for a code that is not known here.
+    /// Returns the error with this code, or [#UNKNOWN_SERVER_ERROR] for an unknown code.
     public static ErrorCode of(short code) {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : UNKNOWN_SERVER_ERROR;
     }
 
-    /// The number on the wire.
+    /// Returns the numeric code of the wire protocol.
     public short code() {
         return code;
     }
 
-    /// Whether a client that gets this tries again by itself.
+    /// Whether clients retry automatically after this error.
     public boolean isRetriable() {
         return retriable;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param partition the partition index, starting at 0
 public record TopicPartition(String topic, int partition) {
-    /// The numbers of the partitions of each topic, as messages list them. The order is kept.
+    /// Groups the partition numbers by topic, as in protocol messages. Preserves the order.
     public static Map<String, List<Integer>> byTopic(Collection<TopicPartition> partitions) {
         var topics = new LinkedHashMap<String, List<Integer>>();
         partitions.forEach(each ->
@@ -19,8 +19,8 @@ public record TopicPartition(String topic, int partition) {
         return topics;
     }
 
-    /// Written by hand, as is [#hashCode]. Most maps have this key, and the generated methods of a record are
-    /// linked at their first use, which would delay a start.
+    /// Compares topic and partition. Written by hand, like [#hashCode], because most maps have this key and a
+    /// record's generated methods are linked on first use, which would delay startup.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof TopicPartition that && partition == that.partition && topic.equals(that.topic);
@@ -28,11 +28,11 @@ public record TopicPartition(String topic, int partition) {
 
     @Override
     public int hashCode() {
-        // Scattered, because `Map.copyOf` takes quadratic time for overlapping runs of hashes.
+        // Scatter the hashes, because `Map.copyOf` takes quadratic time for overlapping runs of them.
         return topic.hashCode() + 0x9E3779B1 * partition;
     }
 
-    /// The form of folder names and logs: `orders-3`.
+    /// Returns the form used in directory names and log messages, such as `orders-3`.
     @Override
     public String toString() {
         return topic + "-" + partition;

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /// @param msb the first eight bytes, big-endian
 /// @param lsb the last eight bytes, big-endian
 public record Uuid(long msb, long lsb) implements Comparable<Uuid> {
-    /// Stands for "no id".
+    /// The value that denotes a missing id.
     public static final Uuid ZERO = new Uuid(0, 0);
 
     private static final Uuid RESERVED = new Uuid(0, 1);
     private static final long RFC_4122_VARIANT = 0x8000_0000_0000_0000L;
     private static final long VERSION_4 = 0x4000L;
 
-    /// A version 4 id that is neither reserved nor starts with a dash when written (a dash confuses command lines).
+    /// Generates a version 4 id that is not reserved and has no leading dash, which would break command lines.
     public static Uuid random(RandomGenerator random) {
         while (true) {
             var id = new Uuid(
@@ -30,9 +30,9 @@ public record Uuid(long msb, long lsb) implements Comparable<Uuid> {
         }
     }
 
-    /// Reads what [#toString()] wrote.
+    /// Parses the output of [#toString()].
     ///
-    /// @throws IllegalArgumentException when the text is not base64 of sixteen bytes
+    /// @throws IllegalArgumentException if the string is not the Base64 encoding of 16 bytes
     public static Uuid parse(String text) {
         var bytes = Base64.getUrlDecoder().decode(text);
         if (bytes.length != 2 * Long.BYTES) {
@@ -42,12 +42,12 @@ public record Uuid(long msb, long lsb) implements Comparable<Uuid> {
         return new Uuid(buffer.getLong(), buffer.getLong());
     }
 
-    /// Whether this id has a meaning of its own in the protocol and names nothing.
+    /// Whether this id has a special meaning in the protocol, and so cannot identify a resource.
     public boolean isReserved() {
         return equals(ZERO) || equals(RESERVED);
     }
 
-    /// Written by hand for quick starts, as in [TopicPartition].
+    /// Compares both halves. Written by hand for a fast startup, as in [TopicPartition].
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Uuid that && msb == that.msb && lsb == that.lsb;

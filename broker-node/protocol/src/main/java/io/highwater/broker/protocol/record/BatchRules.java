@@ -7,7 +7,7 @@ package io.highwater.broker.protocol.record;
 /// @param latestTimestamp the largest record timestamp that is accepted, in milliseconds
 /// @param maxDecompressed the maximum size of the decompressed records, in bytes
 public record BatchRules(boolean keysRequired, long earliestTimestamp, long latestTimestamp, long maxDecompressed) {
-    /// No demands but a bound on decompression.
+    /// Rules that only limit the decompressed size.
     public static final BatchRules NONE =
             new BatchRules(false, Long.MIN_VALUE, Long.MAX_VALUE, Compression.DEFAULT_MAX_DECOMPRESSED);
 

@@ -17,7 +17,7 @@ public sealed interface BatchValidation {
             records = List.copyOf(records);
         }
 
-        /// The batch as a whole is wrong.
+        /// Creates the result for an error in the batch as a whole, rather than in individual records.
         static Invalid batch(ErrorCode error, String message) {
             return new Invalid(error, message, List.of());
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class BatchValidator {
     private BatchValidator() {}
 
-    /// Checks the readable bytes; does not change the indexes of the buffer.
+    /// Validates the readable bytes, without changing the buffer's indexes.
     public static BatchValidation validate(ByteBuf produced, BatchRules rules) {
         var invalid = checkOutside(produced);
         if (invalid != null) {
@@ -34,7 +34,7 @@ public final class BatchValidator {
         return invalid == null ? new Valid(batch) : invalid;
     }
 
-    /// Everything but the records: frame, checksum and header.
+    /// Validates the framing, the checksum and the header, but not the records.
     static @Nullable Invalid checkOutside(ByteBuf produced) {
         var invalid = checkFrame(produced);
         return invalid == null ? checkHeader(new RecordBatch(produced, produced.readerIndex())) : invalid;
@@ -110,7 +110,7 @@ public final class BatchValidator {
         }
     }
 
-    /// Walks to the end of the records, whatever is wrong with some of them.
+    /// Validates the records, continuing to the end even if some of them are invalid.
     static @Nullable Invalid checkRecords(RecordBatch batch, RecordCursor walk, BatchRules rules) {
         var baseTimestamp = batch.baseTimestamp();
         var maxTimestamp = RecordBatch.NO_TIMESTAMP;

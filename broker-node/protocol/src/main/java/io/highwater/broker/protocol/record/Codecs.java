@@ -27,7 +27,7 @@ final class Codecs {
 
     private Codecs() {}
 
-    /// @param level effort of the codecs that know several
+    /// @param level the compression level, for codecs that have one
     static OutputStream compressing(Compression codec, int level, OutputStream out) throws IOException {
         return switch (codec) {
             case NONE -> out;
@@ -38,8 +38,8 @@ final class Codecs {
         };
     }
 
-    /// The default level stands for the fast compressor, which clients and Apache Kafka use, not for a level of
-    /// the thorough one.
+    /// Creates an LZ4 stream. The default level selects the fast compressor, as in clients and Apache Kafka. Other
+    /// levels select the high-compression one.
     private static OutputStream lz4(int level, OutputStream out) throws IOException {
         var factory = LZ4Factory.fastestInstance();
         var compressor =
@@ -61,8 +61,8 @@ final class Codecs {
         }
     }
 
-    /// @param maxSize the largest result that is accepted, in bytes; checked here because a library would trust the
-    ///            bytes
+    /// @param maxSize the maximum decompressed size in bytes, for Snappy, whose library would trust the declared
+    ///     size
     static InputStream decompressing(Compression codec, ByteBuf source, int maxSize) throws IOException {
         var in = new ByteBufInputStream(source);
         return switch (codec) {

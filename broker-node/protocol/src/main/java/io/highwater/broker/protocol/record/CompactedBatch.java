@@ -22,39 +22,40 @@ public final class CompactedBatch {
     private static final int PIECE = 16 * 1024;
 
     private final BitSet kept = new BitSet();
-    /// Bytes on their way to the codec.
+    /// The buffer for bytes that are about to be compressed.
     private final ByteBuf piece = Unpooled.buffer(2 * PIECE);
 
     private int count;
     private long maxTimestampDelta;
 
-    /// Forgets the records of the batch before.
+    /// Resets the selection of records for the next batch.
     public void clear() {
         kept.clear();
         count = 0;
         maxTimestampDelta = Long.MIN_VALUE;
     }
 
-    /// How many records are left so far.
+    /// Returns the number of records retained so far.
     public int recordCount() {
         return count;
     }
 
-    /// Keeps the record of the original that the walk is at.
+    /// Retains the original batch's record at the cursor's position.
     public void keep(RecordCursor walk) {
         kept.set(walk.index());
         count++;
         maxTimestampDelta = Math.max(maxTimestampDelta, walk.timestampDelta());
     }
 
-    /// Appends the batch with the records that were kept, at least one, under the base timestamp of the original.
+    /// Appends a batch with the retained records, of which there must be at least one, and the original base
+    /// timestamp.
     public void write(RecordBatch original, ByteBuf out) {
         write(original, original.attributes(), original.baseTimestamp(), out);
     }
 
-    /// Appends the batch with the records that were kept, at least one, under a delete horizon.
+    /// Appends a batch with the retained records, of which there must be at least one, and a delete horizon.
     ///
-    /// @param deleteHorizonMs when the tombstones and markers in it may go
+    /// @param deleteHorizonMs the time after which its tombstones and markers may be removed
     public void write(RecordBatch original, long deleteHorizonMs, ByteBuf out) {
         write(original, original.attributes() | RecordBatch.DELETE_HORIZON_BIT, deleteHorizonMs, out);
     }
@@ -115,7 +116,7 @@ public final class CompactedBatch {
                 : original.baseTimestamp() + maxTimestampDelta;
     }
 
-    /// Appends only the header, for a batch without remaining records that must still be remembered.
+    /// Appends only the header, for a batch that must be preserved although it has no records left.
     public static void writeEmpty(RecordBatch original, ByteBuf out) {
         var start = header(original, out);
         var attributes = original.attributes() & ~(RecordBatch.CODEC_BITS | RecordBatch.DELETE_HORIZON_BIT);

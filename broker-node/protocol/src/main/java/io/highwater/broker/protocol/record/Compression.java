@@ -17,8 +17,8 @@ public enum Compression {
     LZ4(3, "lz4", 9),
     ZSTD(4, "zstd", 3);
 
-    /// How large the records of one batch may become when decompressed, unless the caller says otherwise: far more
-    /// than a client's `batch.size` gives, and far less than the memory of a small broker.
+    /// The default limit for a batch's decompressed records, in bytes. It is far above what a client's `batch.size`
+    /// produces, and far below the memory of a small broker.
     public static final int DEFAULT_MAX_DECOMPRESSED = 64 * 1024 * 1024;
 
     private static final int CHUNK = 16 * 1024;
@@ -34,7 +34,7 @@ public enum Compression {
         this.defaultLevel = defaultLevel;
     }
 
-    /// @throws MalformedRecordException when no codec has this number
+    /// @throws MalformedRecordException if no codec has this id
     public static Compression of(int id) {
         if (!isKnown(id)) {
             throw new MalformedRecordException("There is no compression type " + id);
@@ -42,7 +42,7 @@ public enum Compression {
         return BY_ID[id];
     }
 
-    /// The codec with this name in `compression.type`, if there is one.
+    /// Returns the codec for a value of `compression.type`, if any.
     public static Optional<Compression> named(String configName) {
         return Arrays.stream(BY_ID)
                 .filter(codec -> codec.configName.equals(configName))
@@ -53,22 +53,22 @@ public enum Compression {
         return id >= 0 && id < BY_ID.length;
     }
 
-    /// The number in the attributes of a batch.
+    /// Returns the codec's id in the batch attributes.
     public int id() {
         return id;
     }
 
-    /// The name in `compression.type`.
+    /// Returns the codec's name in `compression.type`.
     public String configName() {
         return configName;
     }
 
-    /// The default effort of this codec; 0 for codecs that know only one.
+    /// Returns the default compression level, or 0 for a codec without levels.
     public int defaultLevel() {
         return defaultLevel;
     }
 
-    /// Appends the compressed form of the readable bytes of `source`, which it leaves as they are, to `target`.
+    /// Compresses the readable bytes of `source` and appends them to `target`. Leaves `source` unchanged.
     public void compress(ByteBuf source, ByteBuf target) {
         if (this == NONE) {
             target.writeBytes(source, source.readerIndex(), source.readableBytes());
@@ -82,11 +82,11 @@ public enum Compression {
         }
     }
 
-    /// The decompressed form of the readable bytes of `source`, which it leaves as they are, on the heap.
+    /// Decompresses the readable bytes of `source` into a heap buffer. Leaves `source` unchanged.
     ///
-    /// @param maxSize the largest result that is accepted, in bytes
-    /// @throws DecompressedTooLargeException when the result would be larger
-    /// @throws MalformedRecordException      when the bytes are damaged
+    /// @param maxSize the maximum size of the result, in bytes
+    /// @throws DecompressedTooLargeException if the result would be larger
+    /// @throws MalformedRecordException if the bytes are corrupt
     public ByteBuf decompress(ByteBuf source, int maxSize) {
         var result = Unpooled.buffer((int) Math.min(maxSize, 4L * source.readableBytes() + CHUNK));
         try (var in = Codecs.decompressing(this, source.duplicate(), maxSize)) {

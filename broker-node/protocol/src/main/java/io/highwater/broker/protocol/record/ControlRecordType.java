@@ -23,9 +23,9 @@ public enum ControlRecordType {
         this.id = (short) id;
     }
 
-    /// Empty for a type that is not known here; such a record is to be ignored.
+    /// Returns the type in a control record's key, or empty for an unknown type, whose record must be ignored.
     ///
-    /// @throws MalformedRecordException when the key is too short to name a type
+    /// @throws MalformedRecordException if the key is too short
     public static Optional<ControlRecordType> ofKey(ByteBuf key) {
         if (key.readableBytes() < KEY_SIZE) {
             throw new MalformedRecordException("A control record's key has " + key.readableBytes() + " bytes");
@@ -39,7 +39,7 @@ public enum ControlRecordType {
         return Optional.empty();
     }
 
-    /// The key of a record of this type.
+    /// Returns the key of a control record of this type.
     public ByteBuf key() {
         return Unpooled.buffer(KEY_SIZE).writeShort(KEY_VERSION).writeShort(id);
     }

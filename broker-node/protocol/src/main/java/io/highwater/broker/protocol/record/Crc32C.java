@@ -7,9 +7,9 @@ import java.util.zip.CRC32C;
 public final class Crc32C {
     private Crc32C() {}
 
-    /// CRC-32C of a part of a buffer, as an unsigned 32-bit number.
+    /// Computes the CRC-32C of a range of a buffer, as an unsigned 32-bit value.
     ///
-    /// @param position absolute, not relative to the reader index
+    /// @param position the absolute index, not relative to the reader index
     public static long compute(ByteBuf buffer, int position, int size) {
         var crc = new CRC32C();
         if (buffer.nioBufferCount() == 1) {

@@ -11,7 +11,7 @@ public final class DecompressedTooLargeException extends MalformedRecordExceptio
         this.limit = limit;
     }
 
-    /// How many bytes were allowed.
+    /// Returns the exceeded limit, in bytes.
     long limit() {
         return limit;
     }

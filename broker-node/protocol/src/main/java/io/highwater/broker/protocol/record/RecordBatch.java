@@ -28,11 +28,11 @@ import io.netty.buffer.ByteBuf;
 ///
 /// Thread-safety: none. Does not retain the buffer.
 public final class RecordBatch {
-    /// Size of a batch without records.
+    /// The size in bytes of a batch without records.
     public static final int HEADER_SIZE = 61;
-    /// Size of base offset and length, which the length does not count.
+    /// The size of the base offset and length fields, which the length excludes.
     public static final int LOG_OVERHEAD = 12;
-    /// The only format there is nowadays.
+    /// The only supported record format version.
     public static final byte MAGIC = 2;
 
     public static final long NO_TIMESTAMP = -1;
@@ -64,13 +64,13 @@ public final class RecordBatch {
     private final ByteBuf buffer;
     private final int position;
 
-    /// @param position where the batch begins, absolute
+    /// @param position the absolute index at which the batch starts
     public RecordBatch(ByteBuf buffer, int position) {
         this.buffer = buffer;
         this.position = position;
     }
 
-    /// The buffer that this is a view of.
+    /// Returns the underlying buffer.
     public ByteBuf buffer() {
         return buffer;
     }
@@ -84,7 +84,7 @@ public final class RecordBatch {
         return buffer.getLong(position + BASE_OFFSET);
     }
 
-    /// Size of the whole batch, from the base offset to the end of the records.
+    /// Returns the size of the whole batch, including the base offset and length fields.
     public int sizeInBytes() {
         return LOG_OVERHEAD + buffer.getInt(position + LENGTH);
     }
@@ -97,7 +97,7 @@ public final class RecordBatch {
         return buffer.getByte(position + MAGIC_BYTE);
     }
 
-    /// The stored checksum, unsigned.
+    /// Returns the stored checksum as an unsigned value.
     public long crc() {
         return buffer.getUnsignedInt(position + CRC);
     }
@@ -114,7 +114,7 @@ public final class RecordBatch {
         return baseOffset() + lastOffsetDelta();
     }
 
-    /// The base offset of the batch that comes after this one, unless compaction left a gap.
+    /// Returns the base offset of the following batch, unless compaction left a gap.
     public long nextOffset() {
         return lastOffset() + 1;
     }
@@ -145,7 +145,7 @@ public final class RecordBatch {
         return buffer.getInt(position + BASE_SEQUENCE);
     }
 
-    /// Sequence number of the last record, -1 for none. Sequence numbers wrap from 2^31 - 1 to 0.
+    /// Returns the last record's sequence number, or -1 if none. Sequence numbers wrap from 2^31 - 1 to 0.
     public int lastSequence() {
         var base = baseSequence();
         return base == NO_SEQUENCE ? NO_SEQUENCE : (base + lastOffsetDelta()) & Integer.MAX_VALUE;
@@ -155,12 +155,12 @@ public final class RecordBatch {
         return buffer.getInt(position + RECORD_COUNT);
     }
 
-    /// The number of the codec, which need not be one that exists.
+    /// Returns the raw codec id, which may be invalid.
     public int codecId() {
         return attributes() & CODEC_BITS;
     }
 
-    /// @throws MalformedRecordException when the attributes name no codec
+    /// @throws MalformedRecordException if the codec id is unknown
     public Compression compression() {
         return Compression.of(codecId());
     }
@@ -177,23 +177,21 @@ public final class RecordBatch {
         return (attributes() & TRANSACTIONAL_BIT) != 0;
     }
 
-    /// Whether the records are markers for the broker and clients rather than data of a producer.
+    /// Whether the batch contains control records, such as transaction markers, rather than producer data.
     public boolean isControl() {
         return (attributes() & CONTROL_BIT) != 0;
     }
 
-    /// Whether the base timestamp is the time after which compaction may drop the tombstones and markers of
-    /// this batch.
+    /// Whether the base timestamp is a delete horizon, after which compaction may remove tombstones and markers.
     public boolean hasDeleteHorizon() {
         return (attributes() & DELETE_HORIZON_BIT) != 0;
     }
 
-    /// Whether the stored checksum is that of the bytes.
     public boolean isValidCrc() {
         return crc() == computeCrc();
     }
 
-    /// The records of this batch in order; decompresses if it must.
+    /// Returns an iterator over the records, decompressing them if necessary.
     public RecordIterator records() {
         return RecordIterator.of(this);
     }
@@ -208,31 +206,31 @@ public final class RecordBatch {
         buffer.setLong(position + BASE_OFFSET, baseOffset);
     }
 
-    /// Sets the epoch of the leader that appends. The checksum stays valid.
+    /// Sets the partition leader epoch. The checksum stays valid.
     public void setLeaderEpoch(int leaderEpoch) {
         buffer.setInt(position + LEADER_EPOCH, leaderEpoch);
     }
 
-    /// Makes the time of appending the timestamp of all records; computes the checksum anew.
+    /// Sets the log append time as the timestamp of all records, and recomputes the checksum.
     public void setLogAppendTime(long timestamp) {
         buffer.setShort(position + ATTRIBUTES, attributes() | LOG_APPEND_TIME_BIT);
         setMaxTimestamp(timestamp);
     }
 
-    /// Corrects the largest timestamp; computes the checksum anew.
+    /// Sets the largest timestamp, and recomputes the checksum.
     public void setMaxTimestamp(long timestamp) {
         buffer.setLong(position + MAX_TIMESTAMP, timestamp);
         buffer.setInt(position + CRC, (int) computeCrc());
     }
 
-    /// Sets another codec and the size of its result; computes the checksum anew.
+    /// Sets the codec and the batch's new size, and recomputes the checksum.
     void setEncoding(Compression codec, int sizeInBytes) {
         buffer.setShort(position + ATTRIBUTES, (attributes() & ~CODEC_BITS) | codec.id());
         buffer.setInt(position + LENGTH, sizeInBytes - LOG_OVERHEAD);
         buffer.setInt(position + CRC, (int) computeCrc());
     }
 
-    /// The records as they are stored: a slice that shares the buffer and is not retained.
+    /// Returns the stored, possibly compressed records as a slice of the buffer, which is not retained.
     ByteBuf payload() {
         return buffer.slice(position + HEADER_SIZE, sizeInBytes() - HEADER_SIZE);
     }

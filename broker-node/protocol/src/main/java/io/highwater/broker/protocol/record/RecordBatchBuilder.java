@@ -36,7 +36,7 @@ public final class RecordBatchBuilder {
         this.attributes = compression.id();
     }
 
-    /// Offset of the first record, 0 by default. To be set before the first record.
+    /// Sets the first record's offset, 0 by default. Must be called before a record is appended.
     public RecordBatchBuilder baseOffset(long offset) {
         requireNoRecords();
         baseOffset = offset;
@@ -44,13 +44,13 @@ public final class RecordBatchBuilder {
         return this;
     }
 
-    /// Epoch of the leader that appends the batch, -1 by default.
+    /// Sets the partition leader epoch, -1 by default.
     public RecordBatchBuilder leaderEpoch(int epoch) {
         leaderEpoch = epoch;
         return this;
     }
 
-    /// Marks the batch as that of an idempotent producer.
+    /// Sets the id, epoch and base sequence of an idempotent producer.
     public RecordBatchBuilder producer(long id, short epoch, int firstSequence) {
         producerId = id;
         producerEpoch = epoch;
@@ -58,20 +58,20 @@ public final class RecordBatchBuilder {
         return this;
     }
 
-    /// Makes the records part of the producer's transaction.
+    /// Marks the batch as transactional.
     public RecordBatchBuilder transactional() {
         attributes |= RecordBatch.TRANSACTIONAL_BIT;
         return this;
     }
 
-    /// Makes the records markers for broker and clients, see [ControlRecordType].
+    /// Marks the batch as a control batch; see [ControlRecordType].
     public RecordBatchBuilder control() {
         attributes |= RecordBatch.CONTROL_BIT;
         return this;
     }
 
-    /// The time after which compaction may drop tombstones and markers. To be set before the first record, because it
-    /// takes the place of the base timestamp.
+    /// Sets the time after which compaction may remove tombstones and markers. It replaces the base timestamp, and
+    /// so must be set before a record is appended.
     public RecordBatchBuilder deleteHorizon(long timestamp) {
         requireNoRecords();
         attributes |= RecordBatch.DELETE_HORIZON_BIT;
@@ -79,7 +79,7 @@ public final class RecordBatchBuilder {
         return this;
     }
 
-    /// The last offset of the batch where records at its end were removed; by default that of the last record.
+    /// Sets the last offset of a batch whose last records were removed. Defaults to the last record's offset.
     public RecordBatchBuilder lastOffset(long offset) {
         lastOffset = offset;
         return this;
@@ -90,13 +90,13 @@ public final class RecordBatchBuilder {
         return append(timestamp, wrap(key), wrap(value), List.of());
     }
 
-    /// Appends a record at the next offset. The buffers are read at once and left as they are.
+    /// Appends a record at the next offset. The buffers are copied immediately and left unchanged.
     public RecordBatchBuilder append(
             long timestamp, @Nullable ByteBuf key, @Nullable ByteBuf value, List<Header> headers) {
         return append(new Record(nextOffset, timestamp, key, value, headers));
     }
 
-    /// Appends a record at its own offset, which must be the next one or larger: compaction leaves gaps.
+    /// Appends a record at its own offset, which must be at least the next offset. Gaps are allowed for compaction.
     public RecordBatchBuilder append(Record record) {
         if (record.offset() < nextOffset) {
             throw new IllegalArgumentException(
@@ -116,12 +116,12 @@ public final class RecordBatchBuilder {
         return count;
     }
 
-    /// Size of the batch if it were built now and not compressed, in bytes.
+    /// Returns the batch's current size in bytes, without compression.
     public int uncompressedSize() {
         return RecordBatch.HEADER_SIZE + records.readableBytes();
     }
 
-    /// The batch, in a buffer that the caller owns. The builder may not be used any more.
+    /// Builds the batch in a buffer that the caller owns. The builder must not be used afterwards.
     public ByteBuf build(ByteBufAllocator allocator) {
         var out = allocator.buffer(uncompressedSize());
         writeHeader(out);

@@ -15,12 +15,12 @@ public final class RecordBatches implements Iterable<RecordBatch> {
         this.buffer = buffer;
     }
 
-    /// Does not retain the buffer and leaves its indexes alone.
+    /// Creates a view that neither retains the buffer nor changes its indexes.
     public static RecordBatches of(ByteBuf buffer) {
         return new RecordBatches(buffer);
     }
 
-    /// How many bytes the whole batches take, counted from the reader index.
+    /// Returns the total size of the complete batches, starting at the reader index.
     public int validBytes() {
         var end = buffer.readerIndex();
         for (var batch : this) {

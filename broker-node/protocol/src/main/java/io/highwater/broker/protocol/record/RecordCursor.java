@@ -24,7 +24,7 @@ public final class RecordCursor implements AutoCloseable {
     private final @Nullable RecordStream stream;
     private final ByteBuffer window;
     private final boolean showsKeys;
-    /// How many bytes lie before the window.
+    /// The number of bytes that precede the window.
     private long before;
 
     private int position;
@@ -48,7 +48,7 @@ public final class RecordCursor implements AutoCloseable {
         void accept(ByteBuffer bytes, int position, int size);
     }
 
-    /// @param records uncompressed records, from the reader index on; left as it is
+    /// @param records the uncompressed records, starting at the reader index; left unchanged
     public RecordCursor(ByteBuf records) {
         this(records, false);
     }
@@ -64,7 +64,7 @@ public final class RecordCursor implements AutoCloseable {
         this.keyBytes = window;
     }
 
-    /// @param stream read up to the record that [#advance] is at, and a bit ahead
+    /// @param stream the source, which is read slightly ahead of the current record
     RecordCursor(RecordStream stream, boolean showsKeys) {
         this.showsKeys = showsKeys;
         this.stream = stream;
@@ -72,10 +72,10 @@ public final class RecordCursor implements AutoCloseable {
         this.keyBytes = window;
     }
 
-    /// Over the records of a stored batch, however large they or their keys are. A key of more than 1 KiB is shown as
-    /// its SHA-256 digest, padded so that it equals no shorter key. The caller closes the cursor.
+    /// Creates a cursor for a stored batch with records and keys of any size. A key above 1 KiB is exposed as its
+    /// SHA-256 digest, padded so that it cannot equal a shorter key. The caller must close the cursor.
     ///
-    /// @throws MalformedRecordException when the compressed bytes do not begin as they should
+    /// @throws MalformedRecordException if the compressed data has an invalid header
     public static RecordCursor of(RecordBatch batch) {
         return batch.isCompressed()
                 ? new RecordCursor(
@@ -85,10 +85,10 @@ public final class RecordCursor implements AutoCloseable {
                 : new RecordCursor(batch.payload(), true);
     }
 
-    /// Steps over the next record.
+    /// Advances to the next record.
     ///
-    /// @return false at the end
-    /// @throws MalformedRecordException when sizes inside the record do not add up
+    /// @return false if there are no more records
+    /// @throws MalformedRecordException if the record's sizes are inconsistent
     public boolean advance() {
         if (!enter()) {
             return false;
@@ -122,22 +122,22 @@ public final class RecordCursor implements AutoCloseable {
         return true;
     }
 
-    /// How many bytes of the current record are not read yet.
+    /// Returns the number of unread bytes in the current record.
     int rest() {
         return (int) (recordEnd - at());
     }
 
-    /// How many records came before the current one.
+    /// Returns the zero-based index of the current record.
     int index() {
         return index;
     }
 
-    /// Timestamp of the current record, relative to the batch's base timestamp.
+    /// Returns the current record's timestamp, relative to the batch's base timestamp.
     public long timestampDelta() {
         return timestampDelta;
     }
 
-    /// Offset of the current record, relative to the batch's base offset.
+    /// Returns the current record's offset, relative to the batch's base offset.
     public int offsetDelta() {
         return offsetDelta;
     }
@@ -151,22 +151,22 @@ public final class RecordCursor implements AutoCloseable {
         return hasValue;
     }
 
-    /// The bytes that positions refer to, until the next step; not to be moved.
+    /// Returns the buffer that positions refer to, valid until the cursor advances. Do not change its position.
     public ByteBuffer bytes() {
         return keyBytes;
     }
 
-    /// First byte of the key; meaningless without one.
+    /// Returns the position of the key in [#bytes]. Undefined if the record has no key.
     public int keyPosition() {
         return keyPosition;
     }
 
-    /// Bytes of the key, -1 without one.
+    /// Returns the key's size in bytes, or -1 if the record has no key.
     public int keySize() {
         return keySize;
     }
 
-    /// First byte of the current record, its size included; meaningless for a cursor from [#of].
+    /// Returns the position of the current record's length field. Undefined for a cursor from [#of].
     public int start() {
         return start;
     }
@@ -199,7 +199,7 @@ public final class RecordCursor implements AutoCloseable {
         }
     }
 
-    /// The key is long, or the window moves on before its record ends.
+    /// Copies or hashes a key that is too long, or whose record extends beyond the window.
     private void copyKey() {
         var copy = keyCopy == null ? ByteBuffer.allocate(MAX_KEY_SIZE + 1) : keyCopy.clear();
         if (keySize <= MAX_KEY_SIZE) {
@@ -223,7 +223,7 @@ public final class RecordCursor implements AutoCloseable {
         }
     }
 
-    /// Hands the next bytes of the current record over, piece by piece.
+    /// Passes the next `size` bytes of the current record to the sink, in chunks.
     void transfer(int size, Sink sink) {
         require(size);
         for (var left = size; left > 0; ) {
@@ -276,7 +276,7 @@ public final class RecordCursor implements AutoCloseable {
         return (int) value;
     }
 
-    /// A zigzag varint of at most so many bytes. Most have one.
+    /// Reads a zigzag varint of at most `maxBytes` bytes, with a fast path for the usual single byte.
     private long readVarint(int maxBytes) {
         if (position < limit) {
             long first = window.get(position);
@@ -315,7 +315,7 @@ public final class RecordCursor implements AutoCloseable {
         return before + position;
     }
 
-    /// Moves the window on; false at the end of the stream.
+    /// Advances the window, or returns false at the end of the stream.
     private boolean fill() {
         if (stream == null) {
             return false;

@@ -30,7 +30,8 @@ public final class RecordIterator implements Iterator<Record> {
         }
     }
 
-    /// Decompresses if the batch is compressed, into at most [Compression#DEFAULT_MAX_DECOMPRESSED] bytes.
+    /// Creates an iterator, decompressing the batch if necessary into at most
+    /// [Compression#DEFAULT_MAX_DECOMPRESSED] bytes.
     public static RecordIterator of(RecordBatch batch) {
         return of(batch, Compression.DEFAULT_MAX_DECOMPRESSED);
     }
@@ -72,7 +73,7 @@ public final class RecordIterator implements Iterator<Record> {
 
     private Record read() {
         require(1);
-        in.skipBytes(1); // attributes of a record: unused so far
+        in.skipBytes(1); // record attributes, which are unused
         var timestampDelta = Varint.readLong(in);
         var offsetDelta = Varint.readInt(in);
         var key = readBytes();

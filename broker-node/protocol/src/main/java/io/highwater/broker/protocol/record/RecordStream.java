@@ -20,10 +20,10 @@ final class RecordStream implements AutoCloseable {
     private final byte[] piece = new byte[PIECE];
     private long size;
 
-    /// @param payload what follows the header of a batch; its reader index moves
-    /// @param limit   how many bytes are allowed
-    /// @param copy    gets everything that is read; not closed here
-    /// @throws MalformedRecordException when the compressed bytes do not begin as they should
+    /// @param payload the bytes after the batch header; its reader index advances
+    /// @param limit the maximum decompressed size in bytes
+    /// @param copy receives all decompressed bytes; not closed by this class
+    /// @throws MalformedRecordException if the compressed data has an invalid header
     RecordStream(Compression codec, ByteBuf payload, long limit, OutputStream copy) {
         this.codec = codec;
         this.limit = limit;
@@ -35,10 +35,10 @@ final class RecordStream implements AutoCloseable {
         }
     }
 
-    /// Reads the next piece; [#piece] holds it until the next call.
+    /// Reads the next chunk, which [#piece] contains until the next call.
     ///
-    /// @return its size in bytes, -1 at the end
-    /// @throws MalformedRecordException when the compressed bytes are damaged or become too many
+    /// @return the chunk's size in bytes, or -1 at the end
+    /// @throws MalformedRecordException if the data is corrupt or exceeds the limit when decompressed
     int next() {
         var read = read();
         if (read < 0) {

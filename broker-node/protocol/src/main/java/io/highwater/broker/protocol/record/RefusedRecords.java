@@ -10,7 +10,7 @@ import java.util.List;
 ///
 /// Thread-safety: none.
 final class RefusedRecords {
-    /// The answer must not become many times larger than the batch was.
+    /// The maximum number of record errors to list, so that the response is not many times larger than the batch.
     private static final int MOST_NAMED = 10_000;
 
     private List<RecordError> errors = List.of();

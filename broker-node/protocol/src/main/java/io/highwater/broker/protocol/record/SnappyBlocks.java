@@ -19,8 +19,8 @@ import org.xerial.snappy.Snappy;
 final class SnappyBlocks extends InputStream {
     private static final byte[] MAGIC = {(byte) 0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0};
     private static final int HEADER_SIZE = MAGIC.length + 2 * Integer.BYTES;
-    /// A copy of at most 64 bytes takes at least two: a length of more than 64 for each byte is wrong, and gets
-    /// no memory.
+    /// The maximum plausible expansion: a Snappy copy yields at most 64 bytes from at least two. A larger declared
+    /// length is rejected before memory is allocated.
     private static final int MOST_FROM_ONE_BYTE = 64;
 
     private final ByteBuf in;
@@ -28,11 +28,11 @@ final class SnappyBlocks extends InputStream {
     private final int limit;
     private int allowed;
     private ByteBuffer block = ByteBuffer.allocate(0);
-    /// Holds the block outside the heap: raw Snappy is one block, as large as all records.
+    /// The off-heap memory of the current block. Raw Snappy is a single block, as large as all records together.
     private @Nullable Arena arena;
 
-    /// @param in      read from its reader index on, which moves
-    /// @param allowed how many decompressed bytes are accepted
+    /// @param in the compressed bytes; its reader index advances
+    /// @param allowed the maximum decompressed size in bytes
     SnappyBlocks(ByteBuf in, int allowed) {
         this.in = in;
         this.limit = allowed;
@@ -70,7 +70,7 @@ final class SnappyBlocks extends InputStream {
         return size;
     }
 
-    /// Makes sure that there is a byte to read; false at the end.
+    /// Ensures that a byte is available, or returns false at the end.
     private boolean fill() throws IOException {
         while (!block.hasRemaining()) {
             if (!in.isReadable()) {
@@ -89,7 +89,7 @@ final class SnappyBlocks extends InputStream {
         }
     }
 
-    @SuppressWarnings("MustBeClosedChecker") // closed by the next block, or with the stream
+    @SuppressWarnings("MustBeClosedChecker") // closed by the next nextBlock() or by close()
     private ByteBuffer nextBlock() throws IOException {
         close();
         arena = Arena.ofConfined();

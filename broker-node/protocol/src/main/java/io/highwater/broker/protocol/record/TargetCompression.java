@@ -9,7 +9,7 @@ import java.util.Optional;
 ///     have none
 /// @param keepsProducers whether the producer's codec is kept, in which case `codec` and `level` are ignored
 public record TargetCompression(Compression codec, int level, boolean keepsProducers) {
-    /// Batches are stored as they were sent.
+    /// Stores batches with the producer's codec.
     public static final TargetCompression PRODUCER = new TargetCompression(Compression.NONE, 0, true);
 
     /// Returns the setting that stores every batch with this codec, at its default level.
@@ -17,9 +17,9 @@ public record TargetCompression(Compression codec, int level, boolean keepsProdu
         return new TargetCompression(codec, codec.defaultLevel(), false);
     }
 
-    /// The meaning of a value of `compression.type`; empty when it has none.
+    /// Parses a value of `compression.type`, or returns empty if it is invalid.
     ///
-    /// @param level used by codecs that have one
+    /// @param level the compression level, for codecs that have one
     public static Optional<TargetCompression> of(String compressionType, int level) {
         return switch (compressionType) {
             case "producer" -> Optional.of(PRODUCER);
@@ -28,7 +28,7 @@ public record TargetCompression(Compression codec, int level, boolean keepsProdu
         };
     }
 
-    /// Whether a batch that arrives with this codec has to be compressed anew.
+    /// Whether a batch that arrives with this codec must be recompressed.
     public boolean changes(int codecId) {
         return !keepsProducers && codec.id() != codecId;
     }

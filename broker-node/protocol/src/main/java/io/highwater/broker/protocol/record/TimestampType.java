@@ -2,8 +2,8 @@ package io.highwater.broker.protocol.record;
 
 /// The origin of a record's timestamp: producer or broker. `message.timestamp.type` of the topic.
 public enum TimestampType {
-    /// The producer.
+    /// The producer sets the timestamp.
     CREATE_TIME,
-    /// The broker, when it appended the batch.
+    /// The broker sets the timestamp when it appends the batch.
     LOG_APPEND_TIME
 }

@@ -6,9 +6,9 @@ import io.netty.buffer.ByteBuf;
 public final class Varint {
     private Varint() {}
 
-    /// Reads from the reader index on.
+    /// Reads a varint at the reader index.
     ///
-    /// @throws MalformedRecordException when it is cut off or too long
+    /// @throws MalformedRecordException if the varint is truncated or too long
     static int readInt(ByteBuf in) {
         var raw = 0;
         for (var shift = 0; shift < 35; shift += 7) {
@@ -21,7 +21,7 @@ public final class Varint {
         throw new MalformedRecordException("A varint before position %s is too long".formatted(in.readerIndex()));
     }
 
-    /// See [#readInt(ByteBuf)].
+    /// Reads a varlong; see [#readInt(ByteBuf)].
     public static long readLong(ByteBuf in) {
         var raw = 0L;
         for (var shift = 0; shift < 70; shift += 7) {

@@ -17,16 +17,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: none.
 public final class MessageReader {
-    /// The weight of one element of an array: its object, what a handler keeps for it, and its part of the answer.
+    /// The estimated memory per array element: its object, the handler's state for it, and its part of the
+    /// response.
     public static final int ELEMENT_BYTES = 384;
 
-    /// Texts and bytes are held, and may come back in the answer and in an error message.
+    /// The memory factor for strings and bytes, which are stored and may be echoed in the response and an error
+    /// message.
     private static final int COPIES = 3;
 
     private static final int WEIGHING_STEP_BYTES = 1024;
     private static final int NULL_LENGTH = -1;
 
-    /// A byte that is no UTF-8 is read as a character of three bytes.
+    /// The length up to which a string can always be written back. Each invalid UTF-8 byte becomes three bytes.
     private static final int ALWAYS_WRITABLE_BYTES = Short.MAX_VALUE / 3;
 
     private final ByteBuf in;
@@ -40,7 +42,8 @@ public final class MessageReader {
         this(in, _ -> {});
     }
 
-    /// @param scale hears of memory in bytes before it is taken, in steps of at least 1 KiB; it throws to refuse
+    /// @param scale receives the bytes about to be allocated, in steps of at least 1 KiB; throws to reject the
+    ///     message
     public MessageReader(ByteBuf in, LongConsumer scale) {
         this(in, scale, Namespace.ROOT);
     }
@@ -53,7 +56,7 @@ public final class MessageReader {
         this.namespace = namespace;
     }
 
-    /// How many bytes have not been read yet.
+    /// Returns the number of unread bytes.
     public int remaining() {
         return in.readableBytes();
     }
@@ -141,7 +144,7 @@ public final class MessageReader {
         return name == null ? null : namespace.qualifyTopic(name);
     }
 
-    /// A group id or a transactional id, in its stored form.
+    /// Reads a group id or transactional id, and qualifies it with the namespace's prefix.
     public String readName(boolean compact) {
         return namespace.qualify(readString(compact));
     }
@@ -171,7 +174,7 @@ public final class MessageReader {
         return bytes;
     }
 
-    /// Record batches as a slice of the buffer being read: no copy, and valid only as long as that buffer is.
+    /// Reads record batches as a slice of the input buffer, without copying. Valid only as long as that buffer is.
     public Records readRecords(boolean compact) {
         var records = readNullableRecords(compact);
         if (records == null) {
@@ -180,7 +183,7 @@ public final class MessageReader {
         return records;
     }
 
-    /// See [#readRecords(boolean)].
+    /// Reads nullable record batches; see [#readRecords(boolean)].
     public @Nullable Records readNullableRecords(boolean compact) {
         var length = readLength("records", compact, false);
         if (length < 0) {
@@ -190,9 +193,9 @@ public final class MessageReader {
         return new BufferRecords(in.readSlice(length));
     }
 
-    /// The number of elements that follow.
+    /// Reads the number of array elements that follow.
     ///
-    /// @throws MalformedMessageException also when there are fewer bytes left than elements announced
+    /// @throws MalformedMessageException if the array is null, or declares more elements than there are bytes left
     public int readArrayLength(boolean compact) {
         var length = readNullableArrayLength(compact);
         if (length < 0) {
@@ -211,19 +214,19 @@ public final class MessageReader {
         return length;
     }
 
-    /// The initial capacity of a list for an array of this announced length, which is not trusted.
+    /// Returns a bounded initial list capacity for an array whose declared length is untrusted.
     public static int initialCapacity(int announced) {
         return Math.min(announced, 128);
     }
 
-    /// Reads the size of a tagged field and returns the number of unread bytes that its end leaves.
+    /// Reads a tagged field's size, and returns the number of bytes that remain after the field.
     public int beginTaggedField() {
         var size = readUnsignedVarint();
         require("tagged field", size);
         return in.readableBytes() - size;
     }
 
-    /// Checks that a tagged field was as long as announced.
+    /// Checks that a tagged field had its declared size.
     public void endTaggedField(int remainingAfter) {
         if (in.readableBytes() != remainingAfter) {
             throw new MalformedMessageException("tagged field before position %s is %s bytes longer than announced"
@@ -231,14 +234,14 @@ public final class MessageReader {
         }
     }
 
-    /// Skips a tagged field whose tag is not known here.
+    /// Skips a tagged field with an unknown tag.
     public void skipTaggedField() {
         var size = readUnsignedVarint();
         require("tagged field", size);
         in.skipBytes(size);
     }
 
-    /// How many tagged fields follow; each takes at least two bytes.
+    /// Reads the number of tagged fields that follow, each of which needs at least two bytes.
     public int readTaggedFieldCount() {
         var count = readUnsignedVarint();
         if (count < 0 || count > in.readableBytes() / 2) {
@@ -247,7 +250,7 @@ public final class MessageReader {
         return count;
     }
 
-    /// Skips a whole section of tagged fields none of which is known here.
+    /// Skips a whole section of unknown tagged fields.
     public void skipTaggedFields() {
         var count = readTaggedFieldCount();
         for (var i = 0; i < count; i++) {

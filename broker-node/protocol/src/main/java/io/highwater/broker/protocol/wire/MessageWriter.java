@@ -37,14 +37,14 @@ public final class MessageWriter {
         this.namespace = namespace;
     }
 
-    /// A message behind a number of 16 bits: the form of keys and values in the topics of coordinators.
+    /// Serializes a message after a 16-bit prefix, which is the format of keys and values in coordinator topics.
     public static byte[] prefixed(short prefix, Message message, short version) {
         var bytes = Unpooled.buffer().writeShort(prefix);
         message.write(new MessageWriter(bytes), version);
         return ByteBufUtil.getBytes(bytes);
     }
 
-    /// Bytes written so far, records included.
+    /// Returns the number of bytes written so far, including records.
     public int size() {
         return out.writerIndex() - start + recordBytes;
     }
@@ -54,8 +54,8 @@ public final class MessageWriter {
         return out;
     }
 
-    /// Overwrites four bytes at a position counted from where the writer started; for size prefixes. There must be no
-    /// records before it.
+    /// Overwrites four bytes, such as a size prefix, at a position relative to the writer's start. No records may
+    /// precede that position.
     public void setInt(int position, int value) {
         out.setInt(start + position, value);
     }
@@ -127,7 +127,7 @@ public final class MessageWriter {
         writeString(stored == null ? null : namespace.unqualify(stored), compact);
     }
 
-    /// A text for people, cut off where it would be too long for a string: it may quote names of the greatest length.
+    /// Writes an error message, truncated to the maximum string length because it may quote very long names.
     public void writeErrorMessage(@Nullable String text, boolean compact) {
         String value = text == null ? null : namespace.unqualifyText(text);
         boolean isTooLong = value != null && ByteBufUtil.utf8Bytes(value) > MAX_SHORT_STRING;
@@ -152,7 +152,7 @@ public final class MessageWriter {
         writeRecords(value);
     }
 
-    /// Puts records here without a length before them.
+    /// Writes records without a length prefix.
     public void writeRecords(Records records) {
         if (records.sizeInBytes() > 0) {
             cuts.add(new Cut(out.writerIndex(), records));
@@ -160,19 +160,19 @@ public final class MessageWriter {
         }
     }
 
-    /// Number of elements of an array, -1 for null.
+    /// Writes the number of array elements, or -1 for null.
     public void writeArrayLength(int length, boolean compact) {
         writeLength(length, compact);
     }
 
-    /// Starts a tagged field; [#endTaggedField(int)] takes what this returns. No records may be written in between.
+    /// Starts a tagged field. Pass the result to [#endTaggedField(int)], and write no records in between.
     public int beginTaggedField(int tag) {
         writeUnsignedVarint(tag);
         out.writeByte(0);
         return out.writerIndex();
     }
 
-    /// Fills in the size of a tagged field. One byte was left for it, so only fields of 128 bytes and more move.
+    /// Writes a tagged field's size. One byte was reserved for it, so only fields of 128 bytes or more are moved.
     public void endTaggedField(int begin) {
         var size = out.writerIndex() - begin;
         var extra = varintSize(size) - 1;
@@ -185,8 +185,8 @@ public final class MessageWriter {
         out.writerIndex(begin + extra + size);
     }
 
-    /// Everything written, in order: [ByteBuf]s and [Records]. Hands over the buffer: each `ByteBuf` is to be released
-    /// by the caller, and the writer may not be used any more.
+    /// Returns the output in order, as [ByteBuf]s and [Records]. The caller must release each `ByteBuf`, and must
+    /// not use the writer afterwards.
     public List<Object> parts() {
         if (cuts.isEmpty()) {
             return List.of(out);
@@ -207,7 +207,7 @@ public final class MessageWriter {
         return parts;
     }
 
-    /// Gives the buffer up when nothing will be sent.
+    /// Releases the buffer of a message that will not be sent.
     public void release() {
         out.release();
     }

@@ -2,10 +2,10 @@ package io.highwater.broker.protocol.wire;
 
 /// A prefix on the stored names of topics, groups and transactional ids, which is hidden from their clients.
 public record Namespace(String prefix) {
-    /// Contains every name, and changes none.
+    /// The namespace without a prefix, which contains every name and changes none.
     public static final Namespace ROOT = new Namespace("");
 
-    /// The stored form of a client's name.
+    /// Converts a client's name to its stored form by adding the prefix.
     public String qualify(String name) {
         return prefix.isEmpty() ? name : prefix + name;
     }
@@ -24,7 +24,7 @@ public record Namespace(String prefix) {
         return contains(stored) || isNeverATopic(stored);
     }
 
-    /// The client's form of a stored name.
+    /// Converts a stored name to the client's form by removing the prefix.
     ///
     /// @throws IllegalArgumentException for a name of another namespace, which must not reach the client
     public String unqualify(String stored) {
@@ -34,7 +34,7 @@ public record Namespace(String prefix) {
         return contains(stored) ? stored.substring(prefix.length()) : stored;
     }
 
-    /// The client's form of a text that quotes stored names.
+    /// Removes the prefix from all stored names that a message quotes.
     public String unqualifyText(String text) {
         return prefix.isEmpty() ? text : text.replace(prefix, "");
     }

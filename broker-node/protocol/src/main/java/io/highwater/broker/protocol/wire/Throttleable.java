@@ -2,9 +2,8 @@ package io.highwater.broker.protocol.wire;
 
 /// A response with a throttle time, which signals the client to slow down.
 public interface Throttleable extends Message {
-    /// How long the client has to wait before its next request is looked at, in milliseconds; 0 when it need not.
+    /// Returns the time in milliseconds before the client's next request is processed, or 0 if it is not throttled.
     int throttleTimeMs();
 
-    /// Sets it.
     Throttleable throttleTimeMs(int value);
 }

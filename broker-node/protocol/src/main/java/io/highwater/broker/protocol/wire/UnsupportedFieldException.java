@@ -9,17 +9,17 @@ public final class UnsupportedFieldException extends RuntimeException {
         super(message);
     }
 
-    /// The field has a value, but the version has no such field.
+    /// Creates the exception for a field that is set but does not exist in this version.
     public static UnsupportedFieldException absent(String field, short version) {
         return new UnsupportedFieldException("Version %s has no %s, which is set".formatted(version, field));
     }
 
-    /// The field is null, which this version cannot say.
+    /// Creates the exception for a null field that is not nullable in this version.
     public static UnsupportedFieldException unexpectedNull(String field, short version) {
         return new UnsupportedFieldException("%s may not be null in version %s".formatted(field, version));
     }
 
-    /// The message itself does not exist in this version.
+    /// Creates the exception for a message that does not exist in this version.
     public static UnsupportedFieldException version(String message, short version) {
         return new UnsupportedFieldException("%s has no version %s".formatted(message, version));
     }
