@@ -7,7 +7,7 @@ import java.util.List;
 final class ApiKeyCode {
     private final List<MessageSpec> requests;
 
-    /// @param messages all messages; those that are not requests of a living API are skipped
+    /// @param messages all messages; only requests with at least one valid version are used
     ApiKeyCode(List<MessageSpec> messages) {
         this.requests = messages.stream()
                 .filter(message -> message.kind().equals("request") && !message.isDead())
@@ -60,7 +60,7 @@ final class ApiKeyCode {
         return names.isEmpty() ? "EnumSet.noneOf(Listener.class)" : "EnumSet.of(" + String.join(", ", names) + ")";
     }
 
-    /// `SaslHandshakeRequest` becomes `SASL_HANDSHAKE`.
+    /// Converts a name such as `SaslHandshakeRequest` to `SASL_HANDSHAKE`.
     static String constantName(String requestName) {
         return requestName
                 .substring(0, requestName.length() - "Request".length())

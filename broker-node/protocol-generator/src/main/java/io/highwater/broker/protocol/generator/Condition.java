@@ -5,7 +5,7 @@ record Condition(String expression) {
     static final Condition ALWAYS = new Condition("true");
     static final Condition NEVER = new Condition("false");
 
-    /// True when `version` is in `range`, given that it is in `known`.
+    /// Returns the condition that `version` is in `range`, given that it is in `known`.
     static Condition in(Versions range, Versions known) {
         var both = range.intersect(known);
         if (both.isEmpty()) {

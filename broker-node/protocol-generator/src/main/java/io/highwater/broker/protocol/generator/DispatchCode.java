@@ -10,14 +10,14 @@ final class DispatchCode {
     private final String what;
     private final Source methods = new Source();
 
-    /// @param what what the class reads, for its comment
+    /// @param what a description of the messages that the class reads, for its Javadoc
     DispatchCode(String packageName, String className, String what) {
         this.packageName = packageName;
         this.className = className;
         this.what = what;
     }
 
-    /// Adds a method for the messages of a kind.
+    /// Adds a method that reads the messages of one kind.
     DispatchCode method(String name, String kind, List<MessageSpec> messages) {
         methods.line("").line("    /// Reads a %s.", kind.equals("metadata") ? "record" : kind.replace('-', ' '));
         methods.line("    ///");

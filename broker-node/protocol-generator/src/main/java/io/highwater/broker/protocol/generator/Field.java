@@ -30,7 +30,7 @@ record Field(
         fields = List.copyOf(fields);
     }
 
-    /// The name of the Java property.
+    /// Returns the name of the Java property.
     String property() {
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
@@ -39,7 +39,7 @@ record Field(
         return entityType.equals("topicName");
     }
 
-    /// Whether it holds names that belong to the client's namespace.
+    /// Whether the field contains names that belong to the client's namespace.
     boolean isName() {
         return isTopicName() || entityType.equals("groupId") || entityType.equals("transactionalId");
     }

@@ -11,9 +11,9 @@ final class FieldCode {
     private final Versions known;
     private final String flexible;
 
-    /// @param owner    the class that has the field, for error messages
-    /// @param known    the versions of the message
-    /// @param flexible Java expression that is true where lengths are compact
+    /// @param owner the declaring class, for error messages
+    /// @param known the versions of the message
+    /// @param flexible a Java expression that is true in versions with compact lengths
     FieldCode(Field field, String owner, Versions known, String flexible) {
         this.field = field;
         this.owner = owner;
@@ -29,17 +29,17 @@ final class FieldCode {
         return field.property();
     }
 
-    /// The property where a parameter or variable may have its name.
+    /// Returns the property qualified with `this`, because a parameter or variable may shadow it.
     private String value() {
         return "this." + field.property();
     }
 
-    /// Whether it is a tagged field in the versions that there are.
+    /// Whether the field is tagged in any of the message's versions.
     private boolean isTagged() {
         return !presentTagged().never();
     }
 
-    /// The type of the property with its nullness.
+    /// Returns the property's Java type, with its `@Nullable` annotation if any.
     String declaredType() {
         var name = field.type().javaName();
         if (!field.isNullable()) {
@@ -94,7 +94,7 @@ final class FieldCode {
         };
     }
 
-    /// A Java expression that is true when the property has another value than the default.
+    /// Returns a Java expression that is true if the property differs from its default.
     String differsFromDefault() {
         var name = value();
         if (field.defaultsToNull()) {
@@ -163,7 +163,7 @@ final class FieldCode {
         return type.methodSuffix();
     }
 
-    /// Picks between the nullable and the other form by version.
+    /// Returns an expression that selects the nullable or the non-null variant by version.
     private String choose(String nullable, String plain) {
         var condition = nullableCondition();
         if (condition.never()) {
@@ -242,7 +242,8 @@ final class FieldCode {
         return field.name().endsWith("ErrorMessage") ? "ErrorMessage" : type.methodSuffix();
     }
 
-    /// A nullable struct has a marker before it; tagged and other fields have different ones.
+    /// Adds the statements that write a struct. A nullable one is preceded by a marker, which differs for tagged
+    /// fields.
     private void writeStruct(Source out) {
         var condition = nullableCondition();
         if (condition.never()) {
@@ -277,7 +278,7 @@ final class FieldCode {
         }
     }
 
-    /// Adds the check that nothing gets lost in a version without this field.
+    /// Adds the check that rejects a non-default value in a version without this field.
     void refuseLoss(Source out) {
         out.line("if (%s) {", differsFromDefault());
         out.line("throw UnsupportedFieldException.absent(\"%s.%s\", version);", owner, field.name());

@@ -33,7 +33,7 @@ record MessageSpec(
         }
     }
 
-    /// Whether the message was given up: no version is valid.
+    /// Whether the message was removed from the protocol: it has no valid version.
     boolean isDead() {
         return validVersions.isEmpty();
     }

@@ -7,7 +7,7 @@ final class Source {
     private final StringBuilder text = new StringBuilder();
     private int depth;
 
-    /// Adds a line. One that starts with `}` ends a block, one that ends with `{` begins one.
+    /// Adds an indented line. A leading `}` closes a block, and a trailing `{` opens one.
     Source line(String line) {
         if (line.startsWith("}")) {
             depth--;
@@ -22,7 +22,6 @@ final class Source {
         return this;
     }
 
-    /// Adds a formatted line.
     @SuppressWarnings("AnnotateFormatMethod") // the annotation would be a dependency for one method
     Source line(String format, Object... arguments) {
         return line(format.formatted(arguments));

@@ -84,7 +84,8 @@ final class SpecReader {
         return value == null ? absent : Versions.parse(value.asString());
     }
 
-    /// A JSON null counts as absent: the string "null" is how a specification says null.
+    /// Returns a string property. A JSON null counts as absent, because specifications write null as the string
+    /// "null".
     private static String text(JsonNode node, String name, String absent) {
         var value = node.get(name);
         return value == null || value.isNull() ? absent : value.asString();

@@ -126,7 +126,7 @@ final class StructCode {
         }
     }
 
-    /// Adds the body of the method that writes.
+    /// Adds the body of the `write` method.
     void writeBody(Source out) {
         flexibleVariable(out);
         for (var field : fields) {

@@ -35,7 +35,7 @@ sealed interface Type {
             return methodSuffix;
         }
 
-        /// Whether the wire format has a length, in one of two encodings.
+        /// Whether the wire format has a length prefix, which is either fixed-width or compact.
         boolean hasLength() {
             return this == STRING || this == BYTES || this == RECORDS;
         }
@@ -80,7 +80,7 @@ sealed interface Type {
         }
     }
 
-    /// The type of a Java variable of it.
+    /// Returns the name of the Java type.
     String javaName();
 
     /// Returns the Java type name for use as a type argument, with primitives boxed.

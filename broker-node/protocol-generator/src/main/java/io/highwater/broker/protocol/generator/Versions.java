@@ -8,7 +8,7 @@ record Versions(int lowest, int highest) {
     static final int OPEN = Short.MAX_VALUE;
     static final Versions NONE = new Versions(0, -1);
 
-    /// Reads `none`, `3`, `1-4` or `2+`.
+    /// Parses `none`, `3`, `1-4` or `2+`.
     static Versions parse(String text) {
         var trimmed = text.strip();
         if (trimmed.isEmpty() || trimmed.equals("none")) {
