@@ -4,9 +4,9 @@ import java.util.Map;
 
 /// A group setting, together with the two broker settings that define its minimum and maximum.
 public record Bounded(Setting<Integer> setting, Setting<Integer> least, Setting<Integer> most) {
-    /// The setting with the range that a broker gives it.
+    /// Returns the setting, limited to the range that a broker's configuration defines.
     ///
-    /// @param broker what the broker's configuration sets
+    /// @param broker the broker's configuration
     public Setting<Integer> at(Map<String, String> broker) {
         return setting.limitedTo(new Limit.Range(least.in(broker), most.in(broker), least.in(broker)));
     }

@@ -70,7 +70,7 @@ interface ConsumerGroupSettings {
             .withoutEffect("the coordinator runs on the shards")
             .is("Whether assignments are computed aside."));
 
-    /// The settings of a consumer group whose range the broker's configuration gives.
+    /// The consumer group settings whose range is defined by the broker's configuration.
     List<Bounded> CONSUMER_BOUNDS = List.of(
             new Bounded(CONSUMER_SESSION_TIMEOUT_MS, CONSUMER_MIN_SESSION_TIMEOUT_MS, CONSUMER_MAX_SESSION_TIMEOUT_MS),
             new Bounded(

@@ -41,7 +41,7 @@ final class Definition<T> {
         return limit(new Limit.Range(least, most, least));
     }
 
-    /// Between two numbers, or one special number outside.
+    /// Restricts the value to a range, plus one special value outside it.
     Definition<T> betweenOr(long least, long most, long special) {
         return limit(new Limit.Range(least, most, special));
     }
@@ -68,8 +68,8 @@ final class Definition<T> {
         return this;
     }
 
-    /// The broker's key that gives the default to all topics or groups. Of several the first is the strongest; of a
-    /// topic's, that one can be changed while brokers run.
+    /// Adds a broker-level synonym, which provides the default for all topics or groups. Earlier synonyms take
+    /// precedence. The first synonym of a topic setting is dynamic.
     Definition<T> broker(String key) {
         return broker(key, 1);
     }
@@ -90,13 +90,13 @@ final class Definition<T> {
         return this;
     }
 
-    /// The broker's key that gives the default to all groups and can be changed while brokers run.
+    /// Adds a dynamic broker-level synonym, which provides the default for all groups.
     Definition<T> dynamicBroker(String key) {
         synonyms.add(new Synonym(key, 1, Scope.CLUSTER_WIDE));
         return this;
     }
 
-    /// Every value is accepted and nothing follows.
+    /// Marks the setting as accepted but ignored.
     ///
     /// @param reason completes "it has no effect because …"
     Definition<T> withoutEffect(String reason) {
@@ -114,9 +114,9 @@ final class Definition<T> {
         return this;
     }
 
-    /// Ends the entry.
+    /// Builds the setting and adds it to the section.
     ///
-    /// @param sentence what the setting does
+    /// @param sentence the setting's description
     Setting<T> is(String sentence) {
         var setting =
                 new Setting<T>(name, type, fallback, limit, scope, List.copyOf(synonyms), sentence, effect, because);

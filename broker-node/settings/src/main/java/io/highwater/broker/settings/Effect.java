@@ -2,9 +2,9 @@ package io.highwater.broker.settings;
 
 /// Whether the broker honors a setting, ignores it, or accepts only its default.
 public enum Effect {
-    /// The broker does what the setting says.
+    /// The broker implements the setting.
     FULL,
-    /// Every value is accepted and nothing follows: the setting only tunes machinery that this broker does not have.
+    /// Every value is accepted but ignored: the setting tunes a mechanism that this broker does not have.
     NONE,
     /// Only the default is accepted, because the feature is missing and any other value would be misleading.
     UNAVAILABLE

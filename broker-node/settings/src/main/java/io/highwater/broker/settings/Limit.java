@@ -8,10 +8,10 @@ import java.util.regex.PatternSyntaxException;
 
 /// A constraint on a setting's values, in addition to their type.
 sealed interface Limit {
-    /// Whether a value may be set; it is of the type and in its canonical form.
+    /// Whether a value is allowed. It must already be of the given type and in canonical form.
     boolean allows(Type type, String value);
 
-    /// Completes the sentence "the value must be …".
+    /// Describes the allowed values, completing the sentence "the value must be …".
     String words(Type type);
 
     /// Allows every value of the type.

@@ -2,15 +2,15 @@ package io.highwater.broker.settings;
 
 /// The type of resource that a setting applies to and, for a broker setting, whether it is dynamic.
 public enum Scope {
-    /// A broker's, read from its `server.properties` when it starts.
+    /// A static broker setting, read from `server.properties` at startup.
     READ_ONLY("read-only"),
-    /// A broker's that can be changed while it runs, for one broker or for all.
+    /// A dynamic broker setting, which can be changed at runtime per broker or cluster-wide.
     CLUSTER_WIDE("cluster-wide"),
     /// A dynamic broker setting that cannot be set in `server.properties`.
     ONLY_WHILE_RUNNING("cluster-wide, not in the file"),
-    /// A topic's.
+    /// A topic setting.
     TOPIC("topic"),
-    /// A consumer, share or streams group's.
+    /// A setting of a consumer, share or streams group.
     GROUP("group"),
     /// A setting of a client metrics subscription.
     CLIENT_METRICS("client metrics");
@@ -21,7 +21,7 @@ public enum Scope {
         this.words = words;
     }
 
-    /// Kafka's word for it.
+    /// Returns Kafka's term for the scope.
     String words() {
         return words;
     }

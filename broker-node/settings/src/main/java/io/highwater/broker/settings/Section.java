@@ -21,17 +21,17 @@ final class Section {
         this.because = because;
     }
 
-    /// Settings that the broker acts on, unless an entry says otherwise.
+    /// Creates a section of settings that the broker implements, unless a definition specifies otherwise.
     static Section of(Scope scope, String title) {
         return new Section(title, scope, Effect.FULL, "");
     }
 
-    /// Settings of machinery that this broker does not have.
+    /// Creates a section of ignored settings, which tune a mechanism that this broker does not have.
     static Section withoutEffect(Scope scope, String title, String because) {
         return new Section(title, scope, Effect.NONE, because);
     }
 
-    /// Settings of a feature that this broker does not have.
+    /// Creates a section for a feature that this broker lacks. Its settings accept only their defaults.
     static Section unavailable(Scope scope, String title, String because) {
         return new Section(title, scope, Effect.UNAVAILABLE, because);
     }
@@ -56,19 +56,17 @@ final class Section {
         return define(name, Type.DOUBLE, Double.toString(fallback));
     }
 
-    /// @param fallback null when there is none
+    /// @param fallback the default value, or null if there is none
     Definition<String> text(String name, @Nullable String fallback) {
         return define(name, Type.STRING, fallback);
     }
 
-    /// @param fallback null when there is none
+    /// @param fallback the default value, or null if there is none
     Definition<List<String>> list(String name, @Nullable String fallback) {
         return define(name, Type.LIST, fallback);
     }
 
-    /// A setting of any type.
-    ///
-    /// @param fallback null when there is none
+    /// @param fallback the default value, or null if there is none
     <T> Definition<T> define(String name, Type type, @Nullable String fallback) {
         return new Definition<>(this, name, type, fallback, scope, effect, because);
     }

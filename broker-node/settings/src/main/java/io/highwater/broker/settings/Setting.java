@@ -27,9 +27,9 @@ public record Setting<T>(
         String sentence,
         Effect effect,
         String because) {
-    /// Reads a value; its limits are not checked.
+    /// Parses a value without checking its limits.
     ///
-    /// @throws IllegalArgumentException when the text is not of the setting's type
+    /// @throws IllegalArgumentException if the string is not of the setting's type
     @SuppressWarnings("unchecked")
     public T parse(String text) {
         try {
@@ -39,14 +39,14 @@ public record Setting<T>(
         }
     }
 
-    /// The default. Where there is none, a text or a list is empty.
+    /// Returns the default value. A string or list setting without a default is empty.
     ///
-    /// @throws IllegalArgumentException when there is none and this is a number or a boolean
+    /// @throws IllegalArgumentException if a numeric or boolean setting has no default
     public T defaultValue() {
         return parse(defaultText == null ? "" : defaultText);
     }
 
-    /// The value that is set under this setting's name, else the default.
+    /// Returns this setting's value in `values`, or the default if it is absent.
     public T in(Map<String, String> values) {
         String text = values.get(name);
         return text == null ? defaultValue() : parse(text);
@@ -67,14 +67,14 @@ public record Setting<T>(
                 : limit.allows(type, value);
     }
 
-    /// Completes the sentence "the value must be …".
+    /// Describes the allowed values, completing the sentence "the value must be …".
     public String allowed() {
         return effect == Effect.UNAVAILABLE
                 ? "%s (%s)".formatted(defaultText == null || defaultText.isEmpty() ? "empty" : defaultText, because)
                 : limit.words(type);
     }
 
-    /// Whether a value is of this setting's type, whatever its limits.
+    /// Whether a value is of this setting's type, regardless of its limits.
     public boolean isOfType(String value) {
         try {
             return type.parse(value) != null;
@@ -83,18 +83,17 @@ public record Setting<T>(
         }
     }
 
-    /// A value of this setting's type as it is shown: without blanks around it, a number in its shortest form and a
-    /// list without repetitions.
+    /// Normalizes a value for display: strips whitespace, shortens numbers and removes duplicates from lists.
     public String canonical(String value) {
         return type.canonical(value);
     }
 
-    /// The elements of a list value that say something.
+    /// Splits a list value, omitting empty elements.
     public static List<String> nonEmptyElements(String value) {
         return Type.parseList(value);
     }
 
-    /// The elements of a list value; one is empty where a comma is too many.
+    /// Splits a list value. An extra comma yields an empty element.
     public static List<String> elements(String value) {
         return Type.elements(value);
     }
@@ -108,7 +107,7 @@ public record Setting<T>(
         };
     }
 
-    /// Secrets are never shown.
+    /// Whether the value is a secret, which must never be displayed.
     public boolean isSensitive() {
         return type == Type.PASSWORD;
     }
@@ -122,9 +121,9 @@ public record Setting<T>(
         return name.startsWith("internal.");
     }
 
-    /// The broker's setting that gives this one's default to all topics or groups, in the same unit.
+    /// Returns the broker setting that provides this setting's default for all topics or groups, in the same unit.
     ///
-    /// @throws java.util.NoSuchElementException when there is none
+    /// @throws java.util.NoSuchElementException if there is none
     public Setting<T> ofBroker() {
         return under(synonyms.getFirst().key(), synonyms.getFirst().scope());
     }
@@ -137,8 +136,8 @@ public record Setting<T>(
         return new Setting<>(key, type, defaultText, limit, newScope, synonyms, sentence, effect, because);
     }
 
-    /// The broker's key that gives this setting's default to all topics or groups. Of several keys the weakest carries
-    /// the default. Every negative number is unlimited in a coarser unit.
+    /// Returns the broker setting for a synonym. Only the synonym with the lowest precedence has the default value.
+    /// If -1 means unlimited, a synonym in a coarser unit accepts any negative number.
     Setting<?> ofAllBrokers(Synonym synonym) {
         boolean isInSameUnit = synonym.factor() == 1;
         boolean isWeakest = synonym.key().equals(synonyms.getLast().key());

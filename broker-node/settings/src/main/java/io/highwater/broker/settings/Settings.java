@@ -22,7 +22,7 @@ public final class Settings
                 MetricsSettings,
                 TieredStorageSettings,
                 SecuritySettings {
-    /// The settings of a group whose range the broker's configuration gives.
+    /// The group settings whose range is defined by the broker's configuration.
     public static final List<Bounded> BOUNDED_BY_BROKER =
             Stream.concat(CONSUMER_BOUNDS.stream(), SHARE_BOUNDS.stream()).toList();
 
@@ -82,8 +82,8 @@ public final class Settings
 
     private Settings() {}
 
-    /// A setting of TLS or SASL under the key that gives it to one listener, `listener.name.<listener>.…`, or to one of
-    /// its mechanisms. Key stores and trust stores can be changed that way while the broker runs.
+    /// Returns the TLS or SASL setting for a key of one listener, `listener.name.<listener>.…`, or of one of its
+    /// mechanisms. Key stores and trust stores are dynamic under such a key.
     public static Optional<Setting<?>> ofOneListener(String key) {
         if (!key.startsWith("listener.name.")) {
             return Optional.empty();
@@ -99,7 +99,7 @@ public final class Settings
         return Optional.empty();
     }
 
-    /// The keys of `server.properties`, with those that give defaults to topics and groups.
+    /// Returns the keys of `server.properties`, including those that provide defaults for topics and groups.
     public static SettingTable ofBrokers() {
         return OF_BROKERS;
     }

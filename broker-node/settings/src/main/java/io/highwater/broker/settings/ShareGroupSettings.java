@@ -209,7 +209,7 @@ interface ShareGroupSettings {
                     .atLeast(1)
                     .is("How long a write of a state may wait for replicas."));
 
-    /// The settings of a share group whose range the broker's configuration gives.
+    /// The share group settings whose range is defined by the broker's configuration.
     List<Bounded> SHARE_BOUNDS = List.of(
             new Bounded(SHARE_SESSION_TIMEOUT_MS, SHARE_MIN_SESSION_TIMEOUT_MS, SHARE_MAX_SESSION_TIMEOUT_MS),
             new Bounded(SHARE_HEARTBEAT_INTERVAL_MS, SHARE_MIN_HEARTBEAT_INTERVAL_MS, SHARE_MAX_HEARTBEAT_INTERVAL_MS),

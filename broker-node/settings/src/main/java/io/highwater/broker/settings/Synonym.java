@@ -9,7 +9,7 @@ public record Synonym(String key, long factor, Scope scope) {
     static final long MINUTE_MS = 60_000;
     static final long HOUR_MS = 60 * MINUTE_MS;
 
-    /// The value of the broker's key in the unit of the topic's. Negative means unlimited in every unit.
+    /// Converts the broker key's value to the setting's unit. A negative value means unlimited in every unit.
     public String convert(String value) {
         if (factor == 1) {
             return value;
@@ -23,7 +23,7 @@ public record Synonym(String key, long factor, Scope scope) {
         return factor == 1 ? value : Long.toString(Long.parseLong(value) / factor);
     }
 
-    /// Ends a sentence about the key.
+    /// Returns the unit as a suffix for the key's description, such as ", in hours".
     String unit() {
         if (factor == HOUR_MS) {
             return ", in hours";

@@ -29,7 +29,7 @@ public enum Type {
         return id;
     }
 
-    /// Completes the sentence "the value must be …".
+    /// Describes the type, completing the sentence "the value must be …".
     String words() {
         return words;
     }
@@ -38,10 +38,9 @@ public enum Type {
         return this == INT || this == SHORT || this == LONG || this == DOUBLE;
     }
 
-    /// Reads a value: a [Boolean], an [Integer], a [Long] or a [Double], a list of strings without empty elements, or a
-    /// string.
+    /// Parses a value into a [Boolean], [Integer], [Long], [Double], string, or list of non-empty strings.
     ///
-    /// @throws IllegalArgumentException when the text is not of this type
+    /// @throws IllegalArgumentException if the string is not of this type
     Object parse(String text) {
         String value = text.strip();
         return switch (this) {
@@ -83,8 +82,7 @@ public enum Type {
         return List.copyOf(elements);
     }
 
-    /// A value of this type as it is shown: without blanks around it, a number in its shortest form and a list without
-    /// repetitions.
+    /// Normalizes a value for display: strips whitespace, shortens numbers and removes duplicates from lists.
     String canonical(String text) {
         String value = text.strip();
         return switch (this) {
@@ -96,7 +94,7 @@ public enum Type {
         };
     }
 
-    /// The elements of a list; one is empty where a comma is too many.
+    /// Splits a list value. An extra comma yields an empty element.
     static List<String> elements(String value) {
         if (value.isBlank()) {
             return List.of();
