@@ -29,7 +29,7 @@ public final class RunningNode implements AutoCloseable {
         this.brokerEpoch = brokerEpoch;
     }
 
-    /// Blocking; not on a shard.
+    /// Shuts the runtime down. Blocking; must not be called on a shard.
     @Override
     public void close() {
         controller.stop(STOP_MS).toCompletableFuture().join();

@@ -6,9 +6,12 @@
 /// | `controller` | this node's controller, and its cluster membership |
 /// | `maintenance` | retention, compaction, checkpoints, scrubbing and repair |
 /// | `local` | opens, closes and moves the partitions of this node |
-/// | `transaction` | transaction coordinators, markers |
-/// | `replication`, `share`, `group`, `quota` | followers, share partitions, group coordinators, client quotas |
+/// | `transaction`, `quota` | transaction coordinators and markers; client quotas |
+/// | `group` | group coordinators |
+/// | `share` | share partitions and share coordinators |
 /// | `coordinator` | finds and loads coordinators of every kind |
+/// | `tier` | tiered storage: uploads to and reads from the object store |
+/// | `replication` | replica fetchers, ISR changes |
 /// | `cluster`, `quorum` | the metadata image; the metadata log |
 /// | `partition` | one replica: log, role, waiting requests |
 /// | `storage`, `peer` | log directories; other nodes |

@@ -16,7 +16,7 @@ public final class DynamicBrokerConfig {
         this.configs = configs;
     }
 
-    /// The value that counts now.
+    /// Returns the setting's current effective value.
     public <T> T get(Setting<T> setting) {
         return configs.brokerValue(metadata.image(), setting);
     }

@@ -25,7 +25,7 @@ public record EndOffsets(MetadataCache metadata, Peers peers) {
     private static final long LATEST = -1;
     private static final int TIMEOUT_MS = 2_000;
 
-    /// Completes on `home`. The partitions of a leader that does not answer are left out.
+    /// Returns the high watermarks on `home`, omitting the partitions of leaders that do not respond.
     public CompletionStage<Map<TopicPartition, Long>> ask(Shard home, List<TopicPartition> ids) {
         var byLeader = List.copyOf(ids.stream()
                 .distinct()

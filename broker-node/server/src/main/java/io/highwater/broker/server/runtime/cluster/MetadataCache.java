@@ -26,7 +26,6 @@ public final class MetadataCache {
     private volatile long committedOffset;
     private volatile OptionalInt controllerId = OptionalInt.empty();
 
-    /// @param interBrokerListener the listener that brokers use among themselves
     public MetadataCache(String interBrokerListener) {
         this.interBrokerListener = interBrokerListener;
     }
@@ -41,7 +40,7 @@ public final class MetadataCache {
                 .map(endpoint -> new Peer(broker.id(), endpoint.host(), endpoint.port(), Peer.Role.BROKER));
     }
 
-    /// The brokers of [#lastKnown].
+    /// Returns the addresses of the brokers in [#lastKnown].
     public List<Peer> lastKnownPeers() {
         return lastKnown.brokers().values().stream()
                 .flatMap(broker -> peer(broker).stream())
@@ -68,9 +67,9 @@ public final class MetadataCache {
         return committedOffset;
     }
 
-    /// The node to send decisions to: the active controller where clients can reach it, else any that passes them on.
+    /// Returns the node for clients' controller requests: the active controller if it is an active broker.
     ///
-    /// @param self this node, which does
+    /// @param self this node's id, which is returned otherwise, because this node forwards such requests
     public int controllerId(int self) {
         OptionalInt active = controllerId;
         return active.isPresent() && isActive(active.getAsInt()) ? active.getAsInt() : self;
@@ -91,17 +90,16 @@ public final class MetadataCache {
         committedOffset = nextOffset;
     }
 
-    /// The [Tenant#owner] of a stored name; empty outside the tenants.
+    /// Returns the [Tenant#owner] of a stored resource name; empty if it belongs to no tenant.
     public Optional<String> tenantOwning(String name) {
         return lastKnown.tenants().containing(name).map(Tenant::owner);
     }
 
-    /// The name of a topic by its id.
     public Optional<String> topicName(Uuid id) {
         return image.topic(id).map(TopicImage::name);
     }
 
-    /// How many partitions a topic has, 0 when there is no such topic.
+    /// Returns the number of partitions; 0 if the topic does not exist.
     public int partitionCount(String topic) {
         return image.topic(topic).map(found -> found.partitions().size()).orElse(0);
     }
@@ -111,19 +109,18 @@ public final class MetadataCache {
         return image.topic(id.topic()).flatMap(topic -> topic.partition(id.partition()));
     }
 
-    /// The node that leads a partition; [PartitionImage#NO_LEADER] also when there is no such partition.
+    /// Returns the leader's node id; [PartitionImage#NO_LEADER] if there is no leader or no such partition.
     public int leaderOf(TopicPartition id) {
         return partition(id).map(PartitionImage::leader).orElse(PartitionImage.NO_LEADER);
     }
 
-    /// Whether a node is to hold a partition.
+    /// Whether the node is assigned a replica of the partition.
     public boolean isReplica(int nodeId, TopicPartition partition) {
         return partition(partition)
                 .filter(decided -> decided.replicas().contains(nodeId))
                 .isPresent();
     }
 
-    /// The partitions of this node whose disk failed.
     public OfflinePartitions offline() {
         return offline;
     }
@@ -143,7 +140,7 @@ public final class MetadataCache {
         return reports;
     }
 
-    /// Why a partition is not served here.
+    /// Returns the error for a partition that this node does not serve.
     public ErrorCode missing(TopicPartition partition) {
         if (offline.contains(partition)) {
             return ErrorCode.KAFKA_STORAGE_ERROR;
@@ -153,7 +150,6 @@ public final class MetadataCache {
                 : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
-    /// Whether a topic belongs to the broker itself.
     public boolean isInternal(String topic) {
         return InternalTopics.isInternal(topic);
     }

@@ -32,7 +32,7 @@ public final class OfflinePartitions {
         }
     }
 
-    /// This one cannot be served for the moment; the controller need not know.
+    /// Marks a partition as temporarily unavailable, without reporting it to the controller.
     public void suspend(TopicPartition partition) {
         suspended.add(partition);
     }
@@ -43,7 +43,7 @@ public final class OfflinePartitions {
         suspended.remove(partition);
     }
 
-    /// Whether this one cannot be served.
+    /// Whether the partition is lost or suspended.
     public boolean contains(TopicPartition partition) {
         return lost.contains(partition) || suspended.contains(partition);
     }
@@ -53,7 +53,7 @@ public final class OfflinePartitions {
         return Collections.unmodifiableSet(new HashSet<>(lost));
     }
 
-    /// A copy that the caller may change.
+    /// Returns a mutable copy of the lost and suspended partitions.
     public Set<TopicPartition> all() {
         Set<TopicPartition> copy = ConcurrentHashMap.newKeySet();
         copy.addAll(lost);
@@ -61,7 +61,6 @@ public final class OfflinePartitions {
         return copy;
     }
 
-    /// How many there are.
     public int count() {
         return lost.size() + suspended.size();
     }

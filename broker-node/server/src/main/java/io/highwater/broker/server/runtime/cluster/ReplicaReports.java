@@ -34,7 +34,7 @@ public final class ReplicaReports {
         onFirst = listener;
     }
 
-    /// The partition has no leader, and the controller may have to compare its logs.
+    /// Reports the log of a leaderless partition, so that the controller can compare the replicas' logs.
     public void leaderless(Partition partition) {
         LeaderEpochCache epochs = partition.log().epochs();
         add(
@@ -53,7 +53,7 @@ public final class ReplicaReports {
                                 .toList()));
     }
 
-    /// This node leads the partition, and needs an epoch above `usedEpoch` for it.
+    /// Requests a leader epoch above `usedEpoch` for a partition that this node leads.
     public void needsEpochAbove(Partition partition, int usedEpoch) {
         add(
                 usedEpochs,
@@ -82,7 +82,7 @@ public final class ReplicaReports {
         return logs.isEmpty() && usedEpochs.isEmpty();
     }
 
-    /// A heartbeat that has nothing but reports yet. Many reports take turns.
+    /// Creates a heartbeat with only the reports set. If there are too many, successive calls rotate through them.
     public synchronized BrokerHeartbeatRequest toHeartbeat() {
         return new BrokerHeartbeatRequest().leaderlessLogs(nextPortion(logs)).usedEpochs(nextPortion(usedEpochs));
     }

@@ -10,8 +10,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class Stalls {
     private final Map<String, String> reasons = new ConcurrentSkipListMap<>();
 
-    /// @param part such as the name of a partition
-    /// @return whether that is news
+    /// Records a stall of a component, such as a partition, and returns whether the reason is new.
     public boolean begin(String part, String reason) {
         return !reason.equals(reasons.put(part, reason));
     }

@@ -47,7 +47,7 @@ public final class ActiveControllerTasks implements BrokerLifecycleManager.Decis
         host.onActivated(this::activated);
     }
 
-    /// The previous leader is probably gone: its broker has to be heard soon.
+    /// Treats the previous quorum leader as disconnected: it has probably failed, so it must send a heartbeat soon.
     private void activated(MetadataImage image, OptionalInt former) {
         connections.clear();
         controller.activated(image, shard.monotonicMs());
@@ -59,7 +59,7 @@ public final class ActiveControllerTasks implements BrokerLifecycleManager.Decis
         watch();
     }
 
-    /// A full disk refuses the first records of a cluster like any others.
+    /// Bootstraps the cluster, and retries on failure, because a full disk also rejects the first records.
     private void found() {
         decide(image -> new ControllerResult<>(image.features().isEmpty() ? controller.bootstrap() : List.of(), 0))
                 .thenAccept(isDecided -> {
@@ -86,7 +86,7 @@ public final class ActiveControllerTasks implements BrokerLifecycleManager.Decis
                     elections.lookSoon();
                 }
                 if (result.records().isEmpty()) {
-                    // A slow disk under other decisions must not make a living broker look dead.
+                    // Respond now: a slow flush of other operations must not make a live broker look dead.
                     atOnce.complete(result.response());
                 } else {
                     logChange(image.brokers().get(request.brokerId()), result.response());
@@ -97,10 +97,10 @@ public final class ActiveControllerTasks implements BrokerLifecycleManager.Decis
         });
     }
 
-    /// Takes note of a sign of life that came from another node.
+    /// Handles a heartbeat from another node.
     ///
-    /// @param connection that it came by
-    /// @param closed     completes when that is closed
+    /// @param connection the id of the connection that it arrived on
+    /// @param closed completes when that connection is closed
     public CompletionStage<BrokerHeartbeatResponse> heartbeat(
             BrokerHeartbeatRequest request, long connection, CompletionStage<Void> closed) {
         return shard.ask(() -> {
@@ -118,7 +118,7 @@ public final class ActiveControllerTasks implements BrokerLifecycleManager.Decis
         }
     }
 
-    /// A process that is killed closes its connections: there is no need to wait for its silence.
+    /// Shortens the broker's session when its connection closes, which detects a killed process before the timeout.
     private void disconnected(int brokerId, long connection) {
         if (connections.remove(brokerId, connection) && host.isActive()) {
             controller.disconnected(brokerId, shard.monotonicMs());
@@ -126,7 +126,7 @@ public final class ActiveControllerTasks implements BrokerLifecycleManager.Decis
         }
     }
 
-    /// Comes back when the controller has something to do.
+    /// Schedules the timer for the controller's next deadline.
     private void watch() {
         long dueMs = controller.nextDeadlineMs();
         if (dueMs == timerAtMs) {
@@ -148,7 +148,7 @@ public final class ActiveControllerTasks implements BrokerLifecycleManager.Decis
         if (!host.isActive()) {
             return;
         }
-        // However late this task is: the broker in the same process is as alive as its controller.
+        // Never fence the broker in this process, however late this task runs.
         controller.keep(nodeId, shard.monotonicMs());
         decide(image -> {
             ControllerResult<List<Integer>> result = controller.onTime(image, shard.monotonicMs());
@@ -161,7 +161,7 @@ public final class ActiveControllerTasks implements BrokerLifecycleManager.Decis
         watch();
     }
 
-    /// Completes with whether the decision is in force.
+    /// Runs a controller operation, and completes with whether it was applied.
     private <R> CompletionStage<Boolean> decide(Function<MetadataImage, ControllerResult<R>> decision) {
         return host.decide(decision).thenApply(_ -> true).exceptionally(error -> {
             LOG.atWarn().addKeyValue("error", error.getMessage()).log("a decision of the controller came to nothing");

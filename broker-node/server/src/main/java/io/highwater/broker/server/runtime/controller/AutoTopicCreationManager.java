@@ -34,8 +34,8 @@ public final class AutoTopicCreationManager {
     private final List<CreatableTopic> internalTopics;
     private final Function<String, CreatableTopic> ordinaryTopic;
 
-    /// @param allowed        whether asking for a topic creates it; the broker's own topics are always made
-    /// @param internalTopics how the broker's own topics look
+    /// @param allowed whether clients' topics are auto-created; internal topics always are
+    /// @param internalTopics the definitions of the internal topics
     public AutoTopicCreationManager(
             QuorumController host,
             Controller controller,
@@ -53,7 +53,7 @@ public final class AutoTopicCreationManager {
         this.internalTopics = List.copyOf(internalTopics);
     }
 
-    /// Whether asking for a topic creates it.
+    /// Whether a topic that a client requests is auto-created.
     public boolean isAllowed() {
         return allowed;
     }
@@ -65,7 +65,7 @@ public final class AutoTopicCreationManager {
                 : onDemand(List.of(name));
     }
 
-    /// Makes the topics and completes, when they can be used, with those that could not be made.
+    /// Creates the topics. Completes when they are usable, with the errors of those that could not be created.
     public CompletionStage<Map<String, ErrorCode>> onDemand(Collection<String> names) {
         List<CreatableTopic> internal = internalTopics.stream()
                 .filter(topic -> names.contains(topic.name()))
@@ -83,7 +83,7 @@ public final class AutoTopicCreationManager {
                 }));
     }
 
-    /// Makes a topic that the broker itself needs. Completes with the reason why it is not there, or `NONE`.
+    /// Creates a topic that the broker itself needs. Completes with the error, or `NONE` if the topic exists.
     public CompletionStage<ErrorCode> ofBroker(CreatableTopic topic) {
         return create(List.of(topic))
                 .thenApply(failures -> failures.getOrDefault(topic.name(), ErrorCode.NONE))
@@ -104,7 +104,7 @@ public final class AutoTopicCreationManager {
                 : elsewhere(() -> create(topics), topics);
     }
 
-    /// @param here does the same when this node has become the active controller meanwhile
+    /// @param here creates the topics locally if this node has become the active controller meanwhile
     private CompletionStage<Map<String, ErrorCode>> elsewhere(
             Supplier<CompletionStage<Map<String, ErrorCode>>> here, List<CreatableTopic> topics) {
         var request = new PeerRequest<>(
@@ -124,7 +124,7 @@ public final class AutoTopicCreationManager {
                 image, new CreateTopicsRequest().topics(topics), CreateTopicsRequest.HIGHEST_VERSION);
     }
 
-    /// Clients ask again after this error, and so find the topic once there is room for it.
+    /// Sets a retriable error, so that clients get the topic once there is space for it.
     private static void noRoom(CreateTopicsResponse response, String why) {
         response.topics().stream()
                 .filter(topic -> topic.errorCode() == ErrorCode.NONE.code())
@@ -132,7 +132,7 @@ public final class AutoTopicCreationManager {
                         topic.errorCode(ErrorCode.KAFKA_STORAGE_ERROR.code()).errorMessage(why));
     }
 
-    /// Another request may have been faster; the topic exists, and that is all that is needed.
+    /// Collects and logs the errors. A topic that a concurrent request has created counts as a success.
     private Map<String, ErrorCode> failures(CreateTopicsResponse response) {
         var failures = new HashMap<String, ErrorCode>();
         for (var topic : response.topics()) {

@@ -42,9 +42,9 @@ public final class BrokerLifecycleManager implements AutoCloseable {
     private static final short HEARTBEAT_VERSION = 1;
     /// The heartbeat version that reports cordoned log directories. Controllers of release 0.1 do not support it.
     private static final short HEARTBEAT_WITH_CORDONED = 2;
-    /// While the cluster waits for this broker, or it for the cluster.
+    /// The short retry and heartbeat interval while this broker joins, leaves, or waits for the controller.
     private static final long HURRY_MS = 20;
-    /// A registration is answered when a majority has it on the disk, which a busy machine may take its time for.
+    /// A registration must be flushed by a majority of the voters, which can be slow on a busy machine.
     private static final int REGISTRATION_TIMEOUT_MS = 10_000;
 
     private final Shard shard;
@@ -61,8 +61,8 @@ public final class BrokerLifecycleManager implements AutoCloseable {
     private long registeredAtMs;
     private boolean leaving;
     private boolean asking;
-    /// No heartbeat is planned: the active controller is on this node and keeps the session without, so they would
-    /// only wake an idle node. A change of the leader or of the metadata ends that.
+    /// Whether heartbeats are paused, so that an idle node is not woken. A local active controller keeps the
+    /// session alive without them. A change of the quorum leader or the metadata ends the pause.
     private boolean resting;
 
     /// @param heartbeatMs `broker.heartbeat.interval.ms`
@@ -71,10 +71,8 @@ public final class BrokerLifecycleManager implements AutoCloseable {
 
     /// The controller's registration and heartbeat operations, called directly while this node is the controller.
     public interface Decisions {
-        /// Registers this broker.
         CompletionStage<BrokerRegistrationResponse> register(BrokerRegistrationRequest request);
 
-        /// Takes note of a sign of life.
         CompletionStage<BrokerHeartbeatResponse> heartbeat(BrokerHeartbeatRequest request);
     }
 
@@ -98,7 +96,7 @@ public final class BrokerLifecycleManager implements AutoCloseable {
         host.ended().thenAccept(joined::completeExceptionally);
     }
 
-    /// A new controller has heard no broker yet, and gives each of them little time.
+    /// Sends a heartbeat immediately, because a new controller expects one from each broker within a short time.
     private void leaderChanged() {
         if (brokerEpoch >= 0 && !asking && !left.isDone()) {
             heartbeat();
@@ -111,8 +109,8 @@ public final class BrokerLifecycleManager implements AutoCloseable {
         }
     }
 
-    /// The metadata has changed, and with it perhaps which log directories are cordoned: then the controller hears of
-    /// it at once. A broker that rests looks again whether it may.
+    /// Handles a metadata change: reports changed cordoned log directories to the controller immediately, and
+    /// resumes paused heartbeats.
     public void followed() {
         shard.execute(() -> {
             if (joined.isDone() && !left.isDone() && !asking && newlyCordoned() != null) {
@@ -124,26 +122,26 @@ public final class BrokerLifecycleManager implements AutoCloseable {
         });
     }
 
-    /// Counts the registrations; -1 before the first.
+    /// Returns the epoch of this broker's registration; -1 before the first.
     public long brokerEpoch() {
         return brokerEpoch;
     }
 
-    /// Registers; completes when the broker is in service and knows it.
+    /// Registers this broker. Completes when the local metadata shows it as unfenced.
     public CompletionStage<Void> join() {
         shard.execute(() -> register(shard.monotonicMs()));
         return joined;
     }
 
-    /// The broker has been registered otherwise and is in service.
+    /// Starts the heartbeats of a broker that was registered and unfenced without [#join].
     public void joined(long epoch) {
         brokerEpoch = epoch;
         joined.complete(null);
         shard.execute(this::heartbeat);
     }
 
-    /// Lets others lead what this broker leads. Completes when the cluster does without it, or no controller says
-    /// so in time.
+    /// Requests a controlled shutdown, which moves this broker's leaderships. Completes when the controller allows
+    /// or rejects the shutdown, or after the session timeout.
     public CompletionStage<Void> leave() {
         shard.execute(() -> {
             leaving = true;
@@ -159,7 +157,7 @@ public final class BrokerLifecycleManager implements AutoCloseable {
         return left;
     }
 
-    /// Blocking, unless no other broker can take over.
+    /// Blocks for a controlled shutdown, unless no other broker can take over.
     @Override
     public void close() {
         if (metadata.image().brokers().size() > 1 && joined.isDone()) {
@@ -209,7 +207,7 @@ public final class BrokerLifecycleManager implements AutoCloseable {
                 shard.schedule(settings.heartbeatMs(), () -> register(sinceMs));
             }
             case DUPLICATE_BROKER_REGISTRATION -> {
-                // This may be our own former life, which the cluster has not missed yet.
+                // This node's previous process may still be registered, until its session expires.
                 if (shard.monotonicMs() - sinceMs < 2L * settings.sessionTimeoutMs() + 1_000) {
                     shard.schedule(HURRY_MS, () -> register(sinceMs));
                 } else {
@@ -222,7 +220,7 @@ public final class BrokerLifecycleManager implements AutoCloseable {
         }
     }
 
-    /// A broker that was in service would otherwise run on outside of its cluster.
+    /// Fails the join, or the node if it has already joined, so that it does not run on outside its cluster.
     private void refused(RuntimeException reason) {
         if (!joined.completeExceptionally(reason)) {
             host.failed(reason);
@@ -250,7 +248,7 @@ public final class BrokerLifecycleManager implements AutoCloseable {
         };
     }
 
-    // --- signs of life
+    // --- heartbeats
 
     private void heartbeat() {
         if (timer != null) {
@@ -289,7 +287,7 @@ public final class BrokerLifecycleManager implements AutoCloseable {
                 .cordonedLogDirs(newlyCordoned());
     }
 
-    /// The cordoned log directories, or null when the controller knows them.
+    /// Returns the cordoned log directories; null if they need not be reported to the controller.
     private @Nullable List<Uuid> newlyCordoned() {
         MetadataImage image = metadata.image();
         BrokerImage self = image.brokers().get(registration.brokerId());
@@ -303,7 +301,7 @@ public final class BrokerLifecycleManager implements AutoCloseable {
 
     private void heard(BrokerHeartbeatResponse answer, boolean isFromOwnController) {
         ErrorCode error = ErrorCode.of(answer.errorCode());
-        // A controller that has resigned, or is not active yet, has moved no leader. The next one will.
+        // A controller that has resigned or is not yet active has moved no leaders; wait for the next one.
         boolean isRefused = error != ErrorCode.NONE && error != ErrorCode.NOT_CONTROLLER;
         if (answer.shouldShutDown() || (leaving && isRefused)) {
             left.complete(null);
@@ -328,7 +326,7 @@ public final class BrokerLifecycleManager implements AutoCloseable {
             case BROKER_ID_NOT_REGISTERED -> register(shard.monotonicMs());
             case STALE_BROKER_EPOCH -> {
                 if (shard.monotonicMs() - registeredAtMs < settings.sessionTimeoutMs()) {
-                    // A registration of our former life was still on its way and has overtaken ours.
+                    // A delayed registration of this node's previous process has replaced ours.
                     register(shard.monotonicMs());
                     return;
                 }

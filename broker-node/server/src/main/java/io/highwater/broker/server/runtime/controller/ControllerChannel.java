@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 ///
 /// Thread-safety: any thread; responses complete on the controller's shard.
 public final class ControllerChannel {
-    /// Elections take some ten milliseconds when a leader died, so it pays to look often.
+    /// The retry interval. It is short, because an election after a leader failure takes only tens of milliseconds.
     private static final long RETRY_MS = 20;
 
     private static final PeerRequest<DescribeQuorumResponse> HIGH_WATERMARK = new PeerRequest<>(
@@ -42,8 +42,8 @@ public final class ControllerChannel {
     private final BooleanSupplier isHere;
     private final Supplier<Optional<Peer>> leader;
 
-    /// @param isHere whether this node is the active controller itself
-    /// @param leader the leader of the quorum, where known; asked on the shard
+    /// @param isHere whether this node is the active controller
+    /// @param leader supplies the quorum leader, if known; called on the shard
     ControllerChannel(Shard shard, Peers peers, BooleanSupplier isHere, Supplier<Optional<Peer>> leader) {
         this.isHere = isHere;
         this.shard = shard;
@@ -51,17 +51,17 @@ public final class ControllerChannel {
         this.leader = leader;
     }
 
-    /// Asks until there is an answer that counts, or the time of the request is up; then it fails with a
-    /// [NotControllerException]. Empty when this node has become the active controller itself: it has to answer.
+    /// Retries the request until a response is accepted, or fails with a [NotControllerException] after its
+    /// timeout. Completes empty if this node has become the active controller, and must handle the request itself.
     ///
-    /// @param counts whether the answer comes from the active controller
+    /// @param counts whether a response comes from the active controller
     public <R extends Message> CompletionStage<Optional<R>> ask(PeerRequest<R> request, Predicate<R> counts) {
         var answer = new CompletableFuture<Optional<R>>();
         shard.run(() -> ask(request, counts, shard.monotonicMs() + request.timeoutMs(), answer));
         return answer;
     }
 
-    /// Up to where the metadata log is committed; 0 when this node has become the active controller itself.
+    /// Requests the high watermark of the metadata log; 0 if this node has become the active controller.
     CompletionStage<Long> committedOffset() {
         return ask(
                         HIGH_WATERMARK,

@@ -9,7 +9,7 @@ public final class DuplicateNodeException extends RuntimeException {
                 .formatted(other, nodeId));
     }
 
-    /// The id votes already, from another disk.
+    /// Creates the exception for a node id that is already a voter with another directory id.
     DuplicateNodeException(ReplicaKey voter) {
         super(("node.id = %s already votes in the quorum, with the directory %s: if that node is alive, give this one"
                         + " another id; if its disk is lost, take it out first with kafka-metadata-quorum"

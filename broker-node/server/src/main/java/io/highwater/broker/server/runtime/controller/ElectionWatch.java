@@ -25,7 +25,7 @@ final class ElectionWatch {
                     + " kafka-leader-election.sh --election-type unclean";
     private static final int NAMED = 5;
 
-    /// A wait is told when two looks have found it: shorter ones are part of every start of a cluster.
+    /// The check interval. A wait is reported only after two checks, because every cluster start has short ones.
     private static final long INTERVAL_MS = 1_000;
 
     private final Shard shard;
@@ -41,7 +41,7 @@ final class ElectionWatch {
         this.alarm = new Alarm(shard, this::look);
     }
 
-    /// A partition may have begun to wait.
+    /// Schedules a check, because a partition may have started to wait for its election.
     void lookSoon() {
         alarm.ringBy(shard.monotonicMs() + INTERVAL_MS);
     }
@@ -54,7 +54,7 @@ final class ElectionWatch {
                 metadata.stalls(),
                 lasting.stream().filter(ElectionWait::needsAll),
                 "no replica of %s is known to be complete, so the controller waits for the logs of brokers %s");
-        // A script that starts one node after the other may wait for the health of each.
+        // Only a warning: a script that starts the nodes in sequence may wait for each to be healthy.
         tell(
                 metadata.warnings(),
                 lasting.stream().filter(wait -> !wait.needsAll()),

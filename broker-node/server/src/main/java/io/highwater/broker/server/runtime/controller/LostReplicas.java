@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
 /// Thread-safety: [#tell] from any thread; the rest is owned by the controller's shard.
 public final class LostReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(LostReplicas.class);
-    /// The next look at what the metadata says: a new registration forgets what was lost, and answers get lost.
+    /// The interval between metadata checks. A new registration clears the reported losses, and responses may be
+    /// lost.
     private static final long PAUSE_MS = 200;
 
     private final Shard shard;
@@ -40,8 +41,7 @@ public final class LostReplicas {
     private final Function<AssignReplicasToDirsRequest, CompletionStage<AssignReplicasToDirsResponse>> controller;
     private boolean busy;
 
-    /// @param brokerEpoch the registration of this node
-    /// @param controller  asks the active controller, wherever it is
+    /// @param controller sends a request to the active controller, whether local or remote
     public LostReplicas(
             Shard shard,
             MetadataCache metadata,
@@ -55,7 +55,7 @@ public final class LostReplicas {
         this.controller = controller;
     }
 
-    /// Replicas of this node were lost.
+    /// Starts reporting; called when this node has lost replicas.
     public void tell() {
         shard.execute(() -> {
             if (!busy) {
@@ -86,7 +86,7 @@ public final class LostReplicas {
         });
     }
 
-    /// The lost replicas that others still count on.
+    /// Returns the lost replicas that the metadata does not yet mark as lost.
     private List<TopicData> unknown(MetadataImage image) {
         Map<String, TopicData> topics = new LinkedHashMap<>();
         for (TopicPartition lost : metadata.offline().lost()) {
@@ -116,7 +116,8 @@ public final class LostReplicas {
                         new DirectoryData().id(PartitionImage.LOST_DIRECTORY).topics(topics)));
     }
 
-    /// The active controller's side. Only losses are decided: brokers place replicas in their directories themselves.
+    /// Handles the request on the active controller. Only losses are recorded: brokers choose directories
+    /// themselves.
     public static ControllerResult<AssignReplicasToDirsResponse> decide(
             Controller controller, MetadataImage image, AssignReplicasToDirsRequest request) {
         var lost = new ArrayList<TopicPartition>();

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 ///
 /// Thread-safety: any thread.
 public final class MetadataLimits {
-    /// Half of what Apache Kafka's quorum takes. A much larger batch could not be fetched, and would stop all
-    /// decisions.
+    /// Half of the batch limit of Apache Kafka's quorum. A much larger batch could not be fetched, and would block
+    /// all controller operations.
     private static final int MAX_BATCH_BYTES = 4 * 1024 * 1024;
 
     private final Limits limits;
@@ -33,9 +33,10 @@ public final class MetadataLimits {
         this.limits = limits;
     }
 
-    /// A table that is too large already may still shrink. Tokens are left to their own decision, which knows users.
+    /// Checks the limits. An oversized table may still shrink. The token operations check their own limit, per
+    /// user.
     ///
-    /// @throws MetadataFullException when the records must not be written
+    /// @throws MetadataFullException if the records must not be written
     void check(MetadataImage before, List<MetadataRecord> records, MetadataImage after) {
         List<Tenant> tenants = tenantsOf(records, after).toList();
         if (!tenants.isEmpty() && encodedBytes(records) > MAX_BATCH_BYTES) {
@@ -90,7 +91,7 @@ public final class MetadataLimits {
         }
     }
 
-    /// Brings the metrics up to date. Looks at every entry.
+    /// Updates the size metrics. Visits every entry of every table.
     public synchronized void show(MetadataImage image) {
         for (MetadataTable table : MetadataTable.values()) {
             long bytes = table.bytes(image);

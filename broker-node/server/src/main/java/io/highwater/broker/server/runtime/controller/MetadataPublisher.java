@@ -31,9 +31,7 @@ final class MetadataPublisher {
         this.metadata = metadata;
     }
 
-    /// To be called before anything is published.
-    ///
-    /// @param follow makes the partitions of this node follow an image
+    /// Sets the function that applies an image to this node's partitions. Must be called before [#publish].
     void start(Function<MetadataImage, CompletionStage<Void>> follow) {
         partitions = follow;
     }
@@ -43,14 +41,12 @@ final class MetadataPublisher {
         return newest;
     }
 
-    /// Whether an image is on its way into force: the next one has to wait.
+    /// Whether an image is being applied, so that the next one must wait.
     boolean isBusy() {
         return isBusy;
     }
 
-    /// Puts the next image in force.
-    ///
-    /// @param then is run when it is
+    /// Applies and publishes the next image, and then runs `then`.
     void publish(Folded next, Runnable then) {
         isBusy = true;
         newest = next;
@@ -59,7 +55,7 @@ final class MetadataPublisher {
             metadata.publish(next.image(), next.nextOffset());
             if (error != null) {
                 LOG.atError().setCause(error).log("a decision of the controller could not be carried out here");
-                // The next image brings only what changes after this one.
+                // Later images apply only their own changes, so they will not repair this failure.
                 metadata.stalls()
                         .begin(
                                 "metadata",
@@ -81,7 +77,7 @@ final class MetadataPublisher {
         }
     }
 
-    /// Completes when everything before an offset of the metadata log is in force.
+    /// Completes when all metadata records before the offset are applied.
     CompletionStage<Void> reached(long offset) {
         return metadata.committedOffset() >= offset
                 ? CompletableFuture.completedFuture(null)

@@ -19,12 +19,12 @@ final class PendingCommits {
     /// @param answer completes the request
     record Commit(Folded folded, Runnable answer, CompletableFuture<?> request) {}
 
-    /// Adds what no request waits for.
+    /// Adds records that no request waits for.
     void add(Folded folded) {
         add(folded, () -> {}, new CompletableFuture<>());
     }
 
-    /// @param request fails when the decision is given up
+    /// @param request fails if the operation is abandoned by [#giveUp]
     void add(Folded folded, Runnable answer, CompletableFuture<?> request) {
         waiting.addLast(new Commit(folded, answer, request));
     }
@@ -33,12 +33,12 @@ final class PendingCommits {
         return waiting.isEmpty();
     }
 
-    /// The metadata with all of them; empty when there are none.
+    /// Returns the image that includes all pending operations; empty if there are none.
     Optional<Folded> newest() {
         return Optional.ofNullable(waiting.peekLast()).map(Commit::folded);
     }
 
-    /// Takes out all that end at or before an offset.
+    /// Removes and returns the operations that end at or before the offset.
     List<Commit> takeUntil(long offset) {
         var taken = new ArrayList<Commit>();
         while (!waiting.isEmpty() && waiting.getFirst().folded().nextOffset() <= offset) {
@@ -47,12 +47,12 @@ final class PendingCommits {
         return taken;
     }
 
-    /// The log was cut off at an offset, and with it the decisions that reach beyond.
+    /// Drops the operations beyond `end`, after the log was truncated to it.
     void cutAt(long end) {
         waiting.removeIf(commit -> commit.folded().nextOffset() > end);
     }
 
-    /// None of them may ever be in force: fails their requests.
+    /// Drops all pending operations and fails their requests, because they may never be committed.
     void giveUp(Throwable reason) {
         List<Commit> lost = List.copyOf(waiting);
         waiting.clear();

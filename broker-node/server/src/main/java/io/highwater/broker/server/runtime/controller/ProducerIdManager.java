@@ -25,7 +25,6 @@ public final class ProducerIdManager {
     private long next;
     private long end;
 
-    /// @param brokerEpoch of this node's registration
     public ProducerIdManager(
             Shard shard, QuorumController host, Controller controller, int nodeId, LongSupplier brokerEpoch) {
         this.shard = shard;
@@ -35,7 +34,7 @@ public final class ProducerIdManager {
         this.brokerEpoch = brokerEpoch;
     }
 
-    /// An id that was never used.
+    /// Returns an unused producer id.
     public CompletionStage<Long> next() {
         return shard.ask(() -> {
             if (next < end) {

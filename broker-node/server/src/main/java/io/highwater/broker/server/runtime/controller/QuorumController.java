@@ -52,7 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class QuorumController implements QuorumListener {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumController.class);
     private static final int NOT_LEADING = -1;
-    /// How often a missing leader is logged while the node starts.
+    /// The interval between warnings about a missing quorum leader during startup.
     private static final int COMPLAINT_MS = 5_000;
 
     private final Shard shard;
@@ -70,13 +70,12 @@ public final class QuorumController implements QuorumListener {
     private Activation onActivated = (_, _) -> {};
     private Runnable onLeaderChanged = () -> {};
     private Optional<MetadataLimits> room = Optional.empty();
-    /// The epoch in which this node decides.
+    /// The epoch in which this node is the active controller, or `NOT_LEADING`.
     private volatile int epoch = NOT_LEADING;
 
     private volatile OptionalInt leaderId = OptionalInt.empty();
     private OptionalInt lastLeader = OptionalInt.empty();
     private int lastEpoch;
-    /// Up to where the log is committed.
     private long committedOffset;
 
     private boolean isStopping;
@@ -101,12 +100,12 @@ public final class QuorumController implements QuorumListener {
         this.metadata = metadata;
         this.publisher = new MetadataPublisher(metadata);
         this.elsewhere = new ControllerChannel(shard, peers, this::isActive, this::leader);
-        // Whether the end of the log is committed is for the quorum to say.
+        // The loaded records are pending until the quorum reports them as committed.
         commits.add(loaded);
         log.onTruncated(commits::cutAt);
     }
 
-    /// Opens the metadata log and folds it. Blocking; before the shards do anything.
+    /// Opens and replays the metadata log. Blocking; must be called before the shards start work.
     public static QuorumController open(
             Shard shard,
             Background background,
@@ -125,7 +124,7 @@ public final class QuorumController implements QuorumListener {
             VoterSet voters = loaded.voters().isEmpty()
                     ? configured
                     : loaded.voters().getLast().voters();
-            // Once the log is here, the quorum says what it means that this node voted with another directory.
+            // Only checked without voters in the log; otherwise the quorum handles a changed directory id.
             configured
                     .voter(self.id())
                     .filter(voter -> !voter.key().matches(self))
@@ -161,10 +160,9 @@ public final class QuorumController implements QuorumListener {
         }
     }
 
-    /// Begins to take part in the quorum.
+    /// Joins the quorum.
     ///
-    /// @param partitions makes the partitions of this node follow the image of the cluster; completes on the
-    /// controller's shard
+    /// @param partitions applies an image to this node's partitions; completes on the controller's shard
     public void start(Function<MetadataImage, CompletionStage<Void>> partitions) {
         publisher.start(partitions);
         quorum.start(this);
@@ -181,8 +179,8 @@ public final class QuorumController implements QuorumListener {
         }
     }
 
-    /// Completes when the quorum has its first leader since the start, on the controller's shard. What this node
-    /// decides right there takes effect together with what it has loaded.
+    /// Completes on the controller's shard when the quorum has its first leader since startup. An operation
+    /// submitted from its callback is applied together with the loaded metadata.
     public CompletionStage<Void> firstLeader() {
         return firstLeader;
     }
@@ -191,19 +189,19 @@ public final class QuorumController implements QuorumListener {
         return metadata;
     }
 
-    /// The quorum behind it.
     public Quorum quorum() {
         return quorum;
     }
 
     /// Callback for this node becoming the active controller.
     interface Activation {
-        /// @param image  what the cluster looks like, with what is not committed yet
-        /// @param former the previous leader of the quorum, as far as this node knows
+        /// @param image the metadata, including uncommitted records
+        /// @param former the previous quorum leader, if known
         void activated(MetadataImage image, OptionalInt former);
     }
 
-    /// Is told whenever the leader of the quorum changes; on the controller's shard. To be called before [#start].
+    /// Sets the listener for new quorum leaders, which runs on the controller's shard. Must be called before
+    /// [#start].
     void onLeaderChanged(Runnable listener) {
         onLeaderChanged = listener;
     }
@@ -213,7 +211,7 @@ public final class QuorumController implements QuorumListener {
         onActivated = listener;
     }
 
-    /// Whether this node was the only voter when it started: then it needs no other node.
+    /// Whether this node was the only voter at startup, and so needs no other node.
     public boolean isAlone() {
         return isAlone;
     }
@@ -227,19 +225,19 @@ public final class QuorumController implements QuorumListener {
         return leaderId.isEmpty() ? Optional.empty() : quorum.voter(leaderId.getAsInt());
     }
 
-    // --- decisions
+    // --- controller operations
 
-    /// Bounds what decisions may store; to be called before [#start].
+    /// Sets the limits of the metadata tables. Must be called before [#start].
     public void limit(MetadataLimits limits) {
         room = Optional.of(limits);
     }
 
-    /// The nodes that vote. On the controller's shard.
+    /// Returns the node ids of the voters. Must be called on the controller's shard.
     public Set<Integer> voterIds() {
         return quorum.voters().stream().map(Peer::id).collect(Collectors.toSet());
     }
 
-    /// Puts this node in service; completes with the epoch of its registration when its partitions are open.
+    /// Registers and unfences this broker. Completes with its broker epoch once its partitions are open.
     public CompletionStage<Long> register(Registration registration) {
         return decideAt(registration::decide);
     }
@@ -249,16 +247,16 @@ public final class QuorumController implements QuorumListener {
         return decide(image -> decision.apply(image, log.end().offset()));
     }
 
-    /// The active controller when it is on another node.
+    /// Returns the channel to an active controller on another node.
     public ControllerChannel elsewhere() {
         return elsewhere;
     }
 
-    /// Asks the active controller, wherever it is. A question whose answer got lost is asked again, so it must do
-    /// no harm twice.
+    /// Sends a request to the active controller, whether local or remote. It is retried if its response is lost, so
+    /// it must be idempotent.
     ///
-    /// @param here  decides when it is on this node
-    /// @param there the same question for another node
+    /// @param here runs the operation if this node is the active controller
+    /// @param there the equivalent request for a remote controller
     public <R extends Message> CompletionStage<R> ask(Supplier<CompletionStage<R>> here, PeerRequest<R> there) {
         return isActive()
                 ? here.get()
@@ -268,8 +266,8 @@ public final class QuorumController implements QuorumListener {
                                 answer.isEmpty() ? here.get() : CompletableFuture.completedFuture(answer.get()));
     }
 
-    /// Takes a decision and completes with its response once it is committed and in force here. Completes on the
-    /// controller's shard; exceptionally with a [NotControllerException] when another node decides.
+    /// Runs an operation, and completes on the controller's shard with its response once it is committed and
+    /// applied locally. Fails with a [NotControllerException] if this node is not the active controller.
     public <R> CompletionStage<R> decide(Function<MetadataImage, ControllerResult<R>> decision) {
         return decideOr(decision, (_, full) -> CompletableFuture.failedStage(full));
     }
@@ -313,12 +311,12 @@ public final class QuorumController implements QuorumListener {
             } catch (DiskFullException | MetadataFullException e) {
                 return withoutRoom.apply(result.response(), e);
             } catch (RuntimeException e) {
-                // Some callers are on this shard already and expect an answer, not an exception.
+                // Some callers are already on this shard, and expect a failed stage rather than an exception.
                 return CompletableFuture.failedStage(e);
             }
             if (!quorum.leads(epoch)) {
-                // The append itself can make the quorum notice that it has lost its majority. The waiting decisions
-                // are given up by then, and this one would never be answered.
+                // The append itself can make the quorum detect that it has lost its majority. The pending operations
+                // have been failed by then, so this one would never complete.
                 return CompletableFuture.failedStage(new NotControllerException("this node has just lost the quorum"));
             }
             commits.add(with, () -> answer.complete(result.response()), answer);
@@ -326,14 +324,14 @@ public final class QuorumController implements QuorumListener {
         });
     }
 
-    /// Everything that this node knows of, in force or not.
+    /// Returns the latest image, including operations that are not yet applied.
     private Folded newest() {
         return commits.newest().orElseGet(publisher::newest);
     }
 
     private Folded append(MetadataImage before, List<MetadataRecord> records) {
         var batch = new RecordBatchBuilder(Compression.NONE);
-        // Apache Kafka reads a batch only if all of its records have the same time.
+        // Apache Kafka reads a metadata batch only if all its records have the same timestamp.
         long nowMs = shard.nowMs();
         MetadataImage after = before.apply(records);
         room.ifPresent(limits -> limits.check(before, records, after));
@@ -343,18 +341,18 @@ public final class QuorumController implements QuorumListener {
         return new Folded(after, log.end().offset(), List.of());
     }
 
-    /// Completes when this node knows everything that was committed before the question, so that a client finds
-    /// here what it has just changed elsewhere; on the controller's shard.
+    /// Completes on the controller's shard when this node has applied everything that was committed before the
+    /// call, so that a client can read here what it has just changed through another node.
     public CompletionStage<Void> caughtUp() {
         return elsewhere.committedOffset().thenCompose(publisher::reached);
     }
 
-    // --- what the quorum says
+    // --- quorum events
 
     @Override
     public void leaderChanged(int newEpoch, OptionalInt newLeader) {
         if (!newLeader.equals(lastLeader) || newEpoch != lastEpoch) {
-            // A follower may lose contact to the leader and find the same one again.
+            // Not logged if a follower only lost contact and found the same leader again.
             LOG.atInfo()
                     .addKeyValue("epoch", newEpoch)
                     .addKeyValue("leader", newLeader.isPresent() ? newLeader.getAsInt() : "none")
@@ -368,7 +366,7 @@ public final class QuorumController implements QuorumListener {
         if (quorum.leads(newEpoch)) {
             Folded all = read(newest(), log.end().offset());
             if (all.nextOffset() != log.end().offset()) {
-                // Decisions on a part of the metadata would undo the rest.
+                // Operations on an incomplete image would undo the records that it lacks.
                 throw new IllegalStateException("the metadata log ends at offset %s, but was read up to %s"
                         .formatted(log.end().offset(), all.nextOffset()));
             }
@@ -418,7 +416,7 @@ public final class QuorumController implements QuorumListener {
                 snapshots.applied(next);
                 advance();
             } catch (RuntimeException e) {
-                // In this callback the exception would be lost, and the metadata would stay as it is.
+                // Thrown from this callback, the exception would be lost and metadata updates would stop.
                 quorum.fail(e);
             }
             if (isStopping && !publisher.isBusy()) {
@@ -441,30 +439,26 @@ public final class QuorumController implements QuorumListener {
         }
     }
 
-    /// Completes with the reason when this node must not go on, for other reasons than its disk.
+    /// Completes with the cause when this node must stop for a reason other than a disk failure.
     public CompletionStage<Throwable> ended() {
         return ended.minimalCompletionStage();
     }
 
-    // --- the end
+    // --- closing
 
-    /// Lets go of the metadata log as a crash would: the node did not come to life.
+    /// Abandons the metadata log without flushing, as in a crash; called when startup has failed.
     public void letGo() {
         log.log().abandon();
     }
 
-    /// Closes the metadata log after [#stop]. Blocking.
-    ///
-    /// @return whether everything is safely on the disk
+    /// Closes the metadata log after [#stop], and returns whether it is safely on disk. Blocking.
     public boolean close() {
         boolean failed = log.log().hasFailed();
         log.log().close();
         return !failed;
     }
 
-    /// Waits until what is on its way to the disk is there and in force, and ends taking part in the quorum.
-    ///
-    /// @param timeoutMs after which it fails
+    /// Leaves the quorum once pending writes are flushed and applied. Fails after `timeoutMs`.
     public CompletionStage<Void> stop(long timeoutMs) {
         var stopped = new CompletableFuture<Void>();
         Shard.Timer timeout = shard.schedule(

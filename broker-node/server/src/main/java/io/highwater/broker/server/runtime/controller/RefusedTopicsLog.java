@@ -33,7 +33,7 @@ final class RefusedTopicsLog {
         }
         String name = "%.250s".formatted(topic);
         if (logged.size() < TOPICS_PER_INTERVAL && logged.add(name)) {
-            // An internal topic is refused in each start of a cluster, until enough brokers have joined.
+            // Internal topics are rejected during every cluster start, until enough brokers have joined.
             LOG.atLevel(InternalTopics.isInternal(topic) ? Level.INFO : Level.WARN)
                     .addKeyValue("topic", name)
                     .addKeyValue("error", error)

@@ -58,9 +58,9 @@ public final class Registration {
         return request;
     }
 
-    /// The decision; its answer is the epoch of this registration.
+    /// Builds the operation's records. Its response is the broker epoch.
     ///
-    /// @param brokerEpoch offset of the next record of the metadata log
+    /// @param brokerEpoch the offset of the next record in the metadata log
     ControllerResult<Long> decide(MetadataImage image, long brokerEpoch) {
         var records = new ArrayList<MetadataRecord>();
         if (image.features().isEmpty()) {

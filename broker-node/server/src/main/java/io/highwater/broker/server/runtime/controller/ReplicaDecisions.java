@@ -26,7 +26,7 @@ public final class ReplicaDecisions {
         this.controller = controller;
     }
 
-    /// Asks for other replicas in sync.
+    /// Requests an ISR change.
     public CompletionStage<AlterPartitionResponse> alterPartition(AlterPartitionRequest request) {
         return ask(
                 image -> controller.alterPartition(image, request, ALTER_VERSION),

@@ -29,13 +29,13 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param <T> the decoded form of a batch
 public final class CoordinatorLoader<T> {
-    /// Small, because all coordinators of a node are loaded at the same time.
+    /// The read size. It is small, because all coordinators of a node load concurrently.
     private static final int CHUNK_BYTES = 128 * 1024;
 
     private static final long FIRST_BACKOFF_MS = 100;
     private static final long MAX_BACKOFF_MS = 10_000;
 
-    /// A failure lasts when its pause has grown to this: at the sixth attempt, 3.1 s after the first.
+    /// The back-off at which a failure counts as persistent: at the sixth attempt, 3.1 s after the first.
     private static final long LASTING_BACKOFF_MS = 3_200;
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorLoader.class);
@@ -49,7 +49,7 @@ public final class CoordinatorLoader<T> {
 
     private record Chunk<T>(List<T> batches, long nextOffset) {}
 
-    /// @param decode runs on another thread
+    /// @param decode decodes a batch; runs on a background thread
     public CoordinatorLoader(
             Partition partition, Background background, Function<RecordBatch, T> decode, Consumer<T> replay) {
         this.partition = partition;
@@ -59,9 +59,9 @@ public final class CoordinatorLoader<T> {
         this.leaderEpoch = partition.leaderEpoch();
     }
 
-    /// The records of a batch that `codec` knows; none for a control batch.
+    /// Decodes the records of a batch that `codec` supports; a control batch has none.
     ///
-    /// @param ownedBy gives a record the user of its [OwnerHeader]
+    /// @param ownedBy sets a record's owner to the user in its [OwnerHeader]
     public static <R> List<R> records(RecordBatch batch, Codec<R> codec, BiFunction<R, String, R> ownedBy) {
         var records = new ArrayList<R>();
         if (!batch.isControl()) {
@@ -78,12 +78,12 @@ public final class CoordinatorLoader<T> {
 
     /// Decodes one coordinator record.
     public interface Codec<R> {
-        /// Empty for a kind of record that is passed over.
+        /// Returns the record; empty if its type is to be skipped.
         Optional<R> read(ByteBuf key, @Nullable ByteBuf value);
     }
 
-    /// Completes on the partition's shard; exceptionally when a batch is read but cannot be replayed, and never when
-    /// the leadership ends before.
+    /// Loads the partition, and completes on its shard. Fails if a batch cannot be replayed, and never completes if
+    /// the leadership ends first.
     public CompletionStage<Void> run() {
         replayThenReadOn(new Chunk<>(List.of(), partition.logStartOffset()));
         return done;
@@ -107,7 +107,7 @@ public final class CoordinatorLoader<T> {
         readFrom(chunk.nextOffset(), FIRST_BACKOFF_MS);
     }
 
-    /// @param backoffMs the pause if it fails
+    /// @param backoffMs the delay before a retry if this read fails
     private void readFrom(long offset, long backoffMs) {
         if (isOver()) {
             return;

@@ -46,12 +46,12 @@ public final class CoordinatorRuntime<H extends CoordinatorShard> {
         return topic;
     }
 
-    /// The node that coordinates a group id or transactional id; [PartitionImage#NO_LEADER] for none.
+    /// Returns the id of the node that coordinates a group id or transactional id, or [PartitionImage#NO_LEADER].
     public int nodeOf(String key) {
         return partitionOf(key).map(metadata::leaderOf).orElse(PartitionImage.NO_LEADER);
     }
 
-    /// The partition that a key belongs to; empty while the topic is not there.
+    /// Returns the partition that a key maps to; empty while the topic does not exist.
     public Optional<TopicPartition> partitionOf(String key) {
         int partitions = metadata.partitionCount(topic);
         return partitions == 0
@@ -59,8 +59,7 @@ public final class CoordinatorRuntime<H extends CoordinatorShard> {
                 : Optional.of(new TopicPartition(topic, CoordinatorPartition.of(key, partitions)));
     }
 
-    /// Completes with the answer of the key's coordinator, or with what `refusal` makes of the error when there is none
-    /// to ask.
+    /// Queries the key's coordinator. If it is unavailable, `refusal` maps the error to the result.
     public <T> CompletionStage<T> ask(
             String key, Function<H, CompletionStage<T>> question, Function<ErrorCode, T> refusal) {
         return partitionOf(key)
@@ -97,7 +96,8 @@ public final class CoordinatorRuntime<H extends CoordinatorShard> {
         }
     }
 
-    /// A partition of any topic is led here from now on; on the shard of the partition.
+    /// Loads a coordinator if the newly led partition belongs to the topic. Must be called on the partition's
+    /// shard.
     public void leadershipBegan(Partition partition) {
         if (partition.id().topic().equals(topic)) {
             H host = newHost.apply(partition);
@@ -106,7 +106,7 @@ public final class CoordinatorRuntime<H extends CoordinatorShard> {
         }
     }
 
-    /// A partition of any topic is not led here any more; on the shard of the partition.
+    /// Resigns the partition's coordinator, if it has one. Must be called on the partition's shard.
     public void leadershipEnded(TopicPartition id) {
         H host = hosts.get(shards.of(id).id()).remove(id);
         if (host != null) {

@@ -17,7 +17,7 @@ public final class OwnerHeader {
 
     private OwnerHeader() {}
 
-    /// Appends a record of a coordinator; without a header where clients do not log in.
+    /// Appends a coordinator record with the owner header, which is omitted for unauthenticated clients.
     public static void append(RecordBatchBuilder batch, long nowMs, byte[] key, byte @Nullable [] value, String owner) {
         batch.append(
                 nowMs,
@@ -32,7 +32,7 @@ public final class OwnerHeader {
         for (Header header : headers) {
             ByteBuf value = header.value();
             if (value != null && header.key().equals(KEY)) {
-                // Thousands of entries have the same few users.
+                // Interned, because thousands of entries have the same few users.
                 return value.toString(UTF_8).intern();
             }
         }

@@ -28,8 +28,8 @@ public final class ConsumerGroups implements Topics {
 
     private record View(MetadataImage image, long version, boolean isSwitchedOn, ConsumerSettings defaults) {}
 
-    /// @param configured what the node's configuration says
-    /// @param isListed   whether `group.coordinator.rebalance.protocols` has the protocol
+    /// @param configured the settings from the node's static configuration
+    /// @param isListed whether `group.coordinator.rebalance.protocols` includes `consumer`
     public ConsumerGroups(
             MetadataCache metadata, DynamicBrokerConfig live, ConsumerSettings configured, boolean isListed) {
         this.metadata = metadata;
@@ -38,7 +38,7 @@ public final class ConsumerGroups implements Topics {
         this.view = new View(MetadataImage.EMPTY, 0, false, configured);
     }
 
-    /// Why the protocol is not served, as a sentence that says what to do; empty when it is.
+    /// Returns why the consumer protocol is unavailable, with a remedy; empty if it is available.
     public Optional<String> obstacle() {
         if (!isListed) {
             return Optional.of("This broker does not offer group.protocol=consumer. Add consumer to its"
@@ -52,7 +52,6 @@ public final class ConsumerGroups implements Topics {
                                 + " client.");
     }
 
-    /// The regular time between two heartbeats of a member of this group.
     public int heartbeatIntervalMs(String groupId) {
         return settingsOf(groupId).heartbeatIntervalMs();
     }

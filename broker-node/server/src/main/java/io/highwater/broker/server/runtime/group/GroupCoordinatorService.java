@@ -29,7 +29,7 @@ import java.util.function.Function;
 ///
 /// Thread-safety: may be called from any shard; each coordinator is accessed only on its own shard.
 public final class GroupCoordinatorService {
-    /// The topic that holds the state of groups and their committed offsets.
+    /// The topic that stores group state and committed offsets.
     public static final String OFFSETS_TOPIC = InternalTopics.CONSUMER_OFFSETS;
 
     private final CoordinatorRuntime<GroupCoordinatorShard> coordinators;
@@ -68,7 +68,8 @@ public final class GroupCoordinatorService {
         return coordinators;
     }
 
-    /// Called once, before a partition is led. Share groups create topics, so they are made after the controller.
+    /// Sets the share groups, once, before this node leads a partition. They need the controller, which is built
+    /// later.
     public void serve(ShareGroups parts) {
         shareGroups = Optional.of(parts);
     }
@@ -81,8 +82,7 @@ public final class GroupCoordinatorService {
         return consumerGroups;
     }
 
-    /// Hands a request to the coordinator of the group. Completes with the coordinator's answer, or with what `refusal`
-    /// makes of the error when there is no coordinator to ask.
+    /// Sends a request to the group's coordinator. If it is unavailable, `refusal` maps the error to the response.
     public <R extends Message> CompletionStage<R> ask(
             String groupId,
             Requester requester,
@@ -92,7 +92,7 @@ public final class GroupCoordinatorService {
         return coordinators.ask(groupId, host -> host.ask(question, requester).thenApply(type::cast), refusal);
     }
 
-    /// Commits offsets as part of a producer's transaction; otherwise as [#ask].
+    /// Commits offsets in a producer's transaction; otherwise like [#ask].
     public CompletionStage<OffsetCommitResponse> commitInTransaction(
             OffsetCommitRequest request,
             Requester requester,
@@ -114,23 +114,22 @@ public final class GroupCoordinatorService {
                 id, host -> host.endTransaction(marker, coordinatorEpoch), _ -> ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
-    /// Reads from the coordinator of the group.
     public <T> CompletionStage<T> read(
             String groupId, Function<GroupCoordinator, T> reading, Function<ErrorCode, T> refusal) {
         return coordinators.ask(
                 groupId, host -> CompletableFuture.completedFuture(reading.apply(host.coordinator())), refusal);
     }
 
-    /// Reads from every coordinator of the node.
+    /// Reads from every coordinator of the node; completes on `home`.
     public <T> CompletionStage<List<T>> readAll(
             Shard home, Function<GroupCoordinator, T> reading, Function<ErrorCode, T> refusal) {
         return coordinators.askAll(
                 home, host -> CompletableFuture.completedFuture(reading.apply(host.coordinator())), refusal);
     }
 
-    /// Brings the topics of a regular expression to the coordinator of a group, if that is still here.
+    /// Passes the topics that match a regular expression to the group's coordinator, if it is still on this node.
     ///
-    /// @param version [ConsumerGroups#version] before the search began
+    /// @param version the [ConsumerGroups#version] before matching began
     public CompletionStage<ErrorCode> regexResolved(String groupId, String regex, List<String> topics, long version) {
         return coordinators.ask(
                 groupId,
@@ -141,7 +140,7 @@ public final class GroupCoordinatorService {
                 error -> error);
     }
 
-    /// Topics are gone, and with them what groups committed there.
+    /// Deletes all groups' committed offsets for the deleted topics.
     public void topicsDeleted(List<String> topics) {
         coordinators.tellAll(host -> host.topicsDeleted(topics));
     }

@@ -60,11 +60,11 @@ final class GroupCoordinatorShard implements CoordinatorShard {
 
     /// The lifecycle state of the coordinator.
     enum State {
-        /// the log is being read
+        /// The log is being replayed.
         LOADING,
-        /// requests are answered
+        /// Requests are served.
         ACTIVE,
-        /// the log could not be replayed, or the partition is gone
+        /// The log could not be replayed, or this node no longer leads the partition.
         RESIGNED
     }
 
@@ -112,7 +112,7 @@ final class GroupCoordinatorShard implements CoordinatorShard {
         return transactions;
     }
 
-    /// Writes a marker, with which the offsets of its transaction take effect or are dropped.
+    /// Writes a marker, which commits or discards the offsets of its transaction.
     CompletionStage<ErrorCode> endTransaction(TxnMarker marker, int coordinatorEpoch) {
         return transactions.end(marker, coordinatorEpoch).thenApply(error -> {
             if (error == ErrorCode.NONE) {
@@ -158,8 +158,8 @@ final class GroupCoordinatorShard implements CoordinatorShard {
         batch.marker().ifPresent(marker -> coordinator.onTransactionEnded(batch.producerId(), marker.commits()));
     }
 
-    /// A partition leads a moment before the node publishes the metadata that says so. Older metadata may lack topics,
-    /// whose offsets would look like those of deleted ones.
+    /// Activates the coordinator once the image with its leader epoch is published, which happens just after it
+    /// becomes leader. An older image may lack topics, whose offsets would be mistaken for those of deleted topics.
     private void loaded() {
         if (state != State.LOADING) {
             return;
@@ -195,7 +195,7 @@ final class GroupCoordinatorShard implements CoordinatorShard {
         }
     }
 
-    /// Effects of effects come after those that were there before, so the order of the coordinator's decisions is kept.
+    /// Executes effects in order. Those that arise meanwhile are queued, which preserves the coordinator's order.
     private void carryOut(List<GroupEffect> more) {
         effects.addAll(more);
         if (carryingOut) {

@@ -8,6 +8,6 @@ import java.util.List;
 /// Passes a request to the group coordinator, which may respond later.
 @FunctionalInterface
 public interface GroupOperation {
-    /// On the shard of the coordinator.
+    /// Runs the operation; called on the coordinator's shard.
     List<GroupEffect> ask(GroupCoordinator coordinator, RequestContext context, long nowMs);
 }

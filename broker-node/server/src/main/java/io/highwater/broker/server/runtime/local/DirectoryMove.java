@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 final class DirectoryMove implements FutureReplica {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryMove.class);
     private static final int READ_BYTES = 1 << 20;
-    /// How long a full disk is left alone.
+    /// The retry interval while the disk is full.
     private static final long ROOM_CHECK_MS = 1_000;
 
     private final Partition partition;
@@ -50,11 +50,11 @@ final class DirectoryMove implements FutureReplica {
     private FutureLogs.@Nullable Copy copy;
     private boolean isOnDisk;
     private boolean isCancelled;
-    /// Whether something in the background is about to come back here.
+    /// Whether a background task of this move is running.
     private boolean isWorking;
     private boolean hasEnded;
 
-    /// @param throttle shared by all moves of the node
+    /// @param throttle the throttle that all moves of the node share
     DirectoryMove(
             Partition partition,
             Path target,
@@ -166,7 +166,7 @@ final class DirectoryMove implements FutureReplica {
         }
         if (log.nextOffset() < partition.highWatermark()) {
             isOnDisk = false;
-            // Only what no change of leaders takes back.
+            // Copy only committed records, which no leader change truncates.
             Optional<FileRecords> records = read(log, partition.highWatermark());
             if (records.isPresent()) {
                 work(() -> bytes(records.get()), bytes -> copied(to, bytes));
@@ -205,14 +205,14 @@ final class DirectoryMove implements FutureReplica {
         AppendResult result = append(to.log(), bytes);
         throttle.copied(bytes.readableBytes(), partition.shard().monotonicMs());
         if (result.error() == ErrorCode.NONE) {
-            // Others on this shard have their turn.
+            // Yield to other tasks on this shard.
             partition.shard().execute(() -> next(to));
         } else {
             partition.shard().schedule(ROOM_CHECK_MS, () -> next(to));
         }
     }
 
-    /// The copy is forced while the partition is in use, so that little is left for the moment when it is not.
+    /// Flushes the copy while the partition is in use, so that little remains to flush while it is closed.
     private void force(FutureLogs.Copy to) {
         isOnDisk = true;
         Optional<FlushTask> flush = to.log().prepareFlush();
@@ -231,7 +231,7 @@ final class DirectoryMove implements FutureReplica {
                 });
     }
 
-    // --- while it is closed
+    // --- while the partition is closed
 
     private void takeOver(FutureLogs.Copy to) {
         long highWatermark = partition.highWatermark();
@@ -248,7 +248,7 @@ final class DirectoryMove implements FutureReplica {
         });
     }
 
-    /// Returns false if the disk had no room for that. The log is then opened again as after a crash.
+    /// Closes the current log. Returns false if the disk is full; the log is then reopened with crash recovery.
     private boolean close(PartitionLog own, long highWatermark) {
         try {
             own.close();
@@ -261,7 +261,7 @@ final class DirectoryMove implements FutureReplica {
         }
     }
 
-    /// Returns whether nothing is missing.
+    /// Copies the remaining records, and returns whether the copy is complete.
     private boolean copyRest(FutureLogs.Copy to) {
         try {
             beginWhereItBegins(to.log());
@@ -295,7 +295,7 @@ final class DirectoryMove implements FutureReplica {
         background.run(new Removal(partition.id(), deletion));
     }
 
-    // --- bytes
+    // --- copying
 
     private void beginWhereItBegins(PartitionLog log) {
         log.reconfigure(partition.log().config());
@@ -327,7 +327,7 @@ final class DirectoryMove implements FutureReplica {
         }
     }
 
-    /// The last batch may have been cut off.
+    /// Appends the complete batches; the last batch of a read may be partial.
     private AppendResult append(PartitionLog log, ByteBuf bytes) {
         bytes.writerIndex(bytes.readerIndex() + RecordBatches.of(bytes).validBytes());
         return log.append(
@@ -337,7 +337,7 @@ final class DirectoryMove implements FutureReplica {
                 partition.shard().nowMs());
     }
 
-    // --- the end
+    // --- ending
 
     private void failed(Throwable cause) {
         if (partition.isInUse()) {
@@ -369,7 +369,7 @@ final class DirectoryMove implements FutureReplica {
         partition.workEnded();
     }
 
-    /// Goes on here with what the background found; either may fail with the disk.
+    /// Runs `task` in the background, and `then` on the shard. A disk failure in either ends the move.
     private <T> void work(Callable<T> task, Consumer<T> then) {
         isWorking = true;
         background.submit(partition.shard(), task).whenComplete((result, error) -> {

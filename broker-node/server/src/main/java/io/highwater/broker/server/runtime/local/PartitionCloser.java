@@ -39,9 +39,9 @@ public final class PartitionCloser {
         this.offline = offline;
     }
 
-    /// Blocks until all are closed; not on a shard.
+    /// Closes all partitions. Blocking; must not be called on a shard.
     ///
-    /// @return those of which it is not certain that they are safely on the disk
+    /// @return the partitions whose logs may not be safely on disk
     public Set<TopicPartition> closeAll() {
         List<Partition> all = stopAll().join();
         Set<TopicPartition> unclean = offline.all();

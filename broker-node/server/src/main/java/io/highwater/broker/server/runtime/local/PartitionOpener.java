@@ -34,9 +34,9 @@ import org.slf4j.LoggerFactory;
 /// Thread-safety: any thread; each partition is opened for its shard.
 final class PartitionOpener {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionOpener.class);
-    /// How often a partition that found no room on the disk is tried again.
+    /// The retry interval for opening a partition on a full disk.
     private static final long ROOM_CHECK_MS = 1_000;
-    /// To hand work to another thread and back costs more than to open a log that was closed well.
+    /// Logs opened per background task. The thread hand-off costs more than opening a cleanly closed log.
     private static final int OPENED_TOGETHER = 16;
 
     private final Shards shards;
@@ -59,7 +59,7 @@ final class PartitionOpener {
         /// Called when a read has found corrupt records.
         void damaged(TopicPartition partition);
 
-        /// Records at the end of its log were dropped.
+        /// Called when a checkpoint is due, for example after the log was truncated.
         void cut();
     }
 
@@ -87,9 +87,7 @@ final class PartitionOpener {
         this.listener = listener;
     }
 
-    /// Opens partitions of one topic.
-    ///
-    /// @return one step for each group that is opened together
+    /// Opens partitions of one topic, and returns one stage for each group that is opened together.
     List<CompletionStage<Void>> open(List<TopicPartition> ids, Request request) {
         var steps = new ArrayList<CompletionStage<Void>>();
         for (Shard shard : shards.all()) {
@@ -102,7 +100,7 @@ final class PartitionOpener {
         return steps;
     }
 
-    /// Opens partitions of one topic and one shard.
+    /// Opens partitions of one topic that belong to one shard.
     CompletionStage<Void> open(Shard shard, List<TopicPartition> some, Request request) {
         return background
                 .submit(
@@ -180,7 +178,7 @@ final class PartitionOpener {
         listener.opened(partition);
     }
 
-    // --- what cannot be opened
+    // --- failures to open
 
     private static Throwable cause(Throwable error) {
         return error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
@@ -194,7 +192,7 @@ final class PartitionOpener {
         }
     }
 
-    /// The partition is offline until the next start, and its directory too if that has failed.
+    /// Takes the partition offline until the next start, and its log directory too if that has failed.
     void giveUp(TopicPartition id, Throwable error) {
         Throwable cause = cause(error);
         LOG.atError()
@@ -219,14 +217,14 @@ final class PartitionOpener {
         }
         offline.suspend(id);
         shards.of(id).schedule(ROOM_CHECK_MS, () -> {
-            // It has left the set if its topic was deleted meanwhile.
+            // The partition is no longer in the offline set if its topic was deleted meanwhile.
             if (offline.contains(id)) {
                 again.run();
             }
         });
     }
 
-    // --- disks that fail later
+    // --- disk failures after opening
 
     /// Fails the partition's whole log directory, because it is unreliable after one I/O error. A permission error,
     /// which shows only when a file is first accessed, fails just the partition.

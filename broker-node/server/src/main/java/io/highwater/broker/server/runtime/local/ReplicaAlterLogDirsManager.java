@@ -23,11 +23,11 @@ public final class ReplicaAlterLogDirsManager {
 
     /// Closes a partition briefly and reopens it.
     interface Reopening {
-        /// @param exchange closes its log and says to the storage which one to open; may block
+        /// @param exchange closes the partition's log, and registers the log to open instead; may block
         void reopen(Partition partition, Runnable exchange);
     }
 
-    /// @param throttle holds all moves together to a rate
+    /// @param throttle limits the total rate of all moves
     ReplicaAlterLogDirsManager(
             LogManager storage,
             Background background,
@@ -43,7 +43,8 @@ public final class ReplicaAlterLogDirsManager {
         this.throttle = throttle;
     }
 
-    /// A partition was opened: goes on with the move that an earlier life began. On the shard of the partition.
+    /// Resumes an opened partition's unfinished move from the previous run. Must be called on the partition's
+    /// shard.
     void goOn(Partition partition) {
         storage.copies()
                 .unfinishedMove(partition.id(), partition.topicId())
@@ -56,10 +57,10 @@ public final class ReplicaAlterLogDirsManager {
         move.begin();
     }
 
-    /// Begins to move the replica of a partition; without effect when it is there or on its way. One that this node
-    /// does not have yet will be created there. On the shard of the partition.
+    /// Starts moving a replica, unless it is already in or moving to the directory. A replica that this node does
+    /// not have yet will be created there. Must be called on the partition's shard.
     ///
-    /// @param wanted a log directory as DescribeLogDirs names it
+    /// @param wanted the target log directory, as reported by DescribeLogDirs
     public ErrorCode move(TopicPartition id, Path wanted) {
         Optional<Path> found = storage.directories().dataPaths().stream()
                 .filter(path -> path.toAbsolutePath().normalize().equals(wanted.normalize()))

@@ -55,9 +55,9 @@ public final class ReplicaManager {
     /// The latest image. A partition that was slow to open must use it, not the image that triggered the opening.
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
-    /// @param onDamage         hears of partitions in which something could not be read
-    /// @param writeCheckpoints is called when followers have dropped records; may block
-    /// @param moveThrottle     holds all moves between log directories together to a rate
+    /// @param onDamage notified of partitions in which a read found corruption
+    /// @param writeCheckpoints called when a checkpoint is due, for example after a truncation; may block
+    /// @param moveThrottle limits the total rate of all moves between log directories
     public ReplicaManager(
             int nodeId,
             Shards shards,
@@ -140,25 +140,24 @@ public final class ReplicaManager {
         }
     }
 
-    /// Moves replicas from one log directory to another.
     public ReplicaAlterLogDirsManager moves() {
         return moves;
     }
 
-    // --- from one image to the next
+    // --- applying an image
 
-    /// Brings this node to the next image. Completes on `home` when everything is in force; a partition that cannot be
-    /// opened is logged and stays away, the others go on.
+    /// Applies the next image, and completes on `home` when it has taken effect. A partition that cannot be opened
+    /// is logged and stays offline, without affecting the others.
     ///
-    /// Nothing happens before the cluster knows this very process: an image of its former life may say that it
-    /// leads in an epoch that is over.
+    /// Images are ignored until this process is registered: an earlier image may name this node as leader in an
+    /// epoch that has ended.
     public CompletionStage<Void> follow(Shard home, MetadataImage after) {
         MetadataImage before = image;
         if (before.brokers().isEmpty() && !roles.isKnown(after)) {
             return CompletableFuture.completedFuture(null);
         }
         image = after;
-        // A topic that was deleted and created anew needs the name of the old folder.
+        // Deletions first: a recreated topic reuses the old directory name.
         return removeDeleted(before, after)
                 .thenCompose(_ -> update(home, before, after))
                 .thenCompose(_ -> background.submit(home, () -> {
@@ -186,13 +185,13 @@ public final class ReplicaManager {
 
     private CompletionStage<Void> update(Shard home, MetadataImage before, MetadataImage after) {
         var steps = new ArrayList<CompletionStage<?>>();
-        // Before the first image this node knew nothing: what is in it was there in an earlier life.
+        // The partitions in the first image existed before this process started.
         boolean isNew = !before.brokers().isEmpty();
-        // Settings first: how many replicas must be in sync counts for what was decided about them afterwards.
+        // Settings first: `min.insync.replicas` must apply to the ISR changes that follow it.
         if (!before.configs().equals(after.configs())) {
             reconfigure(before, after);
         }
-        // Then the living brokers: a leader must not want a replica back that the same decision has fenced.
+        // Then the brokers: a leader must not propose a replica for the ISR that the same operation has fenced.
         if (!before.brokers().equals(after.brokers())) {
             steps.add(partitions.askAll(home, partition -> {
                 if (!roles.isKnown(before)) {
@@ -280,16 +279,16 @@ public final class ReplicaManager {
         }
     }
 
-    // --- partitions that leave
+    // --- removing partitions
 
-    /// A partition that cannot be removed does not hold up the others.
+    /// Stops and deletes a partition. A failure is only logged, so that it does not delay the others.
     private CompletionStage<Void> remove(TopicPartition id) {
         Shard shard = shards.of(id);
         return shard.ask(() -> {
                     Partition partition = partitions.remove(id);
                     offline.remove(id);
                     if (partition == null) {
-                        // It could not be opened, but its folder is there.
+                        // A partition that failed to open still has a directory.
                         return delete(shard, id, () -> {});
                     }
                     partition.future().ifPresent(FutureReplica::cancel);
@@ -320,16 +319,16 @@ public final class ReplicaManager {
                 })
                 .thenAccept(deletion -> {
                     background.run(new Removal(id, deletion));
-                    // After a crash, a checkpoint that still names it would pass for the loss of a folder.
+                    // After a crash, a checkpoint that still lists the partition would suggest a lost directory.
                     listener.cut();
                 });
     }
 
-    // --- partitions that change their directory
+    // --- moving between log directories
 
-    /// Closes a partition for a moment and opens it again, in the role that it has by then.
+    /// Closes a partition briefly and reopens it, in the role that it has by then.
     ///
-    /// @param exchange closes its log and says to the storage which one to open; may block
+    /// @param exchange closes the partition's log, and registers the log to open instead; may block
     private void reopen(Partition partition, Runnable exchange) {
         TopicPartition id = partition.id();
         Shard shard = partition.shard();
@@ -352,7 +351,7 @@ public final class ReplicaManager {
                 });
     }
 
-    /// Whether it was not deleted or moved to another node while it was closed.
+    /// Whether the partition is still assigned here; it may have been deleted or reassigned while it was closed.
     private boolean isWanted(Partition partition) {
         return image.topic(partition.topicId())
                 .flatMap(topic -> topic.partition(partition.id().partition()))

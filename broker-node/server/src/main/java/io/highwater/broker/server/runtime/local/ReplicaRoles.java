@@ -36,7 +36,7 @@ final class ReplicaRoles {
     private final ConfigDescriptions configs;
     private final ReplicationSetup setup;
     private final ReplicaReports reports;
-    /// Led here, and not fully in sync since a running broker dropped out.
+    /// The leader partitions that have been under-replicated since an active broker dropped out of their ISR.
     private final Set<TopicPartition> lagging = ConcurrentHashMap.newKeySet();
 
     ReplicaRoles(
@@ -52,19 +52,19 @@ final class ReplicaRoles {
         this.reports = reports;
     }
 
-    /// Whether this node is to hold the partition.
+    /// Whether this node is assigned a replica of the partition.
     boolean isReplica(PartitionImage partition) {
         return partition.replicas().contains(nodeId);
     }
 
-    /// Whether the cluster knows this very process. What it decided about an earlier one does not hold: that one's
-    /// logs may have been longer.
+    /// Whether the image has this process's registration. Roles assigned to an earlier process do not apply,
+    /// because its logs may have been longer.
     boolean isKnown(MetadataImage image) {
         BrokerImage registered = image.brokers().get(nodeId);
         return registered != null && registered.incarnationId().equals(setup.incarnationId());
     }
 
-    /// Gives the partition the role that the image wants; without effect when it has it already.
+    /// Gives the partition the role that the image assigns, or updates the state of its current role.
     void assume(Partition partition, MetadataImage image) {
         Optional<PartitionImage> found = find(partition, image);
         if (found.isEmpty() || !partition.isInUse() || !isKnown(image)) {
@@ -86,7 +86,7 @@ final class ReplicaRoles {
         int joined = missing(state.inSync(), before);
         if (left + joined > 0) {
             setup.metrics().inSyncChanged(left, joined);
-            // A broker that goes or comes changes all its partitions, and the controller logs that once.
+            // DEBUG if a broker left or joined: that affects all its partitions, and the controller logs it once.
             boolean fellBehind = before.stream()
                     .filter(replica -> !state.inSync().contains(replica))
                     .map(image.brokers()::get)
@@ -109,7 +109,7 @@ final class ReplicaRoles {
         return (int) some.stream().filter(replica -> !others.contains(replica)).count();
     }
 
-    /// The partition has stopped or failed, and takes no other role: nothing is coordinated or fetched for it any more.
+    /// Stops the coordinators and the fetching of a partition that has stopped or failed.
     void end(Partition partition) {
         resign(partition.id());
         setup.fetchers().assign(partition);
@@ -162,7 +162,7 @@ final class ReplicaRoles {
                 setup.maxLagMs());
     }
 
-    /// Brokers came, went, moved, or lost their replica.
+    /// Updates a leader after brokers have joined, left, moved, or lost their replica.
     void brokersChanged(Partition partition, MetadataImage image) {
         partition
                 .leading()
@@ -176,7 +176,8 @@ final class ReplicaRoles {
                 .flatMap(topic -> topic.partition(partition.id().partition()));
     }
 
-    /// A replica whose disk failed may have had everything until then, and must not be waited for all the same.
+    /// Returns the epochs of the brokers that may be in the ISR. A lost replica is excluded even if it was caught
+    /// up.
     private static Map<Integer, Long> eligible(Partition partition, MetadataImage image) {
         Optional<PartitionImage> decided = find(partition, image);
         var epochs = new HashMap<Integer, Long>();

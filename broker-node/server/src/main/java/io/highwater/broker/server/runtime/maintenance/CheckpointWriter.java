@@ -30,7 +30,7 @@ public final class CheckpointWriter {
         this.storage = storage;
     }
 
-    /// Writes the checkpoints if there is something new. Those that a disk refuses are tried again next time.
+    /// Writes the checkpoints if any offset has changed. Failed writes are retried by the next call.
     public void write() {
         writing.lock();
         try {
@@ -50,7 +50,7 @@ public final class CheckpointWriter {
         }
     }
 
-    /// Up to where a start after a crash would take the partition for flushed, as far as this run has written it down.
+    /// Returns the recovery point that this process last checkpointed, which would apply after a crash; 0 if none.
     long recoveryPoint(Partition partition) {
         return Optional.ofNullable(written.get(partition.id()))
                 .filter(position -> position.topicId().equals(partition.topicId()))
@@ -66,7 +66,7 @@ public final class CheckpointWriter {
                 .orElse(0L);
     }
 
-    /// Nothing is written any more: the caller writes the last ones.
+    /// Disables further writes; the final checkpoints are written when the logs are closed.
     public void close() {
         writing.lock();
         try {

@@ -39,7 +39,7 @@ public final class DamageRepair {
     private static final short FETCH_VERSION = 17;
     private static final int FETCH_BYTES = 1024 * 1024;
     private static final int TIMEOUT_MS = 10_000;
-    /// No other replica could help, or the files are in use.
+    /// The retry interval if no other replica could supply the records, or the files are in use.
     private static final long RETRY_MS = 10_000;
 
     private final int nodeId;
@@ -84,7 +84,7 @@ public final class DamageRepair {
         }
         Deque<Peer> helpers = helpers(id);
         if (helpers.isEmpty()) {
-            // The only replica, or the only one left.
+            // No other replica is in sync.
             again(id);
             return;
         }
@@ -105,7 +105,7 @@ public final class DamageRepair {
         shards.of(id).schedule(RETRY_MS, () -> next(id));
     }
 
-    /// The leader first: it has everything.
+    /// Returns the other in-sync replicas, starting with the leader, which has all records.
     private Deque<Peer> helpers(TopicPartition id) {
         Optional<PartitionImage> image =
                 metadata.image().topic(id.topic()).flatMap((TopicImage topic) -> topic.partition(id.partition()));
@@ -119,7 +119,7 @@ public final class DamageRepair {
         return found;
     }
 
-    // --- one segment
+    // --- repairing one segment
 
     private void fetch(Repair repair) {
         Peer helper = repair.helpers().peekFirst();

@@ -24,10 +24,11 @@ public final class DiskSpaceMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
     private static final long INTERVAL_MS = 1_000;
 
-    /// Clients pause between their attempts, so one failed write counts for a while.
+    /// How long a failed write marks the disk as full, because clients pause between their retries.
     private static final long FAILED_WRITE_MS = 10_000;
 
-    /// The first deleted segment may end a shortage. The rest of what an operator deletes should go as quickly.
+    /// How long deletion stays immediate after a shortage, which the first of many deleted segments may already
+    /// end.
     private static final long SHORTAGE_MS = 60_000;
 
     private static final double BYTES_PER_MIB = 1 << 20;
@@ -39,7 +40,7 @@ public final class DiskSpaceMonitor implements AutoCloseable {
     private final Stalls warnings;
     private final Map<DiskSpace, Watch> watches = new ConcurrentHashMap<>();
 
-    /// Until when each disk counts as short of space, and each tenant by its prefix.
+    /// The time until which each disk, and each tenant by its prefix, counts as short of space.
     private final Map<DiskSpace, Long> shortDisks = new HashMap<>();
 
     private final Map<String, Long> shortTenants = new HashMap<>();
@@ -75,14 +76,14 @@ public final class DiskSpaceMonitor implements AutoCloseable {
         this.warnings = warnings;
     }
 
-    /// Does nothing if no file system tells its size.
+    /// Starts monitoring, unless no file system reports its size.
     public void start() {
         if (directories.spaces().stream().anyMatch(space -> space.measure().isPresent())) {
             shard.execute(this::check);
         }
     }
 
-    /// Whether the directory refuses producers.
+    /// Whether the log directory is full and rejects producers.
     public boolean isFull(DiskSpace space) {
         Watch watch = watches.get(space);
         return watch != null && watch.state == State.FULL;

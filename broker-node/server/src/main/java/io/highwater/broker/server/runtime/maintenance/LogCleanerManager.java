@@ -51,7 +51,7 @@ public final class LogCleanerManager implements AutoCloseable {
     private final CompactionMetrics metrics;
     private final RandomGenerator random;
     private final Throttler throttler = new Throttler();
-    /// Topic ids and partitions that cannot be compacted.
+    /// The partitions that cannot be compacted.
     private final Set<Uncleanable> uncleanable = ConcurrentHashMap.newKeySet();
 
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -62,8 +62,8 @@ public final class LogCleanerManager implements AutoCloseable {
     /// A compacted log with its dirtiness, and whether it is due.
     private record Candidate(Partition partition, LogToClean dirtiness, boolean isDue) {}
 
-    /// @param setup  what holds now; asked again and again
-    /// @param random secrets of the hashes of keys
+    /// @param setup supplies the current settings; called repeatedly
+    /// @param random generates the secrets for hashing keys
     public LogCleanerManager(
             Supplier<CompactionSetup> setup,
             Shard shard,
@@ -94,10 +94,10 @@ public final class LogCleanerManager implements AutoCloseable {
         });
     }
 
-    /// The first thread is always there: it sees when there are to be more. Those that are too many end.
+    /// Runs one cleaner thread. Thread 0 always runs, and starts the others; surplus threads exit.
     private void work(int number) {
         try {
-            // A start has better things to do.
+            // Begin with a back-off, so as not to slow down startup.
             boolean isIdle = true;
             while (!(isIdle ? closed.await(setup.get().backoffMs(), TimeUnit.MILLISECONDS) : isClosed())) {
                 CompactionSetup now = setup.get();
@@ -119,7 +119,7 @@ public final class LogCleanerManager implements AutoCloseable {
         return closed.getCount() == 0;
     }
 
-    /// Returns whether there was something to do, and it was done.
+    /// Compacts the most urgent log, and returns whether a log was compacted.
     private boolean compactOne() {
         try {
             Optional<Candidate> next = survey();
@@ -133,7 +133,7 @@ public final class LogCleanerManager implements AutoCloseable {
         }
     }
 
-    // --- what to do next
+    // --- selecting a log
 
     private Optional<Candidate> survey() {
         List<Candidate> candidates = join(partitions.<Optional<Candidate>>survey(shard, this::candidate)).stream()
@@ -155,7 +155,7 @@ public final class LogCleanerManager implements AutoCloseable {
                         .thenComparingDouble(candidate -> candidate.dirtiness().ratio()));
     }
 
-    /// On the partition's shard.
+    /// Measures a partition's dirtiness; called on its shard.
     private Optional<Candidate> candidate(Partition partition) {
         if (!partition.log().config().compacts() || uncleanable.contains(key(partition))) {
             return Optional.empty();
@@ -179,11 +179,11 @@ public final class LogCleanerManager implements AutoCloseable {
                 .orElse(0L);
     }
 
-    // --- doing it
+    // --- compacting
 
     private boolean compact(Partition partition, LogToClean dirtiness) {
         if (checkpoints.recoveryPoint(partition) < dirtiness.end()) {
-            // A start after a crash takes a gap for a loss unless the checkpoint says that all was flushed.
+            // Crash recovery treats an offset gap as data loss unless it is below the checkpointed recovery point.
             checkpoints.write();
         }
         long durableEnd = checkpoints.recoveryPoint(partition);
@@ -319,7 +319,7 @@ public final class LogCleanerManager implements AutoCloseable {
         }
     }
 
-    /// Ends compactions under way between two reads; what they had finished stays.
+    /// Cancels running compactions between two reads; segments that are already swapped in remain.
     @Override
     public void close() {
         closed.countDown();

@@ -33,7 +33,7 @@ public final class LogMaintenance implements AutoCloseable {
             long scrubBytesPerSecond,
             long scrubIntervalMs) {}
 
-    /// @param random secrets of the hashes of keys
+    /// @param random generates the secrets for hashing keys
     public LogMaintenance(
             int nodeId,
             Settings settings,
@@ -68,7 +68,6 @@ public final class LogMaintenance implements AutoCloseable {
                 settings.scrubIntervalMs());
     }
 
-    /// Writes down how far all logs are safe.
     public CheckpointWriter checkpoints() {
         return checkpoints;
     }
@@ -78,19 +77,19 @@ public final class LogMaintenance implements AutoCloseable {
         scrubber.hurry(partition);
     }
 
-    /// Begins everything but compaction.
+    /// Starts all tasks except compaction.
     public void start() {
         maintenance.start();
         scrubber.start();
     }
 
-    /// Begins to compact, on threads of its own.
+    /// Starts the log cleaner threads.
     public void compact() {
         compactor.start();
     }
 
-    /// Begins nothing more, and writes no more checkpoints: the last ones are written when the logs are closed. Blocks
-    /// until compaction has let go of them.
+    /// Stops all tasks, including checkpoints: the final ones are written when the logs are closed. Blocks until
+    /// the log cleaner has released the logs.
     @Override
     public void close() {
         scrubber.close();

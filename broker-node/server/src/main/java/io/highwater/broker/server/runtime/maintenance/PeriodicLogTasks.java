@@ -52,8 +52,7 @@ public final class PeriodicLogTasks {
         });
     }
 
-    /// No checkpoint is begun from now on, and none is under way when this returns: the last one is written when the
-    /// logs are closed.
+    /// Stops the tasks, and waits for a checkpoint in progress. The final one is written when the logs are closed.
     public void stop() {
         stopped = true;
         checkpoints.close();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds corruption in data that clients may never read: repeatedly scans all closed, flushed segments at a limited
+/// Finds corruption in data that clients may never read: repeatedly scans the flushed and active segments at a limited
 /// rate. A corrupt range is reported and no longer served; the rest of its segment still is.
 ///
 /// Kafka has no equivalent: there, corruption below the recovery point is found only when a consumer reads it.
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// Thread-safety: owned by the first shard.
 public final class Scrubber implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
-    /// How much is read at a time. At the default rate that is a short read every half second.
+    /// The read size. At the default rate, that is one short read every half second.
     private static final int CHUNK_BYTES = 1024 * 1024;
 
     private static final long MILLIS = 1_000;
@@ -44,16 +44,16 @@ public final class Scrubber implements AutoCloseable {
     private final long intervalMs;
     private final ArrayDeque<TopicPartition> toDo = new ArrayDeque<>();
     private volatile boolean stopped;
-    /// Partitions with a failed read since the last round began.
+    /// The partitions with a failed read since the last pass began.
     private final Set<TopicPartition> suspects = new HashSet<>();
-    /// Until the next round, while nothing is read.
+    /// The timer for the next pass; null during a pass.
     private Shard.@Nullable Timer rest;
 
     private long fromOffset;
 
-    /// @param onDamage       hears of partitions in which something was found
-    /// @param bytesPerSecond how fast to read; 0 reads nothing
-    /// @param intervalMs     how long to rest between two rounds
+    /// @param onDamage notified of partitions in which corruption was found
+    /// @param bytesPerSecond the read rate; 0 disables scrubbing
+    /// @param intervalMs the pause between passes
     public Scrubber(
             Shards shards,
             Background background,
@@ -71,14 +71,14 @@ public final class Scrubber implements AutoCloseable {
         this.intervalMs = intervalMs;
     }
 
-    /// Begins the first round after one interval, or a minute if that is shorter: a start has better things to do.
+    /// Starts the first pass after one interval, but at most a minute, so as not to slow down startup.
     public void start() {
         if (bytesPerSecond > 0) {
             rest(Math.min(intervalMs, 60 * MILLIS));
         }
     }
 
-    /// A read of a partition failed: it comes next, once in a round.
+    /// Scrubs a partition next after a failed read, at most once per pass.
     public void hurry(TopicPartition id) {
         shards.first().execute(() -> {
             if (stopped || bytesPerSecond == 0 || !suspects.add(id)) {
@@ -92,7 +92,7 @@ public final class Scrubber implements AutoCloseable {
         });
     }
 
-    /// Begins nothing more; a piece that is being read is read to its end.
+    /// Stops scrubbing; a read in progress is completed.
     @Override
     public void close() {
         stopped = true;
@@ -148,7 +148,7 @@ public final class Scrubber implements AutoCloseable {
         });
     }
 
-    /// A closed segment is opened when it is first needed, and that may fail.
+    /// Prepares the next segment's scrub. Closed segments are opened lazily, which may fail.
     private Optional<ScrubTask> prepare(Partition partition) {
         try {
             return partition.maintenance().prepareScrub(fromOffset);

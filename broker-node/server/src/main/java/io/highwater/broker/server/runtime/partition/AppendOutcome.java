@@ -23,7 +23,7 @@ public record AppendOutcome(
         return new AppendOutcome(ErrorCode.NONE, baseOffset, appendTime, logStartOffset, "", List.of());
     }
 
-    /// The records were not written, or it is unknown.
+    /// Creates the result for records that were not written, or whose fate is unknown.
     public static AppendOutcome failed(ErrorCode error, String message) {
         return new AppendOutcome(error, -1, -1, -1, message, List.of());
     }

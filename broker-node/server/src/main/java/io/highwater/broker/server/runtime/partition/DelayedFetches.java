@@ -17,7 +17,7 @@ public final class DelayedFetches {
         this.partition = partition;
     }
 
-    /// Calls the waiter once when there is more to read, or less, or the role has changed.
+    /// Wakes the waiter once, when the readable offsets or the role change.
     public void park(FetchWaiter waiter) {
         parked.add(waiter);
     }
@@ -26,7 +26,7 @@ public final class DelayedFetches {
         parked.remove(waiter);
     }
 
-    /// There may be more to read, or less.
+    /// Wakes the parked fetches, because the readable offsets may have changed.
     public void wakeParked() {
         if (!parked.isEmpty()) {
             List<FetchWaiter> woken = List.copyOf(parked);
@@ -44,7 +44,8 @@ public final class DelayedFetches {
         watches.remove(watch);
     }
 
-    /// Whether a request waits for followers to get the log from this offset on; see [LeaderRole#appendDeferred].
+    /// Whether a request waits for the replication of records at or after `offset`; see
+    /// [LeaderRole#appendDeferred].
     public boolean isAwaitedFrom(long offset) {
         return !(partition.role() instanceof LeaderRole leading) || offset < leading.deferredFrom();
     }

@@ -25,7 +25,7 @@ final class DelayedProduces {
         this.alarm = new Alarm(shard, this::expire);
     }
 
-    /// Completes with `outcome` when everything before `nextOffset` is there, or with a timeout.
+    /// Completes with `outcome` when the watermark reaches `nextOffset`, or with a timeout error.
     CompletionStage<AppendOutcome> await(long nextOffset, AppendOutcome outcome, int timeoutMs) {
         long deadlineMs = shard.monotonicMs() + Math.max(1, timeoutMs);
         var waiter = new Waiter(nextOffset, deadlineMs, outcome, new CompletableFuture<>());

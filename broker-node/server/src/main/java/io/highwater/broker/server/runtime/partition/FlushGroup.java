@@ -29,7 +29,7 @@ final class FlushGroup {
 
         long unflushedBytes();
 
-        /// @param onEnd to be run on the shard when the flush has ended, before producers are answered
+        /// @param onEnd must be run on the shard when the flush has ended, before producers are acknowledged
         void begin(Runnable onEnd);
     }
 
@@ -38,13 +38,13 @@ final class FlushGroup {
         this.alarm = new Alarm(shard, this::plan);
     }
 
-    /// A member has one more append, whether it waits here or for its last flush.
+    /// Counts an append of a member, whether that member waits in this group or for its previous flush.
     void appended(int bytes) {
         linger.appended(bytes);
         plan();
     }
 
-    /// Has its flush begun within [Linger#MAX_WAIT_MS], and never in this call.
+    /// Starts the member's flush within [Linger#MAX_WAIT_MS], but never during this call.
     void add(Member member) {
         if (waiting.isEmpty()) {
             latestMs = shard.monotonicMs() + Linger.MAX_WAIT_MS;
@@ -53,7 +53,7 @@ final class FlushGroup {
         plan();
     }
 
-    /// The requests that are read in this turn of the event loop share the flush.
+    /// Schedules the flush as a task, so that all requests read in this event loop iteration share it.
     private void plan() {
         if (isPlanned || waiting.isEmpty()) {
             return;
@@ -79,7 +79,7 @@ final class FlushGroup {
         }
         var onEnd = new FirstReturn(linger.departed(appends, bytes, shard.monotonicMs()));
         for (Member member : members) {
-            // A task for each, so that a failure stays with its partition.
+            // One task per member, so that a failure affects only its partition.
             shard.execute(() -> member.begin(onEnd));
         }
     }

@@ -48,7 +48,7 @@ public final class Flushes {
         return groups.computeIfAbsent(shard, FlushGroup::new);
     }
 
-    /// To be called on `home`, right after the task was prepared. Completes there.
+    /// Runs a flush. Must be called on `home` directly after the task was prepared, and completes there.
     CompletionStage<Void> run(Shard home, FlushTask task) {
         var flush = new Flush(home, task, new CompletableFuture<>());
         Tail tail = task.tail().orElse(null);
@@ -85,7 +85,7 @@ public final class Flushes {
             waiting.add(one);
             if (!isBusy) {
                 isBusy = true;
-                // After the other flushes that the shard begins in this turn.
+                // Queued behind the other flushes that the shard starts in this event loop iteration.
                 one.flush().home().execute(() -> background.runAtOnce(this::commitAll));
             }
         }

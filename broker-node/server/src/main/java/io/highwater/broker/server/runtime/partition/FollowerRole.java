@@ -57,12 +57,12 @@ public final class FollowerRole implements Role {
         return follower.next(view);
     }
 
-    /// Whether all records are as safe as the flush mode demands.
+    /// Whether all records are as durable as the flush mode requires.
     public boolean isSafe() {
         return log.durableOffset() >= log.nextOffset();
     }
 
-    /// Calls back when the log [#isSafe], or this role is over.
+    /// Runs the callback when the log [#isSafe], or when this role ends.
     public void whenSafe(Runnable callback) {
         if (isOver || isSafe()) {
             callback.run();
@@ -72,14 +72,14 @@ public final class FollowerRole implements Role {
         }
     }
 
-    /// More of the log may be durable.
+    /// Called when the durable offset may have advanced.
     void durable() {
         if (!waiting.isEmpty() && isSafe()) {
             callBack();
         }
     }
 
-    /// Another node leads, or the log is to be closed.
+    /// Ends this role, because the leader has changed or the log is closing.
     void end() {
         isOver = true;
         callBack();
@@ -91,10 +91,10 @@ public final class FollowerRole implements Role {
         callbacks.forEach(Runnable::run);
     }
 
-    /// Takes an answer of the leader. A failing disk throws.
+    /// Processes a fetch response from the leader. Throws if the disk fails.
     ///
-    /// @param records whole batches, of which the last may be cut off
-    /// @return `NONE` when the next fetch may follow at once, else why it should wait a while
+    /// @param records the batches, of which the last may be partial
+    /// @return `NONE` if the next fetch may follow immediately, otherwise the error that calls for a back-off
     public ErrorCode take(FollowerFetch asked, LeaderAnswer answer, ByteBuf records) {
         return switch (follower.on(asked, answer, view)) {
             case FollowerStep.Append _ -> append((LeaderAnswer.Records) answer, records);
@@ -114,7 +114,7 @@ public final class FollowerRole implements Role {
         return error;
     }
 
-    /// The object store has the records before `offset`, so they are committed.
+    /// Advances the high watermark to `offset`: records that are in the object store are committed.
     void committed(long offset) {
         if (follower.appended(offset, log.nextOffset())) {
             partition.fetches().highWatermarkMoved();
@@ -122,7 +122,7 @@ public final class FollowerRole implements Role {
     }
 
     private ErrorCode append(LeaderAnswer.Records answer, ByteBuf records) {
-        // A leader that serves has asked the store, so a fail-over to this replica need not.
+        // A serving leader has checked the object store, so this replica need not after a failover.
         partition.tiering().mayBeBehind(false);
         ErrorCode error = ErrorCode.NONE;
         boolean rolled = false;

@@ -5,18 +5,17 @@ import java.nio.file.Path;
 /// A *future replica*, as in Kafka: a copy of a replica that is built in another log directory of the same node, and
 /// will replace it. Owned by the partition's shard.
 public interface FutureReplica {
-    /// The directory that it grows in.
+    /// Returns the target log directory.
     Path directory();
 
-    /// How many bytes of it are there.
     long sizeInBytes();
 
-    /// How many offsets it is behind.
+    /// Returns the number of offsets by which the copy is behind the replica.
     long lag();
 
-    /// Gives it up: the replica stays where it is.
+    /// Cancels the move; the replica stays in its current directory.
     void cancel();
 
-    /// The partition waits for the end of the work on its log to close it; see [Partition#moveEnded].
+    /// Called when the partition stops. Its log is closed only after [Partition#moveEnded].
     void partitionStops();
 }

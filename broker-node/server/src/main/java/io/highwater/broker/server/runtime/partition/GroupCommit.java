@@ -12,7 +12,7 @@ import io.highwater.broker.log.store.DiskFullException;
 ///
 /// Thread-safety: none; owned by the partition's shard.
 final class GroupCommit implements FlushGroup.Member {
-    /// How often a flush that found no room on the disk is tried again.
+    /// The retry interval for a flush on a full disk.
     private static final long ROOM_CHECK_MS = 1_000;
 
     private final Partition partition;
@@ -31,12 +31,12 @@ final class GroupCommit implements FlushGroup.Member {
         this.group = flushes.groupOf(partition.shard());
     }
 
-    /// Whether a flush is under way: until it ends, the files must stay where they are.
+    /// Whether a flush is in progress, during which the files must not be moved or deleted.
     boolean isUnderWay() {
         return flushing;
     }
 
-    /// @param rolled whether a segment was closed
+    /// @param rolled whether the append rolled a segment
     void appended(int bytes, boolean rolled) {
         if (holdsProducers()) {
             unflushedAppends += Linger.counts(bytes) ? 1 : 0;
@@ -48,7 +48,7 @@ final class GroupCommit implements FlushGroup.Member {
         }
     }
 
-    /// Flushes what is left. Even a log that was just opened has some, if its disk was full.
+    /// Schedules a flush of any unflushed records. Even a newly opened log may have some, if its disk was full.
     void catchUp() {
         if (log.durableOffset() < log.nextOffset()) {
             plan();
@@ -67,7 +67,7 @@ final class GroupCommit implements FlushGroup.Member {
         }
     }
 
-    /// A follower has no reason to linger: it gets nothing more before its flush has ended.
+    /// Whether producers wait for the flush. A follower never lingers: it fetches nothing until its flush ends.
     private boolean holdsProducers() {
         return waitsForDisk() && partition.isLeader();
     }
@@ -111,7 +111,7 @@ final class GroupCommit implements FlushGroup.Member {
                 partition.durable();
                 catchUp();
             } else if (error instanceof DiskFullException full) {
-                // Records are in their file, but their metadata is not: no producer is told that they are safe.
+                // The records are written but their metadata is not, so they must not be acknowledged.
                 log.notFlushed(task);
                 partition.noRoomToFlush(full);
                 partition.shard().schedule(ROOM_CHECK_MS, this::plan);

@@ -7,8 +7,7 @@ import java.util.concurrent.CompletionStage;
 /// Sends the ISR changes that this node's leaders propose to the controller.
 @FunctionalInterface
 public interface InSyncReplicaChanges {
-    /// Completes on the partition's shard when the controller refuses. When it accepts, or has decided something
-    /// else meanwhile, this does not complete: the image brings the news. A request without an answer is
-    /// repeated until there is one.
+    /// Proposes an ISR change, and retries until there is a response. Completes on the partition's shard only if
+    /// the controller rejects it; an accepted or superseded proposal shows in the metadata image instead.
     CompletionStage<ReplicationEvent.Refused> propose(Partition partition, ReplicationEffect.Propose proposal);
 }

@@ -40,14 +40,14 @@ public final class LeaderRole implements Role {
     private final TransactionGate transactions;
     private final DelayedProduces waitingForAll;
     private final DelayedProduces waitingForLeader;
-    /// A coordinator's record is in the log, so it counts as soon as enough replicas are back: the coordinator waits
-    /// until it knows.
+    /// The pending appends of coordinators. They do not fail when the ISR shrinks below its minimum, because their
+    /// records are in the log and will be committed once enough replicas return.
     private final DelayedProduces coordinators;
 
     private final LowWatermark lowWatermark;
-    /// No request waits for the records from this offset on.
+    /// The first offset of the trailing records that no request waits for.
     private long deferredFrom = NOTHING_DEFERRED;
-    /// The high watermark that calls for a checkpoint; see [#checkpointIfDue].
+    /// The high watermark that triggers a checkpoint; see [#checkpointIfDue].
     private long checkpointAt = Long.MAX_VALUE;
     /// The result for producers after this leadership has ended; null until then.
     private @Nullable AppendOutcome end;
@@ -84,12 +84,12 @@ public final class LeaderRole implements Role {
         return transactions;
     }
 
-    /// Whether an append that waits for all in-sync replicas would be taken now.
+    /// Whether an append with `acks=all` would currently be accepted.
     public boolean isWritable() {
         return refuse(Partition.ACKS_ALL) == null;
     }
 
-    /// Completes on this shard when everything in the log is committed, or with the reason why it may never be.
+    /// Completes on this shard when the whole log is committed, or with an error if it may never be.
     public CompletionStage<ErrorCode> committed() {
         expedite();
         CompletionStage<AppendOutcome> outcome = end == null
@@ -98,8 +98,7 @@ public final class LeaderRole implements Role {
         return outcome.thenApply(AppendOutcome::error);
     }
 
-    /// Completes on this shard when the logs of all in-sync replicas start where this one does, or with the reason why
-    /// that is not known.
+    /// Completes on this shard when all in-sync replicas have reached this log's start offset, or with an error.
     public CompletionStage<ErrorCode> startReplicated(int timeoutMs) {
         return lowWatermark.await(log.logStartOffset(), timeoutMs);
     }
@@ -175,7 +174,7 @@ public final class LeaderRole implements Role {
         return write(batch, Partition.ACKS_ALL, Integer.MAX_VALUE, AppendOrigin.INTERNAL);
     }
 
-    /// A request has begun to wait for all that is in the log.
+    /// Wakes the followers for deferred records, because a request now waits for the whole log.
     public void expedite() {
         if (deferredFrom != NOTHING_DEFERRED) {
             deferredFrom = NOTHING_DEFERRED;
@@ -196,7 +195,7 @@ public final class LeaderRole implements Role {
     }
 
     private CompletionStage<AppendOutcome> write(ByteBuf batch, short acks, int timeoutMs, AppendOrigin origin) {
-        // The leadership may have ended while the batch was looked at.
+        // The leadership may have ended during validation.
         AppendOutcome refusal = refuse(acks);
         if (refusal != null) {
             return done(refusal);
@@ -215,7 +214,7 @@ public final class LeaderRole implements Role {
         return appended(batch.readableBytes(), result, acks, timeoutMs, origin);
     }
 
-    /// Null when this partition takes records now.
+    /// Returns the result that rejects an append; null if the partition accepts records.
     private @Nullable AppendOutcome refuse(short acks) {
         if (end != null) {
             return end;
@@ -256,9 +255,9 @@ public final class LeaderRole implements Role {
         return CompletableFuture.completedFuture(outcome);
     }
 
-    // --- what moves the high watermark
+    // --- high watermark
 
-    /// More of our own log may be durable.
+    /// Called when the local durable offset may have advanced.
     void durable() {
         List<ReplicationEffect> effects = leader.on(new ReplicationEvent.Durable(log.durableOffset()));
         waitingForLeader.completeUpTo(leader.durableOffset());
@@ -270,14 +269,14 @@ public final class LeaderRole implements Role {
         carryOut(leader.committed(offset, partition.shard().monotonicMs()));
     }
 
-    /// The log goes on behind the records in the object store.
+    /// Called when the log has skipped ahead to the end of the records in the object store.
     void skipped() {
         committed(log.nextOffset());
         partition.fetches().wakeFollowers();
         partition.flush();
     }
 
-    /// A follower's fetch, which also says where its log starts; as [#on].
+    /// Handles a follower's fetch like [#on], and records the follower's log start offset.
     ErrorCode fetched(ReplicationEvent.Fetched fetch, long logStartOffset) {
         lowWatermark.reported(fetch.replica(), logStartOffset);
         return on(fetch);
@@ -317,7 +316,7 @@ public final class LeaderRole implements Role {
         return refusal;
     }
 
-    /// @param formerHighWatermark before this leadership
+    /// @param formerHighWatermark the high watermark before this leader epoch
     void begun(long formerHighWatermark) {
         if (formerHighWatermark < log.nextOffset()
                 && log.epochs().latestEpoch() < leaderEpoch() - 1
@@ -327,8 +326,8 @@ public final class LeaderRole implements Role {
         }
     }
 
-    /// A leader of an epoch in between may have other records at the offsets that this one has inherited. After a power
-    /// failure, only the high watermark tells the controller which of them were committed.
+    /// Checkpoints once the inherited records are committed. The leader of an intermediate epoch may have others at
+    /// those offsets, and after a power failure the controller can tell them apart only by the high watermark.
     private void checkpointIfDue() {
         if (highWatermark() >= checkpointAt) {
             checkpointAt = Long.MAX_VALUE;
@@ -344,9 +343,9 @@ public final class LeaderRole implements Role {
         });
     }
 
-    // --- the end
+    // --- closing
 
-    /// Refuses waiting requests; later ones get the same answer.
+    /// Fails the waiting requests, and all later ones, with `answer`.
     void end(AppendOutcome answer) {
         end = answer;
         failWaiting(answer);

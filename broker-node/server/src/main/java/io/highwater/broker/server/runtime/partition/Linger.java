@@ -15,8 +15,8 @@ public final class Linger {
     /// No wait follows a smaller trip: its producers send single events, for which latency matters.
     private static final int MIN_BYTES = 12 * 1024;
 
-    /// A producer that is held up by its requests in flight fills its batches. A smaller one comes at its own pace,
-    /// and to wait for it would slow down the others.
+    /// Smaller appends are not counted. A producer at its in-flight limit fills its batches; one with small batches
+    /// sends at its own pace, and waiting for it would slow down the others.
     private static final int MIN_APPEND_BYTES = 4 * 1024;
 
     /// No wait follows a trip of this size or more: its bytes cost more than its fixed overhead.
@@ -42,22 +42,22 @@ public final class Linger {
     /// @param earlier the number of appends in all earlier trips
     public record Trip(long earlier, long bytes, long departedMs) {}
 
-    /// Whether an append of this size is one of those that are counted and waited for.
+    /// Whether an append of this size is counted and waited for.
     static boolean counts(int bytes) {
         return bytes >= MIN_APPEND_BYTES;
     }
 
-    /// Notes an append. Returns whether the next trip has what it waits for.
+    /// Counts an append, and returns whether the next trip has all the appends that it waits for.
     public boolean appended(int bytes) {
         return (counts(bytes) ? appended.incrementAndGet() : appended.get()) >= awaited;
     }
 
-    /// A trip begins with all that was appended.
+    /// Starts a trip with all pending appends.
     public Trip departed(long bytes, long nowMs) {
         return departed(appended.get() - departed, bytes, nowMs);
     }
 
-    /// A trip begins with some of the appends. Trips may overlap.
+    /// Starts a trip with some of the pending appends. Trips may overlap.
     public Trip departed(long appends, long bytes, long nowMs) {
         var trip = new Trip(departed, bytes, nowMs);
         departed += appends;
@@ -71,7 +71,7 @@ public final class Linger {
         untilMs = nowMs + Math.min(2 + WAIT_IN_TRIPS * (nowMs - trip.departedMs()), MAX_WAIT_MS);
     }
 
-    /// Returns the fewest that are remembered.
+    /// Records a trip's number of in-flight appends, and returns the minimum of the recent trips.
     private long remember(long appends) {
         inFlight[oldest] = appends;
         oldest = (oldest + 1) % REMEMBERED_TRIPS;
@@ -82,7 +82,7 @@ public final class Linger {
         return fewest;
     }
 
-    /// Whether the next trip still waits. If so, the owner must ask again at [#untilMs].
+    /// Whether the next trip must still wait. If so, the owner must check again at [#untilMs].
     public boolean holds(long nowMs) {
         if (nowMs >= untilMs) {
             awaited = 0;

@@ -20,7 +20,7 @@ record LogEpochs(PartitionLog log) implements ReplicaLog {
         return log.nextOffset() == log.logStartOffset() ? -1 : log.epochs().epochOf(log.nextOffset() - 1);
     }
 
-    /// An epoch that is newer than all records ends, like the last one that has any, at the end of the log.
+    /// Returns the end of an epoch. For the log's latest epoch or a newer one, that is the log end offset.
     @Override
     public EpochEnd endOf(int epoch) {
         int latest = log.epochs().latestEpoch();

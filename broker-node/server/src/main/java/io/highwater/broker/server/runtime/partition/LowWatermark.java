@@ -24,7 +24,7 @@ final class LowWatermark {
         this.deletions = new DelayedProduces(shard);
     }
 
-    /// Completes when no follower in sync has records before `offset`, or with the reason why that is not known.
+    /// Completes when no in-sync follower has records before `offset`, or with an error.
     CompletionStage<ErrorCode> await(long offset, int timeoutMs) {
         return offset() >= offset
                 ? CompletableFuture.completedFuture(ErrorCode.NONE)

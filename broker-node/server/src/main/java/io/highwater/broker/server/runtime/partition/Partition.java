@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Thread-safety: none; owned by its shard.
 public final class Partition {
-    /// Answer when all in-sync replicas have the records.
+    /// The `acks` value that waits for all in-sync replicas.
     public static final short ACKS_ALL = -1;
 
     private static final Logger LOG = LoggerFactory.getLogger(Partition.class);
@@ -55,7 +55,7 @@ public final class Partition {
     private volatile boolean closing;
     private volatile boolean offline;
 
-    /// @param highWatermark where it stood as far as the checkpoints say
+    /// @param highWatermark the checkpointed high watermark
     public Partition(
             Uuid topicId,
             PartitionLog log,
@@ -80,7 +80,7 @@ public final class Partition {
         this.role = new Leaderless(-1, Math.clamp(highWatermark, log.localStartOffset(), log.nextOffset()));
     }
 
-    // --- plain facts
+    // --- accessors
 
     public TopicPartition id() {
         return id;
@@ -90,7 +90,6 @@ public final class Partition {
         return topicId;
     }
 
-    /// The shard that owns this partition.
     public Shard shard() {
         return shard;
     }
@@ -99,12 +98,11 @@ public final class Partition {
         return log.logStartOffset();
     }
 
-    /// Offset of the next record: the log end offset.
+    /// Returns the log end offset.
     public long nextOffset() {
         return log.nextOffset();
     }
 
-    /// Consumers see everything before it.
     public long highWatermark() {
         return role.highWatermark();
     }
@@ -113,7 +111,6 @@ public final class Partition {
         return role.leaderEpoch();
     }
 
-    /// Whether this node leads it.
     public boolean isLeader() {
         return role instanceof LeaderRole;
     }
@@ -123,7 +120,7 @@ public final class Partition {
         return new LogManager.Position(id, topicId, log.recoveryPoint(), logStartOffset(), highWatermark());
     }
 
-    /// Whether the disk under this partition failed.
+    /// Whether this partition's disk has failed.
     public boolean isOffline() {
         return offline;
     }
@@ -141,7 +138,7 @@ public final class Partition {
         future = begun;
     }
 
-    /// Without effect when another move has begun meanwhile.
+    /// Clears the future replica, unless another move has started meanwhile.
     public void moveEnded(FutureReplica ended) {
         if (ended.equals(future)) {
             future = null;
@@ -157,12 +154,10 @@ public final class Partition {
         return tiering;
     }
 
-    /// The room that its disk and its tenant have for it.
     public PartitionSpace space() {
         return space;
     }
 
-    /// The fetches that wait for its records.
     public DelayedFetches fetches() {
         return fetches;
     }
@@ -171,7 +166,6 @@ public final class Partition {
         return throttling;
     }
 
-    /// The listeners for its faults and due checkpoints.
     public PartitionListeners listeners() {
         return listeners;
     }
@@ -185,12 +179,12 @@ public final class Partition {
         return stall;
     }
 
-    /// Whether it takes no more requests.
+    /// Whether [#stop] was called.
     boolean isClosing() {
         return closing;
     }
 
-    /// Whether its log may be worked on.
+    /// Whether the log may be accessed: the partition is neither closing nor offline.
     public boolean isInUse() {
         return !closing && !offline;
     }
@@ -200,14 +194,14 @@ public final class Partition {
         log.reconfigure(config);
         tiering.changed();
         if (wasTiered != tiering.isEnabled()) {
-            // Recovery takes the start of a tiered log from the checkpoint alone.
+            // Recovery reads the start offset of a tiered log only from the checkpoint.
             listeners.checkpointDue();
             startMoved();
         }
         if (role instanceof LeaderRole leading) {
             leading.reconfigure(minInsyncReplicas);
         }
-        // Another flush mode may count more of the log as durable.
+        // A changed flush mode may advance the durable offset.
         durable();
     }
 
@@ -215,11 +209,11 @@ public final class Partition {
         return reader;
     }
 
-    // --- the role
+    // --- role
 
-    /// This node leads the partition from now on.
+    /// Switches to the leader role.
     ///
-    /// @param start what the controller decided and what is configured; how far the log is comes from here
+    /// @param start the controller's partition state and the settings; the offsets come from the log
     public void lead(LeaderStart start, InSyncReplicaChanges changes) {
         long highWatermark = highWatermark();
         var leading = new LeaderRole(
@@ -228,7 +222,7 @@ public final class Partition {
         leading.begun(highWatermark);
     }
 
-    /// Another node leads it.
+    /// Switches to the follower role.
     public void follow(int leaderId, int leaderEpoch) {
         change(new FollowerRole(this, epochs, leaderId, new PartitionFollower(leaderEpoch, highWatermark())));
     }
@@ -243,7 +237,7 @@ public final class Partition {
         role = next;
         stall.end();
         end(before, AppendOutcome.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, "another node leads the partition now"));
-        // A request must not wait for a role that is over; and a new leader may see further than before.
+        // No fetch may keep waiting on an ended role, and a new leader may have more readable records.
         fetches.wakeAll();
         fetches.endWatches();
         tiering.changed();
@@ -262,23 +256,23 @@ public final class Partition {
         return role;
     }
 
-    /// How this node leads the partition; empty when it does not.
+    /// Returns the leader role; empty unless this node leads the partition.
     public Optional<LeaderRole> leading() {
         return role instanceof LeaderRole leading ? Optional.of(leading) : Optional.empty();
     }
 
-    /// How this node follows the leader of the partition; empty when it does not.
+    /// Returns the follower role; empty unless the partition is in use and this node follows its leader.
     public Optional<FollowerRole> following() {
         return role instanceof FollowerRole following && isInUse() ? Optional.of(following) : Optional.empty();
     }
 
     // --- append
 
-    /// Appends one batch of a client. Completes on this shard.
+    /// Appends one batch from a client. Completes on this shard.
     ///
-    /// @param batch      must stay valid until `onConsumed` has run, or this has failed with an exception
-    /// @param verifier null when the request names no transaction; then the batch must not be transactional
-    /// @param onConsumed runs once on this shard, when the batch is in the log or refused
+    /// @param batch must stay valid until `onConsumed` has run, or this call has failed with an exception
+    /// @param verifier null if the request has no transactional id; the batch must then not be transactional
+    /// @param onConsumed runs once on this shard, when the batch is appended or rejected
     public CompletionStage<AppendOutcome> append(
             ByteBuf batch, short acks, int timeoutMs, @Nullable TransactionVerifier verifier, Runnable onConsumed) {
         if (role instanceof LeaderRole leading) {
@@ -288,8 +282,7 @@ public final class Partition {
         return notLeader();
     }
 
-    /// Appends the batch of a coordinator of this node. The buffer must stay valid until this returns, not
-    /// longer. Completes on this shard.
+    /// Appends a local coordinator's batch, which must stay valid only during the call. Completes on this shard.
     public CompletionStage<AppendOutcome> appendInternal(ByteBuf batch) {
         return role instanceof LeaderRole leading
                 ? leading.append(batch, ACKS_ALL, Integer.MAX_VALUE, AppendOrigin.INTERNAL)
@@ -301,7 +294,7 @@ public final class Partition {
         return CompletableFuture.completedFuture(AppendOutcome.failed(error, error.message()));
     }
 
-    /// Records are in the log, from a producer or from the leader.
+    /// Called after records from a producer or the leader were appended.
     void appended(int bytes, boolean rolled) {
         if (bytes > 0) {
             metrics.appended(bytes);
@@ -317,24 +310,24 @@ public final class Partition {
 
     void startMoved() {
         tiering.changed();
-        // The followers too, or the records would be back when one of them leads.
+        // Also wakes the followers, or the deleted records would reappear when one of them becomes leader.
         fetches.wakeAll();
     }
 
-    // --- the disk
+    // --- disk
 
-    /// Plans a flush of what is not durable. Appends do that themselves; a log that starts over or gets another flush
-    /// mode does not.
+    /// Schedules a flush of the records that are not durable. Appends do that themselves, but a restart of the log
+    /// at a new offset or a change of the flush mode does not.
     void flush() {
         commit.catchUp();
     }
 
-    /// Plans a flush of at least the closed segments.
+    /// Schedules a flush of at least the closed segments.
     void flushClosed() {
         commit.plan();
     }
 
-    /// More of the log is durable.
+    /// Notifies the role that the durable offset may have advanced.
     void durable() {
         switch (role) {
             case LeaderRole leading -> leading.durable();
@@ -343,7 +336,7 @@ public final class Partition {
         }
     }
 
-    /// Producers are told; the records stay, and are flushed as soon as there is room.
+    /// Fails the waiting producers. Their records stay in the log, and are flushed once there is space.
     void noRoomToFlush(DiskFullException cause) {
         LOG.atWarn()
                 .addKeyValue("partition", id)
@@ -355,12 +348,12 @@ public final class Partition {
         }
     }
 
-    /// Acknowledged records are gone after an unclean election.
+    /// Counts acknowledged records that an unclean election has lost.
     void lost(long records) {
         metrics.lost(records);
     }
 
-    /// The disk failed: nothing is acknowledged any more.
+    /// Takes the partition offline after a disk failure; no further records are acknowledged.
     public void fault(Throwable cause) {
         if (offline) {
             return;
@@ -374,10 +367,10 @@ public final class Partition {
         listeners.failed(cause);
     }
 
-    // --- the end
+    // --- closing
 
-    /// Takes no more requests, refuses waiting requests, and completes on this shard when no flush, compaction or
-    /// move is under way: then the log may be closed.
+    /// Rejects waiting and new requests. Completes on this shard when no flush, compaction or move is in progress,
+    /// so that the log may be closed.
     public CompletionStage<Void> stop() {
         closing = true;
         endRole(AppendOutcome.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the partition is leaving this broker"));

@@ -18,9 +18,9 @@ public final class PartitionCompaction {
         this.partition = partition;
     }
 
-    /// How much waits; empty when this partition is not to be compacted, or is being so.
+    /// Measures the dirty part of the log; empty if there is nothing to compact, or a compaction is in progress.
     ///
-    /// @param durableEnd up to where a start after a crash would take the log for flushed
+    /// @param durableEnd the checkpointed recovery point
     public Optional<LogToClean> survey(long cleanedUpTo, long durableEnd) {
         PartitionLog log = partition.log();
         if (!log.config().compacts() || underWay || !isWanted()) {
@@ -35,7 +35,7 @@ public final class PartitionCompaction {
                 .filter(dirtiness -> dirtiness.dirtyBytes() > 0);
     }
 
-    /// Begins a compaction; [#end] must follow.
+    /// Starts a compaction; [#end] must follow.
     public Optional<LogCompaction> begin(long cleanedUpTo, long durableEnd) {
         Optional<LogCompaction> begun = survey(cleanedUpTo, durableEnd)
                 .map(dirtiness -> partition.log().cleaner().prepareCompaction(dirtiness));
@@ -43,7 +43,7 @@ public final class PartitionCompaction {
         return begun;
     }
 
-    /// Begins to write a damaged segment anew, as compaction does with good ones; [#end] must follow.
+    /// Starts rewriting a corrupt segment, in the same way as a compaction; [#end] must follow.
     public Optional<LogRepair> beginRepair() {
         if (underWay || !isWanted()) {
             return Optional.empty();
@@ -54,9 +54,9 @@ public final class PartitionCompaction {
         return begun;
     }
 
-    /// Puts finished segments in their place; the old ones are deleted later.
+    /// Swaps in finished segments; the old ones are deleted later.
     ///
-    /// @throws CompactionCancelledException when the partition is leaving
+    /// @throws CompactionCancelledException if the partition is closing or offline
     public void swapIn(LogCompaction.Finished finished) {
         if (!isWanted()) {
             throw new CompactionCancelledException("the partition is leaving");
@@ -64,18 +64,18 @@ public final class PartitionCompaction {
         partition.maintenance().deleteLater(partition.log().cleaner().swapIn(finished));
     }
 
-    /// The compaction is over: nothing works on the files of the log any more.
+    /// Ends the compaction or repair, which must no longer access the log's files.
     public void end() {
         underWay = false;
         partition.workEnded();
     }
 
-    /// Whether one is under way: until it ends, the files must stay where they are.
+    /// Whether a compaction or repair is in progress, during which the files must not be moved or deleted.
     boolean isUnderWay() {
         return underWay;
     }
 
-    /// Whether it makes sense to go on.
+    /// Whether compaction may continue: the partition is neither closing nor offline.
     public boolean isWanted() {
         return !partition.isClosing() && !partition.isOffline();
     }

@@ -10,18 +10,18 @@ public final class PartitionListeners {
     private Runnable onDamage = () -> {};
     private Runnable onCheckpointDue = () -> {};
 
-    /// The disk under this partition has failed: others lie on the same one.
+    /// Sets the listener for a failure of this partition's disk, which other partitions may share.
     public void onFault(Consumer<Throwable> listener) {
         onFault = listener;
     }
 
-    /// Records could not be read because they are damaged. The disk as a whole is not.
+    /// Sets the listener for corrupt records on an otherwise working disk.
     public void onDamage(Runnable listener) {
         onDamage = listener;
     }
 
-    /// The start of a tiered log has moved, a new leader has committed inherited records, or the log was truncated.
-    /// The checkpoints must not say for long that it was flushed beyond its end: other records will be there soon.
+    /// Sets the listener for a due checkpoint: a tiered log's start has moved, a new leader has committed inherited
+    /// records, or the log was truncated, so that a stale recovery point would soon cover new, unflushed records.
     public void onCheckpointDue(Runnable listener) {
         onCheckpointDue = listener;
     }

@@ -30,7 +30,7 @@ public final class PartitionMaintenance {
     private final Shard shard;
     private final Background background;
 
-    /// Files that wait for `file.delete.delay.ms`.
+    /// The deletions that wait for `file.delete.delay.ms`.
     private final Set<Removal> delayed = new LinkedHashSet<>();
 
     private IntConsumer onProducers = _ -> {};
@@ -45,7 +45,7 @@ public final class PartitionMaintenance {
 
     // --- producers
 
-    /// How many producers it remembered when it was last counted.
+    /// Returns the number of tracked producers at the last count.
     int producers() {
         return producers;
     }
@@ -66,14 +66,12 @@ public final class PartitionMaintenance {
         }
     }
 
-    /// When each of its producers was last active.
+    /// Returns the time of each producer's last activity.
     LongStream producerActivity() {
         return log.producers().activity();
     }
 
-    /// Forgets producers that were not active for `silentMs`.
-    ///
-    /// @return how many
+    /// Expires the producers that have been idle for `silentMs`, and returns their number.
     public int forgetProducers(long nowMs, long silentMs) {
         int forgotten = log.expireProducers(nowMs, silentMs);
         countProducers();
@@ -82,8 +80,8 @@ public final class PartitionMaintenance {
 
     // --- deletion
 
-    /// Takes everything before `offset` from readers; -1 means all that they can see. A log that is only compacted
-    /// loses nothing this way.
+    /// Advances the log start offset to `offset`, or to the high watermark for -1. Returns `POLICY_VIOLATION` for a
+    /// log that is only compacted.
     public ErrorCode deleteRecords(long offset) {
         if (!log.config().deletes()) {
             return ErrorCode.POLICY_VIOLATION;
@@ -97,7 +95,7 @@ public final class PartitionMaintenance {
         return error;
     }
 
-    /// Drops what retention does not keep, and producers that have been silent for long.
+    /// Applies retention, and expires idle producers.
     public void cleanUp(long producerExpirationMs) {
         if (!partition.isInUse()) {
             return;
@@ -137,7 +135,7 @@ public final class PartitionMaintenance {
         }
     }
 
-    /// Files that are no longer part of the log go after a while: a client may still be reading them.
+    /// Deletes files that were removed from the log after a delay, because a client may still be reading them.
     public void deleteLater(DeletionTask deletion) {
         partition.space().recount();
         if (!deletion.isEmpty()) {
@@ -151,9 +149,9 @@ public final class PartitionMaintenance {
         }
     }
 
-    // --- damage
+    // --- scrubbing
 
-    /// The next closed segment to be read again.
+    /// Prepares the scrub of the next closed segment from `fromOffset`, or else of the active segment.
     public Optional<ScrubTask> prepareScrub(long fromOffset) {
         return !partition.isInUse()
                 ? Optional.empty()

@@ -40,11 +40,11 @@ public final class PartitionReader {
         this.epochs = epochs;
     }
 
-    // --- which clients may read
+    // --- checks
 
-    /// The error for a client that any replica can answer.
+    /// Returns the error, or `NONE`, for a request that any replica may serve.
     ///
-    /// @param knownLeaderEpoch the leader epoch that the client knows, -1 when it does not say
+    /// @param knownLeaderEpoch the client's current leader epoch; -1 if it sent none
     public ErrorCode check(int knownLeaderEpoch) {
         if (partition.isOffline()) {
             return ErrorCode.KAFKA_STORAGE_ERROR;
@@ -67,10 +67,10 @@ public final class PartitionReader {
 
     // --- records
 
-    /// Reads from the batch that holds `offset` on, up to the high watermark.
+    /// Reads from the batch that contains `offset`, up to the high watermark.
     ///
-    /// @param committedOnly    whether to stop before the first open transaction and to name the aborted ones
-    /// @param lastFetchedEpoch the epoch of the record before `offset`, -1 when the client does not say
+    /// @param committedOnly whether to stop at the last stable offset, and list the aborted transactions
+    /// @param lastFetchedEpoch the epoch of the record before `offset`; -1 if the client sent none
     public ReadOutcome read(long offset, int maxBytes, boolean committedOnly, int lastFetchedEpoch) {
         if (lastFetchedEpoch >= 0) {
             Optional<ReplicaLog.EpochEnd> divergence = epochs.divergence(offset, lastFetchedEpoch);
@@ -79,7 +79,7 @@ public final class PartitionReader {
             }
         }
         if (offset > log.nextOffset() && !partition.isLeader()) {
-            // A consumer that is merely ahead of this replica must not take it for a loss.
+            // Not out of range: a consumer that is only ahead of this replica must not assume data loss.
             return ReadOutcome.failed(ErrorCode.OFFSET_NOT_AVAILABLE);
         }
         if (offset == log.localStartOffset() && partition.tiering().hasColdRecords()) {
@@ -144,7 +144,7 @@ public final class PartitionReader {
                 Optional.empty());
     }
 
-    /// Reads for this node itself, up to the end of the log.
+    /// Reads for internal use, up to the log end offset.
     public Optional<FileRecords> readLocal(long offset, int maxBytes) {
         return log.read(offset, maxBytes, true, Long.MAX_VALUE) instanceof FetchResult.FetchData(FileRecords records)
                 ? Optional.of(records)
@@ -159,9 +159,9 @@ public final class PartitionReader {
     public record ReplicaFetch(
             int replica, long brokerEpoch, int leaderEpoch, long offset, int lastEpoch, long logStartOffset) {}
 
-    /// Reads for a follower, up to the end of the log.
+    /// Reads for a follower, up to the log end offset.
     ///
-    /// @param isNew whether this is the first look at this fetch: then it acknowledges everything before its offset
+    /// @param isNew whether this is the fetch's first read, which acknowledges the records before its offset
     public ReadOutcome read(ReplicaFetch fetch, int maxBytes, boolean isNew) {
         ErrorCode error = checkLeader(fetch.leaderEpoch());
         if (error != ErrorCode.NONE) {
@@ -175,7 +175,7 @@ public final class PartitionReader {
             return ReadOutcome.outOfRange(log.logStartOffset());
         }
         if (takesFromStore(fetch)) {
-            // Until this leader has claimed the manifest, that may be one from before a restore.
+            // Until this leader has claimed the manifest, the store may have one from before a restore.
             return ReadOutcome.failed(
                     partition.tiering().remote().endOffset().isPresent()
                             ? ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE
@@ -211,8 +211,8 @@ public final class PartitionReader {
                 .orElse(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
-    /// Bytes of the log could not be read: what a client has to hear. A batch that has rotted on the disk
-    /// concerns only the fetches of it, a failed disk concerns all.
+    /// Handles a failed read, and returns the error for the client. A corrupt batch fails only the fetches that
+    /// include it; a disk failure takes the partition offline.
     public ErrorCode unreadable(RuntimeException cause) {
         if (cause instanceof DiskFullException) {
             return ErrorCode.KAFKA_STORAGE_ERROR;
@@ -229,8 +229,8 @@ public final class PartitionReader {
         return ErrorCode.KAFKA_STORAGE_ERROR;
     }
 
-    /// The followers that have the record at `offset` and can be asked for it, by how far they are: the one that has
-    /// most first. Empty when this node does not lead.
+    /// Returns the unfenced followers that have reached `offset`, most advanced first; empty unless this node
+    /// leads.
     public List<Integer> followersWith(long offset) {
         return partition
                 .leading()
@@ -252,7 +252,7 @@ public final class PartitionReader {
         return committedOnly ? stableOffset() : partition.highWatermark();
     }
 
-    /// Whether [#end] may still lie before an end that consumers were told by an earlier leader.
+    /// Whether [#end] may still be below an end offset that an earlier leader returned to consumers.
     public boolean mayEndLater() {
         return partition
                 .leading()
@@ -273,7 +273,7 @@ public final class PartitionReader {
                         local.map(OffsetAndTimestamp::timestamp).orElse(0L)));
     }
 
-    /// The disk comes first: its segments may be dropped while the store is asked.
+    /// Searches the local log first, because its segments may be deleted while the object store is queried.
     private CompletionStage<Lookup> lookUp(
             Supplier<Optional<OffsetAndTimestamp>> onDisk,
             BiFunction<RemoteTier, Optional<OffsetAndTimestamp>, CompletionStage<Lookup>> inStore) {
@@ -287,28 +287,27 @@ public final class PartitionReader {
         }
     }
 
-    /// The first record on the disk at or after a time, visible or not.
+    /// Returns the first local record at or after the timestamp, even if consumers cannot read it yet.
     public Optional<OffsetAndTimestamp> offsetForTimestamp(long timestamp) {
         return log.offsetForTimestamp(timestamp);
     }
 
-    /// The first record on the disk with the largest timestamp, visible or not.
+    /// Returns the first local record with the largest timestamp, even if consumers cannot read it yet.
     public Optional<OffsetAndTimestamp> offsetOfMaxTimestamp() {
         return log.offsetOfMaxTimestamp();
     }
 
-    /// The epoch that the next record would be written in on a leader, else that of the newest record; -1 when there
-    /// is none.
+    /// Returns the current leader epoch on a leader, otherwise the epoch of the last record; -1 if there is none.
     public int latestEpoch() {
         return partition.isLeader() ? partition.leaderEpoch() : log.epochs().latestEpoch();
     }
 
-    /// The epoch of the first record that readers may ask for; where there is none, as [#latestEpoch].
+    /// Returns the epoch at the log start offset; [#latestEpoch] if the log is empty.
     public int earliestEpoch() {
         return epochOf(log.logStartOffset());
     }
 
-    /// The epoch of the record at `offset`; at the end of the log, as [#latestEpoch].
+    /// Returns the epoch of the record at `offset`; [#latestEpoch] at the log end offset.
     public int epochOf(long offset) {
         return offset == log.nextOffset() ? latestEpoch() : log.epochs().epochOf(offset);
     }

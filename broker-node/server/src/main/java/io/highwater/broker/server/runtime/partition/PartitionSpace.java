@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionSpace {
     private final PartitionLog log;
 
-    /// Empty for a topic that no tenant can own.
+    /// The topic's tenant prefix; empty if no tenant can own the topic.
     private final String prefix;
 
     private @Nullable DiskSpace disk;
@@ -33,18 +33,18 @@ public final class PartitionSpace {
         this.prefix = TenantKeys.prefixOf(log.partition().topic()).orElse("");
     }
 
-    /// Names the space of its log directory.
+    /// Sets the disk space of the partition's log directory.
     public void liesIn(DiskSpace space) {
         disk = space;
     }
 
-    /// Whether it lies in one of these directories, or its topic has one of these tenants' prefixes.
+    /// Whether the partition is on one of the disks, or its topic has one of the tenant prefixes.
     public boolean isAmong(Set<DiskSpace> disks, Set<String> prefixes) {
         return (disk != null && disks.contains(disk)) || prefixes.contains(prefix);
     }
 
-    /// Null when a producer's batch may go to the log. A repeated batch always may: its producer has to hear that it
-    /// is stored.
+    /// Returns the result that rejects a batch for lack of space; null if it may be appended. A duplicate is never
+    /// rejected, because its producer must learn that it is stored.
     @Nullable
     AppendOutcome refuse(ByteBuf batch) {
         Optional<Tenant> tenant = fullTenant();
@@ -78,13 +78,13 @@ public final class PartitionSpace {
                                 tenant.limit(TenantLimit.STORED_BYTES).orElseThrow()));
     }
 
-    // --- the tenant's count
+    // --- tenant usage
 
     private Optional<Tenant> fullTenant() {
         return tenants == null ? Optional.empty() : tenants.full(prefix);
     }
 
-    /// The log counts for its tenant from now on.
+    /// Starts counting the log's size toward its tenant's usage.
     void joinCount(TenantStorage storage) {
         tenants = prefix.isEmpty() ? null : storage;
         recount();
@@ -95,14 +95,14 @@ public final class PartitionSpace {
         tenants = null;
     }
 
-    /// Segments were dropped, cut or replaced.
+    /// Recounts the log's size after segments were deleted, truncated or replaced.
     void recount() {
         if (tenants != null) {
             add(log.size() - countedBytes);
         }
     }
 
-    /// The log has grown by this much.
+    /// Adds a change in the log's size to the tenant's usage.
     void add(long bytes) {
         if (tenants != null) {
             countedBytes += bytes;

@@ -14,21 +14,19 @@ public final class PartitionThrottling {
         this.partition = partition;
     }
 
-    /// Takes the throttled replicas from the settings of the topic.
+    /// Reads the throttled replicas from the topic's settings.
     public void configure(Map<String, String> settings) {
         int number = partition.id().partition();
         followers = ThrottledReplicas.of(settings, "follower.replication.throttled.replicas", number);
         leaders = ThrottledReplicas.of(settings, "leader.replication.throttled.replicas", number);
     }
 
-    /// Whether this node is throttled as a follower.
-    ///
-    /// @param nodeId this node
+    /// Whether this node, whose id is `nodeId`, is throttled as a follower.
     public boolean isThrottled(int nodeId) {
         return followers.contains(nodeId);
     }
 
-    /// Whether this leader throttles a follower: when the leader is throttled, all that producers do not wait for.
+    /// Whether this leader throttles the follower. A throttled leader throttles all followers outside the ISR.
     public boolean isThrottledFor(int follower) {
         return partition.role() instanceof LeaderRole leading
                 && leaders.contains(leading.rules().self())

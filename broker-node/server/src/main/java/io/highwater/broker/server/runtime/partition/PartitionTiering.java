@@ -37,23 +37,24 @@ public final class PartitionTiering {
         return log.config().tiering().enabled();
     }
 
-    /// Says whether the store may have records beyond the end of this log.
+    /// Sets whether the object store may have records beyond the end of this log.
     public void mayBeBehind(boolean isPossible) {
         mayBeBehind = isPossible && isEnabled();
     }
 
-    /// Whether it leads, but serves nothing yet: after a single write, a restored log could not go on behind the
-    /// store's records any more. The [RemoteTier] ends this within seconds, also when the store is down.
+    /// Whether this leader serves nothing until it has checked the object store: after a single append, a restored
+    /// log could no longer skip to the store's end. The [RemoteTier] ends the wait in seconds, even if the store is
+    /// down.
     public boolean awaitsStore() {
         return mayBeBehind && partition.isLeader();
     }
 
-    /// Whether some records are only in the store.
+    /// Whether some records are only in the object store.
     boolean hasColdRecords() {
         return log.logStartOffset() < log.localStartOffset();
     }
 
-    /// Whether the record at `offset` is only in the store.
+    /// Whether the record at `offset` is only in the object store.
     public boolean isCold(long offset) {
         return offset < log.localStartOffset() && offset >= log.logStartOffset();
     }
@@ -65,17 +66,17 @@ public final class PartitionTiering {
         return remote;
     }
 
-    /// See [RemoteTier#changed].
+    /// Calls [RemoteTier#changed] if the partition has or needs a remote tier.
     void changed() {
         if (remote != null || isEnabled() || log.config().tiering().deletesOnDisable()) {
             remote().changed();
         }
     }
 
-    /// Drops the segments before the start, closes the active one if it has expired, and flushes the closed ones.
+    /// Deletes segments before the log start offset, rolls the active segment if expired, and flushes closed ones.
     ///
-    /// @param rollIntervalMs between two segments that are closed early: old records have expired on arrival
-    /// @throws DirectoryFaultException when the disk fails
+    /// @param rollIntervalMs the minimum time between early rolls, because old records are expired on arrival
+    /// @throws DirectoryFaultException if the disk fails
     public void prepareSegments(long rollIntervalMs) {
         long nowMs = partition.shard().nowMs();
         partition.maintenance().deleteLater(log.deleteOldSegments(nowMs, partition.highWatermark()));
@@ -85,14 +86,14 @@ public final class PartitionTiering {
             }
             log.tiering().preallocateAuxState();
         } catch (DiskFullException _) {
-            // Uploading the other segments makes room.
+            // Uploading the other segments will free space.
         }
         if (log.recoveryPoint() < log.tiering().closedEnd()) {
             partition.flushClosed();
         }
     }
 
-    /// Takes the records before `offset` from readers, here and on the followers.
+    /// Advances the log start offset, here and on the followers.
     public void moveStart(long offset) {
         partition.leading().ifPresent(leading -> leading.committed(offset));
         log.deleteRecords(offset);
@@ -100,10 +101,10 @@ public final class PartitionTiering {
         partition.listeners().checkpointDue();
     }
 
-    /// Lets the local log begin at the offset of the auxiliary state, unless role or settings change meanwhile. A log
-    /// that does not reach so far must not grow either.
+    /// Starts the local log at the auxiliary state's offset. Does nothing if the role or settings change meanwhile,
+    /// or if the log ends before that offset and grows meanwhile.
     ///
-    /// @param startOffset from where the store has all records before it
+    /// @param startOffset the offset from which the object store has all records up to the new local start
     public CompletionStage<Void> beginAt(RemoteLogAuxState auxState, long startOffset) {
         int leaderEpoch = partition.leaderEpoch();
         LogTiering tiering = log.tiering();
@@ -138,7 +139,7 @@ public final class PartitionTiering {
         return partition.isInUse() && partition.leaderEpoch() == leaderEpoch && isEnabled();
     }
 
-    /// Whether a file of the log is being written.
+    /// Whether [#beginAt] is writing a file of the log.
     public boolean isUnderWay() {
         return isWriting;
     }

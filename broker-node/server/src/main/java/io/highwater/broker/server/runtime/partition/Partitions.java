@@ -25,9 +25,9 @@ public final class Partitions {
     private volatile Function<Partition, RemoteTier> tiers = MissingTier::new;
     private volatile TenantStorage tenants = new TenantStorage(() -> TenantsImage.EMPTY);
 
-    /// @param maxProducers how many idempotent producers are remembered in all partitions together
-    /// @param ofProducers  hears how many they are, and when some are forgotten early
-    /// @param ownerOfTopic the same for topics that have one share of the producers together
+    /// @param maxProducers the maximum number of idempotent producers tracked across all partitions
+    /// @param ofProducers notified of their number, and of early evictions
+    /// @param ownerOfTopic maps a topic to its owner; the topics of one owner share a part of that maximum
     public Partitions(Shards shards, int maxProducers, Usage ofProducers, UnaryOperator<String> ownerOfTopic) {
         this.shards = shards;
         this.producers = new ProducerBudget(maxProducers, ofProducers, ownerOfTopic, shards.first(), this);
@@ -36,22 +36,22 @@ public final class Partitions {
                 .toList();
     }
 
-    /// Gives the partitions that are added from now on an object store.
+    /// Sets the remote tier factory for partitions that are added later.
     public void tierWith(Function<Partition, RemoteTier> opener) {
         tiers = opener;
     }
 
-    /// Counts the partitions that are added from now on for their tenants.
+    /// Sets the tenant storage counter for partitions that are added later.
     public void limitWith(TenantStorage storage) {
         tenants = storage;
     }
 
-    /// The partition, null when it is not here. Only on the shard that owns it.
+    /// Returns a partition, or null if it is absent; must be called on its shard.
     public @Nullable Partition find(TopicPartition id) {
         return byShard.get(shards.of(id).id()).get(id);
     }
 
-    /// Asks something of every partition of the node; completes on `home`.
+    /// Queries every partition of the node on its shard; completes on `home`.
     public <T> CompletionStage<List<T>> askAll(Shard home, Function<Partition, T> question) {
         return ScatterGather.gather(home, shards.all(), shard -> shard, shard -> {
                     List<T> answers = new ArrayList<>();

@@ -25,7 +25,7 @@ import java.util.stream.LongStream;
 /// Thread-safety: any thread.
 final class ProducerBudget {
     private final int limit;
-    /// How many more are forgotten than necessary, so that the search for them is rare.
+    /// The number of additional producers to evict, so that evictions are rare.
     private final int room;
 
     private final Usage usage;
@@ -63,13 +63,13 @@ final class ProducerBudget {
                 .whenComplete((forgotten, _) -> {
                     makingRoom.set(false);
                     if (forgotten != null && forgotten > 0) {
-                        // More may have come meanwhile.
+                        // More producers may have been added meanwhile.
                         changed(0);
                     }
                 });
     }
 
-    /// @param activity for each partition its topic or tenant, and when each of its producers was last active
+    /// @param activity each partition's topic or tenant, with the time of each producer's last activity
     private CompletionStage<Integer> forgetOldest(List<Map.Entry<String, long[]>> activity) {
         Map<String, long[]> byOwner = activity.stream()
                 .collect(groupingBy(
@@ -99,9 +99,10 @@ final class ProducerBudget {
         return times.stream().flatMapToLong(LongStream::of).sorted().toArray();
     }
 
-    /// How many producers each topic may keep, so that `total` stay. What small topics leave goes to the others.
+    /// Returns how many producers each topic may keep so that `total` remain. Small topics leave their rest to
+    /// others.
     ///
-    /// @param counts of each topic, in rising order; together more than `total`
+    /// @param counts the number of producers of each topic, in ascending order; their sum exceeds `total`
     private static int share(int[] counts, int total) {
         int left = total;
         int index = 0;

@@ -47,20 +47,17 @@ public record ReadOutcome(
     /// @param endOffset the end offset of that epoch in this log
     public record Divergence(int epoch, long endOffset) {}
 
-    /// Nothing but the error.
     public static ReadOutcome failed(ErrorCode error) {
         return new ReadOutcome(error, -1, -1, -1, List.of(), Optional.empty(), Optional.empty());
     }
 
-    /// There is no such offset here.
-    ///
-    /// @param logStartOffset the first one that there is
+    /// Creates an `OFFSET_OUT_OF_RANGE` result that includes the log start offset.
     static ReadOutcome outOfRange(long logStartOffset) {
         return new ReadOutcome(
                 ErrorCode.OFFSET_OUT_OF_RANGE, -1, -1, logStartOffset, List.of(), Optional.empty(), Optional.empty());
     }
 
-    /// Nothing but the advice to read from another replica.
+    /// Releases the records, and returns a copy that redirects the client to a preferred read replica.
     public ReadOutcome elsewhere(int replica) {
         release();
         return new ReadOutcome(
@@ -74,12 +71,12 @@ public record ReadOutcome(
                 OptionalInt.of(replica));
     }
 
-    /// How many bytes of records there are.
+    /// Returns the size of the records.
     public int sizeInBytes() {
         return records.map(FileRecords::sizeInBytes).orElse(0);
     }
 
-    /// Whether the reader can go on at once behind these records, so that waiting for more bytes would be in vain.
+    /// Whether more records can be read directly after these, so that waiting for more bytes is pointless.
     public boolean hasMore() {
         return records.isPresent() && records.get().hasMore();
     }
@@ -91,7 +88,7 @@ public record ReadOutcome(
                 error, highWatermark, stableOffset, logStartOffset, List.of(), Optional.empty(), divergence);
     }
 
-    /// Gives back what will not be sent.
+    /// Releases the records if they will not be sent.
     public void release() {
         records.ifPresent(FileRecords::release);
     }

@@ -25,30 +25,32 @@ public interface RemoteTier {
         record Failed(ErrorCode error) implements Read {}
     }
 
-    /// The role, the settings, the start or the segments of the partition have changed, or it has stopped.
+    /// Called when the partition's role, settings, log start offset or segments have changed, or it has stopped.
     void changed();
 
     /// Reads like [PartitionLog#read], returning at least one batch.
     Read read(long offset, int maxBytes, long upper);
 
-    /// A reader has arrived at the local start, perhaps through the records before it.
+    /// Called when a reader has reached the local log start offset, possibly after reading remote records.
     void reached(long localStartOffset);
 
-    /// The first record before the local start whose timestamp is `timestamp` or later.
+    /// Finds the first record below the local log start offset with a timestamp at or after `timestamp`.
     CompletionStage<Lookup> offsetForTimestamp(long timestamp);
 
-    /// The first record before the local start that has the largest timestamp there, unless that is below `least`.
+    /// Finds the first record with the largest timestamp below the local log start offset, if that is at least
+    /// `least`.
     CompletionStage<Lookup> offsetOfMaxTimestamp(long least);
 
-    /// On a leader the first offset that is still to be uploaded; empty until it has claimed the manifest.
+    /// Returns the first offset that is not yet uploaded; empty unless this node leads and has claimed the
+    /// manifest.
     OptionalLong endOffset();
 
-    /// Bytes in the store, as far as a leader knows.
+    /// Returns the partition's size in the object store, as known to a leader.
     long sizeInBytes();
 
-    /// Whether an empty replica that asks for `offset` should begin behind what the store has.
+    /// Whether an empty follower that fetches `offset` should skip the records that are in the object store.
     boolean spares(long offset);
 
-    /// The leader has told this replica that its next records are in the store.
+    /// Called on a follower when the leader has responded that its next records are in the object store.
     void skip();
 }

@@ -15,7 +15,7 @@ public final class Stall {
         listener = hears;
     }
 
-    /// @param reason for the operator: what is waited for, and why
+    /// @param reason a message for operators on what the replica is waiting for, and why
     public void begin(String reason) {
         listener.accept(Optional.of(reason));
     }

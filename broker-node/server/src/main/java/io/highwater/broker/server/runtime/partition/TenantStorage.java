@@ -41,7 +41,7 @@ public final class TenantStorage {
         refusals.merge(tenant.owner(), 1L, Long::sum);
     }
 
-    /// The tenant with this prefix, if it has reached its limit.
+    /// Returns the tenant with this prefix if it has reached its storage limit.
     Optional<Tenant> full(String prefix) {
         return tenants.get().withOwner(prefix).filter(this::isFull);
     }

@@ -36,7 +36,8 @@ public final class TransactionGate {
     private static final class Line {
         private final List<Write> writes = new ArrayList<>();
 
-        /// A marker has come while the coordinator was asked, so its answer may be about a transaction that is over.
+        /// Whether a marker arrived during the coordinator request, whose response may concern an ended
+        /// transaction.
         private boolean isOvertaken;
     }
 
@@ -45,7 +46,8 @@ public final class TransactionGate {
         this.leading = leading;
     }
 
-    /// Calls `write` on this shard when it is the producer's turn. With `NONE` it must append at once or not at all.
+    /// Calls `write` on this shard, in the producer's order. Given `NONE`, it must append immediately or not at
+    /// all.
     public <T> CompletionStage<T> enter(
             ProducerIdAndEpoch producer, TransactionVerifier verifier, Function<ErrorCode, CompletionStage<T>> write) {
         var verdict = new CompletableFuture<ErrorCode>();
@@ -100,7 +102,7 @@ public final class TransactionGate {
             return CompletableFuture.completedFuture(refusal);
         }
         Line line = lines.get(marker.producer().id());
-        // With an epoch for each transaction, the marker fences what it must.
+        // Version 2 bumps the epoch for each transaction, so its marker itself fences stale writes.
         if (line != null && marker.version() == TransactionVersion.V1) {
             line.isOvertaken = true;
         }
@@ -127,7 +129,8 @@ public final class TransactionGate {
         return coordinatorEpoch < known.coordinatorEpoch() ? ErrorCode.TRANSACTION_COORDINATOR_FENCED : ErrorCode.NONE;
     }
 
-    /// A marker of version 2 has the epoch of the next transaction, and must not end that one if it comes twice.
+    /// Whether a marker is stale. A version 2 marker has the next transaction's epoch, which a duplicate must not
+    /// end.
     private static boolean isLate(TxnMarker marker, ProducerState known) {
         short epoch = marker.producer().epoch();
         boolean mustBeNewer =

@@ -7,10 +7,10 @@ import java.util.concurrent.CompletionStage;
 
 /// Ensures for a leader that the transaction coordinator knows of the partition, and will therefore send a marker.
 public interface TransactionVerifier {
-    /// The protocol that the producer speaks.
+    /// Returns the producer's transaction protocol version.
     TransactionVersion version();
 
-    /// Asks the coordinator: to add the partition in [TransactionVersion#V2], else whether the producer has added it.
-    /// Completes normally, on any thread, with `NONE` or the reason why the producer may not write.
+    /// Adds the partition to the transaction in [TransactionVersion#V2], otherwise verifies that the producer has
+    /// added it. Completes normally, on any thread, with `NONE` or the error that rejects the write.
     CompletionStage<ErrorCode> enlist(ProducerIdAndEpoch producer, Partition partition);
 }

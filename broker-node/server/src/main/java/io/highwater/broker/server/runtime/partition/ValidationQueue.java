@@ -26,7 +26,7 @@ final class ValidationQueue {
     private final ArrayDeque<Waiting> line = new ArrayDeque<>();
     private boolean busy;
 
-    /// @param config the settings of the log, now
+    /// @param config supplies the log's current settings
     ValidationQueue(Shard shard, Background background, Supplier<LogConfig> config) {
         this.shard = shard;
         this.background = background;
@@ -56,7 +56,7 @@ final class ValidationQueue {
         }
     }
 
-    /// Judges the batch, calls `next` with the verdict when it is its turn, and answers as that does. The
+    /// Validates the batch, calls `next` with the result in arrival order, and completes with its outcome. The
     /// buffer must stay valid until then.
     CompletionStage<AppendOutcome> enter(
             ByteBuf produced, Function<BatchValidation, CompletionStage<AppendOutcome>> next) {

@@ -8,7 +8,7 @@ public record Peer(int id, String host, int port, Role role) {
         BROKER
     }
 
-    /// A member of the quorum.
+    /// Creates a peer for a controller listener.
     public Peer(int id, String host, int port) {
         this(id, host, port, Role.CONTROLLER);
     }

@@ -12,7 +12,7 @@ import java.util.function.BiFunction;
 /// @param <R> the response type
 public record PeerRequest<R extends Message>(
         ApiKey key, short version, Message body, BiFunction<MessageReader, Short, R> reader, int timeoutMs) {
-    /// Whether the other node may hold its answer back: for records, for replicas, or for the end of a transaction.
+    /// Whether the other node may delay its response to wait for records, replication, or the end of a transaction.
     public boolean mayWait() {
         return switch (key) {
             case FETCH,

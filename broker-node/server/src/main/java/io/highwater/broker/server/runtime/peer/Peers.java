@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 ///
 /// Thread-safety: any thread.
 public interface Peers {
-    /// Completes on `home` with the answer; exceptionally with a [PeerUnavailableException] when there is none.
+    /// Sends a request. Completes on `home` with the response, or fails with a [PeerUnavailableException].
     ///
-    /// Records in the answer are slices of what the network received. They are valid until the callbacks of this
-    /// stage have run; a caller that keeps them longer retains their buffer. So a fetch is sent from `home` itself,
-    /// with its callbacks attached at once.
+    /// Records in the response are slices of the network buffer. They are valid until this stage's callbacks have
+    /// run; a caller that needs them longer must retain their buffer. A fetch must therefore be sent from `home`
+    /// itself, with its callbacks attached immediately.
     <R extends Message> CompletionStage<R> ask(Shard home, Peer to, PeerRequest<R> request);
 
     /// Registers a listener for established connections that break, through a process or network failure. It is

@@ -10,9 +10,9 @@ public final class DamagedMetadataException extends RuntimeException {
                 .formatted(file, reason, file.getParent()));
     }
 
-    /// No other voter is known.
+    /// Creates the exception for a node that knows of no other voter.
     ///
-    /// @param proof without it, the start takes the log as it is
+    /// @param proof the file that reveals the loss; without it, the next start accepts the log as it is
     DamagedMetadataException(Path directory, String damage, Path proof) {
         super(("%s is damaged: %s; put a copy of the folder back if there is one; if other nodes of the cluster are"
                         + " alive, delete the folder, and the node fetches everything from them; to go on without those"

@@ -7,7 +7,7 @@ package io.highwater.broker.server.runtime.quorum;
 final class Digits {
     private Digits() {}
 
-    /// @param number not negative
+    /// Pads a non-negative number to at least `count` digits.
     static String of(long number, int count) {
         String digits = Long.toString(number);
         return "0".repeat(Math.max(0, count - digits.length())) + digits;

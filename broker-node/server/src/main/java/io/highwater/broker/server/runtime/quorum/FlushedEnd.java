@@ -23,7 +23,7 @@ final class FlushedEnd {
     private final Path file;
     private long offset;
 
-    /// Reads what is known; blocking.
+    /// Reads the file, if it exists. Blocking.
     FlushedEnd(Disk disk, Path directory) {
         this.disk = disk;
         this.file = directory.resolve(FILE_NAME);
@@ -51,12 +51,12 @@ final class FlushedEnd {
         return file;
     }
 
-    /// 0 when it is not known.
+    /// Returns the flushed offset; 0 if unknown.
     long offset() {
         return offset;
     }
 
-    /// The log has been flushed up to there.
+    /// Raises the stored offset after a flush.
     void rise(long flushed) {
         if (flushed <= offset) {
             return;
@@ -64,11 +64,11 @@ final class FlushedEnd {
         try (LogFile open = disk.open(file)) {
             write(open, flushed);
         } catch (DiskFullException _) {
-            // The lower offset is true as well.
+            // The lower offset in the file remains valid.
         }
     }
 
-    /// The log is about to be cut off there. Returns when that is durable.
+    /// Lowers the stored offset before the log is truncated, and returns when the change is durable.
     void fall(long end) {
         if (end >= offset) {
             return;

@@ -12,15 +12,15 @@ import java.util.List;
 
 /// Reads the SCRAM users that `kafka-storage format --add-scram` wrote to the metadata directory of a new cluster.
 public final class FormattedUsers {
-    /// The tool writes a file of its own, or the first snapshot (KIP-1170).
+    /// The tool writes either a separate bootstrap file or the first snapshot (KIP-1170).
     private static final List<String> FILES =
             List.of("bootstrap.checkpoint", "__cluster_metadata-0/00000000000000000000-0000000000.checkpoint");
 
     private FormattedUsers() {}
 
-    /// Blocking.
+    /// Returns the SCRAM credential records. Blocking.
     ///
-    /// @throws DamagedMetadataException when a checksum is wrong
+    /// @throws DamagedMetadataException if a checksum is wrong
     public static List<MetadataRecord> read(Disk disk, Path directory) {
         var records = new ArrayList<MetadataRecord>();
         for (Path file :

@@ -28,9 +28,9 @@ final class LeaderDiscovery {
     private long dueMs;
     private int next;
 
-    /// @param intervalMs how long to be without a quorum before the first round, and between rounds
+    /// @param intervalMs the time without a quorum before the first round, and between rounds
     LeaderDiscovery(ReplicaKey self, RaftRequestMapper mapper, Peers peers, Shard shard, int intervalMs) {
-        // No leader has epoch 0. So each node refuses this fetch, and names its leader with the address.
+        // No leader has epoch 0, so every node rejects this fetch and returns its leader's id and address.
         this.question = new RaftRequest.Fetch(0, self, 0, 0, 0);
         this.mapper = mapper;
         this.peers = peers;
@@ -39,14 +39,14 @@ final class LeaderDiscovery {
         postpone();
     }
 
-    /// This node has a quorum.
+    /// Postpones the next round by one interval, for example because this node has a quorum.
     void postpone() {
         dueMs = shard.monotonicMs() + intervalMs;
     }
 
-    /// Asks some of the nodes, if a round is due.
+    /// Queries some of the nodes, if a round is due.
     ///
-    /// @param listener hears the answers that name a leader
+    /// @param listener receives the responses that name a leader
     void ask(Supplier<List<Peer>> nodes, Consumer<RaftEvent.Answered> listener) {
         if (shard.monotonicMs() < dueMs) {
             return;

@@ -27,13 +27,13 @@ final class MetadataFlush {
 
     /// Receives the outcome of each flush.
     interface Listener {
-        /// Everything before `end` is on the disk.
+        /// Called when all records before `end` are on disk.
         void flushed(long end);
 
-        /// The disk failed.
+        /// Called when the disk has failed.
         void failed(Throwable error);
 
-        /// The disk is full; the flush is tried again.
+        /// Called when the disk is full; the flush will be retried.
         void postponed();
     }
 
@@ -45,7 +45,7 @@ final class MetadataFlush {
         this.listener = listener;
     }
 
-    /// Records were appended that have to be on the disk.
+    /// Requests a flush of the appended records.
     void want() {
         isWanted = true;
     }
@@ -54,12 +54,12 @@ final class MetadataFlush {
         return isUnderWay;
     }
 
-    /// Begins no more.
+    /// Prevents further flushes.
     void stop() {
         isStopped = true;
     }
 
-    /// Begins if one is wanted and none is under way.
+    /// Starts a flush if one was requested and none is in progress.
     void begin() {
         if (isWanted && !isUnderWay && !isStopped) {
             flush();

@@ -33,8 +33,8 @@ public final class MetadataLoader {
     /// @param voters the voter sets encountered during the replay
     public record Folded(MetadataImage image, long nextOffset, List<VotersAt> voters) {}
 
-    /// Folds the newest snapshot and everything behind it, up to the end of the log or the first batch that is damaged.
-    /// Blocking; before any shard touches the log.
+    /// Replays the latest snapshot and the log after it, up to the log end or the first corrupt batch. Blocking;
+    /// must be called before any shard accesses the log.
     public static Folded all(PartitionLog log, Snapshots snapshots) {
         Folded folded = snapshot(snapshots);
         List<RecordBatch> next = soundBatches(log, folded.nextOffset());
@@ -45,7 +45,7 @@ public final class MetadataLoader {
         return folded;
     }
 
-    /// The next batches from an offset on, up to the first that is damaged.
+    /// Reads the next batches from an offset, stopping at the first corrupt one.
     static List<RecordBatch> soundBatches(PartitionLog log, long offset) {
         var sound = new ArrayList<RecordBatch>();
         try {
@@ -56,13 +56,13 @@ public final class MetadataLoader {
                 sound.add(batch);
             }
         } catch (CorruptBatchException | MalformedRecordException _) {
-            // Its length is nonsense: no batch begins behind it either.
+            // The batch length is invalid, so no later batch can be located.
             return sound;
         }
         return sound;
     }
 
-    /// Folds the newest snapshot. Blocking.
+    /// Replays the latest snapshot. Blocking.
     public static Folded snapshot(Snapshots snapshots) {
         Snapshots.Content content = snapshots.read();
         long offset = snapshots.newest().offset();
@@ -72,7 +72,7 @@ public final class MetadataLoader {
                 content.voters().isEmpty() ? List.of() : List.of(new VotersAt(offset - 1, content.voters())));
     }
 
-    /// Folds what follows, whole batches that end before `end`.
+    /// Continues a replay with the complete batches below `end`.
     public static Folded more(Folded before, PartitionLog log, long end) {
         Folded folded = before;
         RecordBatches next = read(log, folded.nextOffset(), end);
@@ -114,7 +114,7 @@ public final class MetadataLoader {
         return bytes;
     }
 
-    /// The decisions in a batch; the quorum's own records are none.
+    /// Adds the metadata records of a batch to `into`; a control batch has none.
     static void read(RecordBatch batch, List<MetadataRecord> into) {
         if (batch.isControl()) {
             return;
@@ -130,7 +130,7 @@ public final class MetadataLoader {
         }
     }
 
-    /// The records behind it may be of a kind that we do not know.
+    /// Rejects an unsupported metadata version, because the records after it may be of unknown types.
     private static void requireKnownVersion(MetadataRecord record) {
         if (record.message() instanceof FeatureLevelRecord feature
                 && feature.name().equals(Features.METADATA)

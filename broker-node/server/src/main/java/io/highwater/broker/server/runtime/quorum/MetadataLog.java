@@ -37,7 +37,6 @@ public final class MetadataLog implements RaftLog {
     private boolean tellsVoters;
     private boolean needsSnapshot;
 
-    /// @param opened what the start has found
     public MetadataLog(OpenedMetadata opened, Shard shard, Background background) {
         this.log = opened.log();
         this.snapshots = opened.snapshots();
@@ -55,17 +54,16 @@ public final class MetadataLog implements RaftLog {
         onTruncated = listener;
     }
 
-    /// Whether the log has ever named the voters; before that the configuration does.
+    /// Whether the log has ever contained a voter set; until then, the configured voters apply.
     boolean tellsVoters() {
         return tellsVoters;
     }
 
-    /// Whether the next snapshot should not wait until the log has grown.
+    /// Whether a snapshot is needed regardless of the log's size.
     boolean needsSnapshot() {
         return needsSnapshot;
     }
 
-    /// The log itself.
     public PartitionLog log() {
         return log;
     }
@@ -133,7 +131,7 @@ public final class MetadataLog implements RaftLog {
         tellsVoters = true;
     }
 
-    /// Appends records of the leader's own, a batch that is given up afterwards.
+    /// Appends a batch as the leader, and releases it.
     void append(int epoch, ByteBuf batch) {
         try {
             requireAccepted(log.append(batch, epoch, AppendOrigin.INTERNAL, shard.nowMs()));
@@ -151,13 +149,13 @@ public final class MetadataLog implements RaftLog {
         }
     }
 
-    /// A flush has run to its end.
+    /// Records a completed flush.
     void flushed(FlushTask task) {
         log.flushed(task);
         flushedEnd.rise(log.recoveryPoint());
     }
 
-    /// Waits for the disk where something goes that was flushed: rare enough.
+    /// Truncates the log. Blocks on the disk only if flushed records are removed, which is rare.
     @Override
     public void truncateTo(long offset) {
         flushedEnd.fall(offset);
@@ -170,7 +168,7 @@ public final class MetadataLog implements RaftLog {
         snapshots.store(snapshot, position, ((BufferRecords) bytes).buffer());
     }
 
-    /// Waits for the disk: a replica that is so far behind serves no client yet.
+    /// Installs the snapshot. Blocks on the disk, because a replica that is this far behind serves no clients yet.
     @Override
     public VoterSet installSnapshot(LogPosition snapshot) {
         flushedEnd.fall(snapshot.offset());
@@ -181,19 +179,19 @@ public final class MetadataLog implements RaftLog {
             flush.run();
             flushed(flush);
         });
-        // Nothing of what was here before needs to be part of the snapshot.
+        // The snapshot need not include any of the previous records, so no prefix is unchanged.
         onTruncated.accept(0);
         return voters;
     }
 
-    /// Records from an offset on for a follower.
+    /// Reads records for a follower.
     Records read(long offset, int maxBytes) {
         return log.read(offset, maxBytes, true, log.nextOffset()) instanceof FetchResult.FetchData(Records records)
                 ? records
                 : BufferRecords.EMPTY;
     }
 
-    /// Lets go of what the snapshot stands for.
+    /// Deletes the records that the snapshot replaces.
     void startAt(LogPosition snapshot) {
         needsSnapshot = false;
         log.deleteRecords(snapshot.offset());

@@ -28,7 +28,7 @@ final class MetadataPreview {
         this.snapshots = snapshots;
     }
 
-    /// Blocking.
+    /// Reads the latest snapshot and all segments. Blocking.
     static MetadataPreview of(Disk disk, Path directory) {
         var preview = new MetadataPreview(new Snapshots(disk, directory));
         preview.snapshots.newestFile().ifPresent(file -> preview.read(disk.readAll(file), 0));
@@ -42,15 +42,16 @@ final class MetadataPreview {
         return preview;
     }
 
-    /// @throws UnsupportedMetadataException when the cluster has agreed on features that this program cannot run
+    /// @throws UnsupportedMetadataException if the cluster has finalized features that this release does not
+    ///     support
     void requireSupported() {
         Features.obstacle(levels).ifPresent(obstacle -> {
             throw new UnsupportedMetadataException(obstacle);
         });
     }
 
-    /// Whether records of one batch have different times, as version 0.1 wrote them. Apache Kafka does not read such a
-    /// batch; a snapshot must take its place.
+    /// Whether a batch has records with different timestamps, as release 0.1 wrote them. Apache Kafka cannot read
+    /// such a batch, so a snapshot must replace it.
     boolean hasMixedTimes() {
         return hasMixedTimes;
     }
@@ -66,7 +67,7 @@ final class MetadataPreview {
                 }
             }
         } catch (MalformedRecordException _) {
-            // The start itself says what is damaged.
+            // Opening the log reports the corruption.
         }
     }
 

@@ -22,10 +22,10 @@ public record OpenedMetadata(
         PartitionLog log, Snapshots snapshots, FlushedEnd flushedEnd, Folded folded, boolean needsSnapshot) {
     private static final Logger LOG = LoggerFactory.getLogger(OpenedMetadata.class);
 
-    /// Blocking.
+    /// Opens and replays the metadata log. Blocking.
     ///
-    /// @throws DamagedMetadataException     when no other node is known to have what is missing
-    /// @throws UnsupportedMetadataException when the cluster uses features that this program cannot run
+    /// @throws DamagedMetadataException if records are missing, and no other voter is known to have them
+    /// @throws UnsupportedMetadataException if the cluster uses features that this release does not support
     public static OpenedMetadata open(LogManager storage, long nowMs) {
         Optional<MetadataPreview> preview = storage.metadataFolder()
                 .map(folder -> MetadataPreview.of(storage.directories().metadataDisk(), folder));
@@ -37,7 +37,7 @@ public record OpenedMetadata(
         }
         found.log.abandon();
         if (found.voters().size() <= 1) {
-            // The next start must not believe what the last stop remembers of the log.
+            // The next start must not trust the log state recorded by the last clean shutdown.
             storage.begin();
             throw new DamagedMetadataException(found.log.directory(), found.damage(), found.flushedEnd.file());
         }
@@ -48,18 +48,18 @@ public record OpenedMetadata(
     private static OpenedMetadata read(LogManager storage, long nowMs, boolean needsSnapshot) {
         PartitionLog log = storage.openMetadataLog(nowMs);
         try {
-            // No scrub comes by this log, and the checksums do not cover offsets, epochs and indexes.
+            // The scrubber never visits this log, and batch checksums do not cover offsets, epochs and indexes.
             log.scrubber().verify();
             var snapshots = new Snapshots(storage.directories().metadataDisk(), log.directory());
             Disk disk = storage.directories().metadataDisk();
             var flushedEnd = new FlushedEnd(disk, log.directory());
             if (QuorumStateStore.isForeign(disk, log.directory())) {
-                // Apache Kafka may have cut off what was never committed.
+                // Apache Kafka may have truncated uncommitted records.
                 flushedEnd.fall(log.nextOffset());
             }
             LogPosition snapshot = snapshots.newest();
             if (isBehind(log, snapshot) && flushedEnd.offset() <= snapshot.offset()) {
-                // Throws if it is damaged: then it must replace nothing.
+                // Throws if the snapshot is corrupt, in which case it must not replace the log.
                 snapshots.read();
                 LOG.atWarn()
                         .addKeyValue("end", log.nextOffset())
@@ -67,7 +67,7 @@ public record OpenedMetadata(
                         .log("the metadata log is behind its snapshot, and begins anew there");
                 log.truncateFully(snapshot.offset(), nowMs).run();
             }
-            // Where the log starts is not kept: followers that are behind must hear of the snapshot after a start, too.
+            // The log start offset is not persisted. Lagging followers must get the snapshot after a restart too.
             log.deleteRecords(snapshot.offset());
             return new OpenedMetadata(log, snapshots, flushedEnd, MetadataLoader.all(log, snapshots), needsSnapshot);
         } catch (RuntimeException e) {
@@ -81,7 +81,7 @@ public record OpenedMetadata(
     private static boolean isBehind(PartitionLog log, LogPosition snapshot) {
         boolean isOlder = log.epochs().count() > 0 && log.epochs().latestEpoch() < snapshot.epoch();
         if (isOlder && log.nextOffset() > snapshot.offset()) {
-            // The file of epochs may be damaged, so records are dropped only if they say the same.
+            // The epoch checkpoint may be corrupt, so drop records only if their own epochs confirm it.
             var beyond = MetadataLoader.soundBatches(log, snapshot.offset());
             return !beyond.isEmpty()
                     && beyond.stream().allMatch(batch -> batch.partitionLeaderEpoch() < snapshot.epoch());
@@ -93,7 +93,7 @@ public record OpenedMetadata(
         return folded.nextOffset() >= Math.max(log.nextOffset(), flushedEnd.offset());
     }
 
-    /// The voters according to what can be read.
+    /// Returns the latest voter set in the readable records.
     private VoterSet voters() {
         return folded.voters().isEmpty()
                 ? VoterSet.EMPTY

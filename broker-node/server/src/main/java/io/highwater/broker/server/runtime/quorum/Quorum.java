@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 ///
 /// Thread-safety: public methods from any thread, unless stated otherwise; the rest is owned by the controller's shard.
 public final class Quorum {
-    /// Most records that one answer carries.
+    /// The maximum size of the records in one response.
     private static final int MAX_BYTES = 8 * 1024 * 1024;
 
     private final ReplicaKey self;
@@ -81,11 +81,11 @@ public final class Quorum {
         public void failed(Throwable cause) {}
     }
 
-    /// Reads what this replica remembers; blocking.
+    /// Reads this replica's election state. Blocking.
     ///
-    /// @param configured the voters until the log names others
-    /// @param addresses  of voters, where the configuration tells
-    /// @param contacts   further nodes that may know the leader
+    /// @param configured the voters to use until the log contains a voter set
+    /// @param addresses the configured voter addresses
+    /// @param contacts supplies further nodes that may know the leader
     public Quorum(
             ReplicaKey self,
             VoterSet configured,
@@ -123,7 +123,7 @@ public final class Quorum {
                 new RaftDriver(raft, state, log, shard, background, this::carryOut, error -> listener.failed(error));
     }
 
-    /// Begins to take part.
+    /// Joins the quorum.
     public void start(QuorumListener hears) {
         peers.onDisconnected(peer -> shard.execute(() -> loop.offer(new RaftEvent.Disconnected(peer.id()))));
         shard.execute(() -> {
@@ -132,32 +132,31 @@ public final class Quorum {
         });
     }
 
-    /// Ends taking part once the disk has what it was given; a leader says so before, so that no node waits for it
-    /// in vain.
+    /// Leaves the quorum once a running flush has ended. A leader resigns first, so that no node waits for it.
     public CompletionStage<Void> stop() {
         return shard.ask(loop::stop);
     }
 
-    /// Ends taking part at once, and tells the listener why. Only on the controller's shard.
+    /// Leaves the quorum immediately, and notifies the listener. Must be called on the controller's shard.
     public void fail(Throwable error) {
         loop.fail(error);
     }
 
-    // --- what this node wants
+    // --- local operations
 
-    /// Whether this node leads the epoch. Only on the controller's shard.
+    /// Whether this node leads the epoch. Must be called on the controller's shard.
     public boolean leads(int epoch) {
         return !loop.hasEnded()
                 && raft.leadership().filter(leading -> leading.epoch() == epoch).isPresent();
     }
 
-    /// Appends a decision of the active controller, a batch that is given up afterwards. Only on the controller's
-    /// shard, and only while this node [#leads].
+    /// Appends and releases a batch of the active controller. Must be called on the controller's shard, and only
+    /// while this node [#leads].
     public void append(int epoch, ByteBuf batch) {
         try {
             log.append(epoch, batch);
         } catch (DiskFullException e) {
-            // This decision is refused; the next one may find room.
+            // Only this operation fails; there may be space for the next one.
             throw e;
         } catch (DirectoryFaultException e) {
             loop.fail(e);
@@ -166,7 +165,7 @@ public final class Quorum {
         loop.offer(new RaftEvent.Appended());
     }
 
-    /// Takes a voter in or out.
+    /// Adds, removes or updates a voter.
     public CompletionStage<VotersChanged> change(VoterChange change) {
         return shard.ask(() -> {
             var outcome = new CompletableFuture<VotersChanged>();
@@ -176,7 +175,7 @@ public final class Quorum {
         });
     }
 
-    /// Whether this node does its part now.
+    /// Returns this node's current health as a quorum member.
     public Standing standing() {
         return loop.standing();
     }
@@ -194,7 +193,6 @@ public final class Quorum {
         };
     }
 
-    /// How things stand.
     public CompletionStage<QuorumStatus> status() {
         return shard.ask(() -> CompletableFuture.completedFuture(new QuorumStatus(
                 self,
@@ -208,12 +206,13 @@ public final class Quorum {
                 shard.nowMs() - shard.monotonicMs())));
     }
 
-    /// The voters before an offset; for the snapshot that ends there. Only on the controller's shard.
+    /// Returns the voters before an offset, for a snapshot that ends there. Must be called on the controller's
+    /// shard.
     VoterSet votersAt(long offset) {
         return raft.votersAt(offset);
     }
 
-    /// A leader announces its address.
+    /// Records the address that a leader has announced.
     void heard(Peer leader) {
         shard.run(() -> learn(leader));
     }
@@ -227,7 +226,7 @@ public final class Quorum {
         }
     }
 
-    /// The leader, for clients that ask another node.
+    /// Returns the leader's address, for redirecting requests; empty if unknown.
     Optional<Peer> leader() {
         return leader;
     }
@@ -237,9 +236,9 @@ public final class Quorum {
         return addresses.of(id, raft.voters()).or(() -> addresses.of(id, configured));
     }
 
-    // --- what others want
+    // --- requests from other replicas
 
-    /// Answers another replica.
+    /// Handles a request from another replica.
     CompletionStage<RaftResponse> answer(RaftRequest request) {
         return shard.ask(() -> {
             if (loop.hasEnded()) {
@@ -259,8 +258,8 @@ public final class Quorum {
         });
     }
 
-    /// A node without a log knows the voters from its configuration. So do all, as long as the log does not name them.
-    /// These configurations must agree: two sets of voters could elect two leaders.
+    /// Whether a candidate that relies on configured voters is unknown here. A node relies on them while its log is
+    /// empty or has no voter set. These configurations must agree, because two voter sets could elect two leaders.
     private boolean isStranger(RaftRequest.Vote vote) {
         boolean isFromConfiguration = vote.end().offset() == 0 || !log.tellsVoters();
         return isFromConfiguration && raft.voters().voter(vote.candidate().id()).isEmpty();
@@ -301,7 +300,7 @@ public final class Quorum {
         }
     }
 
-    /// Empty while there is no listener.
+    /// Sends a voter's changed endpoints to the leader; empty if there is no leader, or this replica has stopped.
     private Optional<CompletionStage<?>> tellLeader(Voter moved) {
         if (leader.isEmpty() || loop.hasEnded()) {
             return Optional.empty();
@@ -333,7 +332,7 @@ public final class Quorum {
     }
 
     private void send(int node, RaftRequest request) {
-        // A node without a log asks only the configured voters, which tell it if it is not one of them.
+        // A node with an empty log contacts only the configured voters, which reject it if it is not a voter.
         if (standing() != Standing.NO_QUORUM || log.end().offset() == 0) {
             discovery.postpone();
         }
@@ -371,8 +370,8 @@ public final class Quorum {
         });
     }
 
-    /// Others say that we lead, and we do not. That was our former life, or another node has our id: then it answers
-    /// where we should be.
+    /// Probes this node's own address when others name it as leader although it is not. Either its previous process
+    /// was the leader, or another node has the same id and responds at that address.
     private void lookForNamesake(Peer place) {
         var question = new RaftRequest.Vote(raft.election().epoch(), self, self, log.end(), true);
         peers.ask(shard, place, questions.vote(question).request()).thenAccept(answer -> {
@@ -407,7 +406,7 @@ public final class Quorum {
                 .ifPresent(reason -> loop.fail(new RefusedByQuorumException(reason)));
     }
 
-    /// The voters and where they can be reached, for people. Only on the controller's shard.
+    /// Returns the voters with their addresses, sorted by id. Must be called on the controller's shard.
     public List<Peer> voters() {
         return raft.voters().ids().stream()
                 .sorted()

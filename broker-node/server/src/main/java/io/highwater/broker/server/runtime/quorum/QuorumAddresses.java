@@ -16,10 +16,10 @@ import java.util.SequencedMap;
 ///
 /// Thread-safety: none; owned by the controller's shard.
 final class QuorumAddresses {
-    /// The name is not used: each node is told the address that it needs.
+    /// The listener name in requests. Receivers ignore it, because each is sent only the address that it needs.
     static final String LISTENER = "CONTROLLER";
 
-    /// More leaders than a quorum has voters.
+    /// The maximum number of announced addresses to keep; more than a quorum has voters.
     private static final int MAX_HEARD = 32;
 
     private final Map<Integer, Peer> configured = new HashMap<>();
@@ -32,7 +32,7 @@ final class QuorumAddresses {
         configured.forEach(peer -> this.configured.put(peer.id(), peer));
     }
 
-    /// Another node names the address of a leader.
+    /// Records a leader's address that another node has reported.
     void heard(Peer leader, VoterSet voters) {
         heard.putLast(leader.id(), new Heard(leader, inLog(leader.id(), voters)));
         if (heard.size() > MAX_HEARD) {
@@ -40,7 +40,7 @@ final class QuorumAddresses {
         }
     }
 
-    /// @param voters as our log knows them
+    /// @param voters the voter set in the local log
     Optional<Peer> of(int id, VoterSet voters) {
         return Optional.ofNullable(configured.get(id))
                 .or(() -> Optional.ofNullable(heard.get(id))
@@ -55,7 +55,8 @@ final class QuorumAddresses {
         return voters.voter(id).map(Voter::endpoints).orElse(List.of());
     }
 
-    /// This voter with its address, if the log names another one: it has moved, or it was added with a wrong one.
+    /// Returns this voter with its actual address if the log has another, because it moved or was added
+    /// incorrectly.
     Optional<Voter> moved(ReplicaKey self, VoterSet voters) {
         List<Voter.Endpoint> known = inLog(self.id(), voters).stream().limit(1).toList();
         String listener = known.isEmpty() ? LISTENER : known.getFirst().listener();

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 
 /// Adds and removes voters for `kafka-metadata-quorum` (KIP-853). Responds once the change is committed.
 public record QuorumChanges(Quorum quorum) {
-    /// A node that follows the metadata log already becomes a voter.
+    /// Promotes an observer, which must already follow the metadata log, to a voter.
     public CompletionStage<AddRaftVoterResponse> add(AddRaftVoterRequest request) {
         var voter = new Voter(
                 new ReplicaKey(request.voterId(), request.voterDirectoryId()),
@@ -26,7 +26,7 @@ public record QuorumChanges(Quorum quorum) {
                         .errorMessage(outcome.message()));
     }
 
-    /// A voter says where it is.
+    /// Updates a voter's endpoints.
     public CompletionStage<UpdateRaftVoterResponse> update(UpdateRaftVoterRequest request) {
         var voter = new Voter(
                 new ReplicaKey(request.voterId(), request.voterDirectoryId()),
@@ -38,7 +38,7 @@ public record QuorumChanges(Quorum quorum) {
                         new UpdateRaftVoterResponse().errorCode(outcome.error().code()));
     }
 
-    /// A voter follows only from now on.
+    /// Demotes a voter to an observer.
     public CompletionStage<RemoveRaftVoterResponse> remove(RemoveRaftVoterRequest request) {
         var voter = new ReplicaKey(request.voterId(), request.voterDirectoryId());
         return quorum.change(new VoterChange.Remove(voter))

@@ -4,12 +4,12 @@ import java.util.OptionalInt;
 
 /// Receives commits, leader changes and failures of the quorum, always on the controller's shard.
 public interface QuorumListener {
-    /// Everything in the metadata log before `offset` will never be taken back.
+    /// Called when the metadata records before `offset` are committed.
     void committed(long offset);
 
-    /// The leader has changed: another node, this node, or none.
+    /// Called when the leader has changed: to another node, this node, or none.
     void leaderChanged(int epoch, OptionalInt leaderId);
 
-    /// This node cannot take part any more.
+    /// Called when this node can no longer participate in the quorum.
     void failed(Throwable cause);
 }

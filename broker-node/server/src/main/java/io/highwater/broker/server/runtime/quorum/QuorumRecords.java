@@ -28,12 +28,12 @@ import java.util.Optional;
 /// Builds the quorum's control records for the metadata log and its snapshots, in Kafka's formats.
 final class QuorumRecords {
     private static final short VERSION = 0;
-    /// The level of `kraft.version` from which on the log names the voters (KIP-853).
+    /// The first `kraft.version` in which the log contains the voter set (KIP-853).
     private static final short VOTERS_IN_THE_LOG = 1;
 
     private QuorumRecords() {}
 
-    /// The first record of a leader's epoch.
+    /// Builds the first batch of a leader's epoch.
     static ByteBuf leaderChange(int leaderId, VoterSet voters, List<Integer> granting, long nowMs) {
         var message = new LeaderChangeMessage()
                 .leaderId(leaderId)
@@ -50,7 +50,7 @@ final class QuorumRecords {
                 .toList();
     }
 
-    /// A new set of voters.
+    /// Builds the batch for a new voter set.
     static ByteBuf voters(VoterSet voters, long nowMs) {
         return appendVoters(control(), voters, nowMs).build(ByteBufAllocator.DEFAULT);
     }
@@ -99,7 +99,7 @@ final class QuorumRecords {
         return batch.append(nowMs, type.key(), value, List.of());
     }
 
-    /// The voters from a batch on, if it names them.
+    /// Returns the voter set in a batch, with its offset; empty if the batch has none.
     static Optional<VotersAt> voters(RecordBatch batch) {
         if (!batch.isControl()) {
             return Optional.empty();
@@ -113,7 +113,7 @@ final class QuorumRecords {
         return Optional.empty();
     }
 
-    /// Whether a batch is the end of a whole snapshot.
+    /// Whether a batch is the footer of a complete snapshot.
     static boolean isSnapshotFooter(RecordBatch batch) {
         return batch.isControl() && isOf(RecordIterator.of(batch).next(), ControlRecordType.SNAPSHOT_FOOTER);
     }

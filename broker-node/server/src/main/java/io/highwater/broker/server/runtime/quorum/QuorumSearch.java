@@ -38,14 +38,14 @@ public final class QuorumSearch {
     private final Peers peers;
     private final List<Peer> servers;
 
-    /// @param servers where to ask; their ids are not known
+    /// @param servers the nodes to query; the id of a bootstrap server is unknown, and negative
     public QuorumSearch(Shard shard, Peers peers, List<Peer> servers) {
         this.shard = shard;
         this.peers = peers;
         this.servers = List.copyOf(servers);
     }
 
-    /// The voters.
+    /// Requests the current voter set.
     public CompletionStage<VoterSet> voters() {
         var request = new DescribeQuorumRequest()
                 .topics(List.of(new DescribeQuorumRequest.TopicData()
@@ -56,7 +56,7 @@ public final class QuorumSearch {
                 .thenApply(QuorumSearch::voters);
     }
 
-    /// The id of the cluster, for a node with an empty disk.
+    /// Requests the cluster id, for a node with an empty disk.
     public CompletionStage<String> clusterId() {
         return ask(new PeerRequest<>(
                         ApiKey.DESCRIBE_CLUSTER,
@@ -67,8 +67,8 @@ public final class QuorumSearch {
                 .thenApply(DescribeClusterResponse::clusterId);
     }
 
-    /// How many voters run with another cluster id. Each is asked once, by a request for no vote: nodes answer that
-    /// before they are in service.
+    /// Counts the voters that have another cluster id. Each is sent one empty Vote request, which a node handles
+    /// even before it is in service.
     public CompletionStage<Long> countVotersOutside(String clusterId) {
         var probe = new PeerRequest<>(
                 ApiKey.VOTE, (short) 2, new VoteRequest().clusterId(clusterId), VoteResponse::read, TIMEOUT_MS);
@@ -81,7 +81,7 @@ public final class QuorumSearch {
                         answers.stream().filter(Boolean::booleanValue).count());
     }
 
-    /// Asks one after the other until a node answers.
+    /// Tries the servers in rotation until one responds.
     private <R extends Message> CompletionStage<R> ask(PeerRequest<R> request) {
         var answer = new CompletableFuture<R>();
         shard.execute(() -> ask(request, 0, answer));

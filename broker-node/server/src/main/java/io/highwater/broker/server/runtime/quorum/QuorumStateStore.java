@@ -26,10 +26,10 @@ final class QuorumStateStore {
         this.file = directory.resolve(FILE_NAME);
     }
 
-    /// Whether another program has written it since. Version 0.1 counts as one.
+    /// Whether another program wrote the file last. Release 0.1 counts as another program.
     static boolean isForeign(Disk disk, Path directory) {
         Path file = directory.resolve(FILE_NAME);
-        // Apache Kafka ends it with the JSON, this broker with a line break.
+        // Apache Kafka ends the file with the JSON object; this broker adds a line break.
         return disk.exists(file) && new String(disk.readAll(file), UTF_8).endsWith("}");
     }
 
@@ -75,7 +75,7 @@ final class QuorumStateStore {
         return matcher.find() ? Uuid.parse(matcher.group(1)) : Uuid.ZERO;
     }
 
-    /// Returns when it is durable. Blocking.
+    /// Stores the election state, and returns when it is durable. Blocking.
     void write(ElectionState election) {
         int votedId = election.votedFor().map(ReplicaKey::id).orElse(NO_NODE);
         Uuid votedDirectory = election.votedFor().map(ReplicaKey::directoryId).orElse(Uuid.ZERO);

@@ -47,9 +47,9 @@ final class RaftDriver {
     /// An event, and the buffer that backs its data.
     private record Arrival(RaftEvent event, ByteBuf bytes) {}
 
-    /// @param state            where votes are written
-    /// @param effectsElsewhere carries out all effects but [RaftEffect.Persist] and [RaftEffect.Flush]
-    /// @param onFailure        hears why this replica takes no part any more
+    /// @param state the store for the election state
+    /// @param effectsElsewhere executes all effects except [RaftEffect.Persist] and [RaftEffect.Flush]
+    /// @param onFailure receives the failure that has stopped this replica
     RaftDriver(
             Raft raft,
             QuorumStateStore state,
@@ -73,7 +73,7 @@ final class RaftDriver {
         try {
             effects.addAll(raft.start(shard.monotonicMs()));
         } catch (RuntimeException e) {
-            // A replica that leads alone begins by writing so, and a full disk has no room for it.
+            // A sole voter starts by appending its leader change record, which fails on a full disk.
             fail(e);
             return;
         }
@@ -84,7 +84,7 @@ final class RaftDriver {
         offer(event, BufferRecords.EMPTY.buffer());
     }
 
-    /// @param bytes that the event refers to; held until it has been dealt with
+    /// @param bytes the buffer that backs the event; retained until the event is processed
     void offer(RaftEvent event, ByteBuf bytes) {
         if (hasEnded) {
             return;
@@ -97,7 +97,7 @@ final class RaftDriver {
         }
     }
 
-    /// Works until nothing is left, or until the disk has to be waited for.
+    /// Processes effects and events until none are left, or until it must wait for the disk.
     private void goOn() {
         try {
             while (!effects.isEmpty() || !arrivals.isEmpty()) {
@@ -201,14 +201,14 @@ final class RaftDriver {
         return standing;
     }
 
-    // --- the end
+    // --- closing
 
-    /// Whether this replica takes no part any more.
+    /// Whether this replica has stopped or failed.
     boolean hasEnded() {
         return hasEnded;
     }
 
-    /// This replica cannot go on.
+    /// Stops this replica immediately, and reports the failure.
     void fail(Throwable error) {
         if (!hasEnded) {
             end();
@@ -217,8 +217,7 @@ final class RaftDriver {
         endWhenIdle();
     }
 
-    /// Ends taking part once the disk has what it was given. A leader resigns first, so that the others need not find
-    /// out.
+    /// Stops this replica once a running flush has ended. A leader resigns first, so that no node waits for it.
     CompletionStage<Void> stop() {
         var stopped = new CompletableFuture<Void>();
         stopping = Optional.of(stopped);

@@ -64,7 +64,6 @@ public final class RaftRequestHandler {
         return voterId >= 0 && voterId != nodeId ? ErrorCode.INVALID_VOTER_KEY : ErrorCode.NONE;
     }
 
-    /// May a candidate lead?
     public CompletionStage<VoteResponse> vote(VoteRequest request) {
         ErrorCode error =
                 check(request.clusterId(), request.voterId(), request.topics(), VoteRequest.TopicData::partitions);
@@ -90,7 +89,6 @@ public final class RaftRequestHandler {
                                                 answer instanceof RaftResponse.Voted voted && voted.granted()))))));
     }
 
-    /// A node leads.
     public CompletionStage<BeginQuorumEpochResponse> begin(BeginQuorumEpochRequest request) {
         ErrorCode error = check(
                 request.clusterId(),
@@ -117,7 +115,6 @@ public final class RaftRequestHandler {
                                         .leaderId(leader(answer)))))));
     }
 
-    /// A leader has resigned.
     public CompletionStage<EndQuorumEpochResponse> end(EndQuorumEpochRequest request) {
         ErrorCode error =
                 check(request.clusterId(), NO_NODE, request.topics(), EndQuorumEpochRequest.TopicData::partitions);
@@ -140,7 +137,6 @@ public final class RaftRequestHandler {
                                         .leaderId(leader(answer)))))));
     }
 
-    /// Records of the metadata log.
     public CompletionStage<FetchResponse> fetch(FetchRequest request) {
         ErrorCode error = check(request.clusterId(), NO_NODE, request.topics(), FetchRequest.FetchTopic::partitions);
         if (error != ErrorCode.NONE) {
@@ -161,7 +157,7 @@ public final class RaftRequestHandler {
                         .nodeEndpoints(answer instanceof RaftResponse.Failed ? leader() : List.of()));
     }
 
-    /// The sender's log may not contain the leader's address yet.
+    /// Returns the leader's endpoint for a response, because the sender's log may not contain it yet.
     private List<FetchResponse.NodeEndpoint> leader() {
         return quorum.leader().stream()
                 .map(leader -> new FetchResponse.NodeEndpoint()
@@ -195,7 +191,6 @@ public final class RaftRequestHandler {
         };
     }
 
-    /// A part of a snapshot.
     public CompletionStage<FetchSnapshotResponse> fetchSnapshot(FetchSnapshotRequest request) {
         ErrorCode error =
                 check(request.clusterId(), NO_NODE, request.topics(), FetchSnapshotRequest.TopicSnapshot::partitions);

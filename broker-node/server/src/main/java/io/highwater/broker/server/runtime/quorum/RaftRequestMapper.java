@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 
 /// Maps this replica's Raft requests to Kafka's messages, and the responses back. [RaftRequestHandler] receives them.
 final class RaftRequestMapper {
-    /// Most records that a fetch asks for.
+    /// The maximum size that a fetch requests.
     private static final int MAX_BYTES = 8 * 1024 * 1024;
 
     private final String clusterId;
@@ -46,10 +46,10 @@ final class RaftRequestMapper {
     /// A request, and the function that maps its response.
     record OutboundRequest<R extends Message>(PeerRequest<R> request, Function<R, RaftResponse> meaning) {}
 
-    /// @param timeoutMs how long to wait for an answer
-    /// @param maxWaitMs how much of it the leader may wait for new records
-    /// @param self      where we can be reached
-    /// @param leaders   hears where others say that the leader is
+    /// @param timeoutMs the request timeout
+    /// @param maxWaitMs the part of the timeout for which the leader may wait for new records
+    /// @param self supplies this node's address
+    /// @param leaders receives the leader addresses that other nodes report
     RaftRequestMapper(
             String clusterId, int timeoutMs, int maxWaitMs, Supplier<Optional<Peer>> self, Consumer<Peer> leaders) {
         this.self = self;
@@ -253,7 +253,7 @@ final class RaftRequestMapper {
         return new RaftResponse.Failed(ErrorCode.of(error), epoch, leader(leaderId));
     }
 
-    /// The whole request was refused, for reasons that have nothing to do with epochs.
+    /// Throws for a request that was rejected as a whole, for a reason unrelated to epochs.
     private static RaftResponse refused(short error) {
         throw new RefusedByPeerException(ErrorCode.of(error));
     }

@@ -21,10 +21,10 @@ final class RefusingVoters {
         this.nodeId = nodeId;
     }
 
-    /// Logs a refusal, once for each voter.
+    /// Logs a rejection, once for each voter.
     ///
-    /// @param majority of the voters
-    /// @return the reason, when a majority refuses
+    /// @param majority the number of voters that form a majority
+    /// @return the reason, once a majority has rejected this node
     Optional<String> refused(Peer peer, ErrorCode error, int majority) {
         if (!refusing.add(peer.id())) {
             return Optional.empty();

@@ -18,8 +18,9 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotGenerator {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotGenerator.class);
 
-    /// Whenever a node of a cluster comes or goes, something is decided about each of its partitions: with thousands
-    /// of them a start would read for seconds after some months. Fewer records than this are read in milliseconds.
+    /// The number of new records that triggers a snapshot at shutdown; fewer are replayed in milliseconds. Each
+    /// broker restart adds records for all its partitions, so thousands of partitions would slow startup by seconds
+    /// in months.
     private static final int WORTH_A_SNAPSHOT = 1_000;
 
     private final MetadataLog log;
@@ -41,14 +42,14 @@ public final class SnapshotGenerator {
         this.bytesPerSnapshot = bytesPerSnapshot;
     }
 
-    /// This is in force now.
+    /// Writes a snapshot of the newly applied image if the log has grown enough.
     public void applied(Folded folded) {
         if (log.log().size() - remainingBytes >= bytesPerSnapshot) {
             write(folded);
         }
     }
 
-    /// This was in force last. Completes when the log may be closed.
+    /// Writes a final snapshot of the last applied image, if worthwhile. Completes when the log may be closed.
     public CompletionStage<Void> stopping(Folded folded) {
         return log.needsSnapshot() || folded.nextOffset() - log.snapshot().offset() >= WORTH_A_SNAPSHOT
                 ? write(folded)
@@ -56,7 +57,7 @@ public final class SnapshotGenerator {
     }
 
     private CompletionStage<Void> write(Folded folded) {
-        // Between the start and the first commit, nothing is in force.
+        // Between startup and the first commit, the applied image is still empty.
         boolean isNewer = folded.nextOffset() > log.snapshot().offset();
         if (writing || !isNewer || log.log().hasFailed()) {
             return CompletableFuture.completedFuture(null);
@@ -64,7 +65,7 @@ public final class SnapshotGenerator {
         writing = true;
         long offset = folded.nextOffset();
         var position = new LogPosition(offset, log.log().epochs().epochOf(offset - 1));
-        // Voters that only the configuration knows stay there.
+        // Voters that are only configured are not written to the snapshot.
         VoterSet voters = log.tellsVoters() ? quorum.votersAt(offset) : VoterSet.EMPTY;
         long nowMs = shard.nowMs();
         return background
@@ -86,7 +87,7 @@ public final class SnapshotGenerator {
     }
 
     private void adopt(LogPosition written) {
-        // A leader's snapshot may have come in between.
+        // A snapshot from the leader may have been installed meanwhile.
         if (written.offset() > log.snapshot().offset() && !log.log().hasFailed()) {
             Runnable cleaning = log.snapshots().adopt(written);
             log.startAt(written);

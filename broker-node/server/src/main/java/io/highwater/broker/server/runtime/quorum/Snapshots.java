@@ -36,7 +36,7 @@ public final class Snapshots {
     private final Path directory;
     private volatile LogPosition newest;
 
-    /// Looks for snapshots; blocking.
+    /// Finds the latest snapshot in the directory. Blocking.
     public Snapshots(Disk disk, Path directory) {
         this.disk = disk;
         this.directory = directory;
@@ -68,14 +68,13 @@ public final class Snapshots {
         return newest;
     }
 
-    /// The newest snapshot, if there is one.
     Optional<Path> newestFile() {
         return newest.offset() == 0 ? Optional.empty() : Optional.of(file(newest));
     }
 
-    /// Writes a snapshot and returns when it is durable. Blocking. It counts from [#adopt] on.
+    /// Writes a snapshot, and returns when it is durable. Blocking. It takes effect with [#adopt].
     ///
-    /// @param records what the image is made of
+    /// @param records the records that rebuild the image
     public void write(LogPosition snapshot, VoterSet voters, List<MetadataRecord> records, long nowMs) {
         ByteBuf content = Unpooled.buffer();
         long offset = append(content, QuorumRecords.snapshotHeader(voters, nowMs, nowMs), snapshot.epoch());
@@ -91,7 +90,7 @@ public final class Snapshots {
         disk.replace(file(snapshot), bytes);
     }
 
-    /// @return how many records the batch has
+    /// Appends a batch to `content`, and returns its record count.
     private static int append(ByteBuf content, RecordBatchBuilder batch, int epoch) {
         int count = batch.recordCount();
         ByteBuf bytes = batch.leaderEpoch(epoch).build(ByteBufAllocator.DEFAULT);
@@ -113,7 +112,7 @@ public final class Snapshots {
         };
     }
 
-    /// Keeps a part of a snapshot that the leader sends; position 0 begins anew.
+    /// Stores a chunk of the leader's snapshot; position 0 restarts the download.
     void store(LogPosition snapshot, long position, ByteBuf bytes) {
         try (LogFile file = disk.open(part(snapshot))) {
             if (position == 0) {
@@ -123,9 +122,7 @@ public final class Snapshots {
         }
     }
 
-    /// Puts a snapshot that has arrived as a whole in the place of the older one; returns when it is durable.
-    ///
-    /// @return the voters according to it
+    /// Durably replaces the latest snapshot with a completely fetched one, and returns its voter set.
     VoterSet install(LogPosition snapshot) {
         disk.force(part(snapshot));
         disk.move(part(snapshot), file(snapshot));
@@ -139,7 +136,7 @@ public final class Snapshots {
     /// @param voters empty if the snapshot has no voter set
     public record Content(List<MetadataRecord> records, VoterSet voters) {}
 
-    /// Reads the newest snapshot. Blocking.
+    /// Reads the latest snapshot. Blocking.
     public Content read() {
         return newest.offset() == 0 ? new Content(List.of(), VoterSet.EMPTY) : read(newest);
     }
@@ -175,13 +172,13 @@ public final class Snapshots {
     /// @param size the size of the whole snapshot, in bytes
     record Part(long size, ByteBuf bytes) {}
 
-    /// Reads a part. Blocking.
+    /// Reads a chunk of a snapshot. Blocking.
     ///
-    /// @throws IllegalStateException when a newer snapshot has replaced it meanwhile
+    /// @throws IllegalStateException if a newer snapshot has replaced it meanwhile
     Part read(LogPosition snapshot, long position, int maxBytes) {
         try (LogFile file = disk.open(file(snapshot))) {
             if (file.size() == 0) {
-                // Opening has made the file anew. A follower would install it as a snapshot without content.
+                // Opening has recreated the deleted file. A follower would install it as an empty snapshot.
                 disk.delete(file(snapshot));
                 throw new IllegalStateException("the snapshot %s is gone".formatted(snapshot));
             }

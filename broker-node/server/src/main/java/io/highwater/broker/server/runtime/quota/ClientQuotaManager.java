@@ -45,7 +45,7 @@ public final class ClientQuotaManager {
     private final QuotaMetrics metrics;
     /// The meters, indexed by shard id; each entry is accessed only on its shard.
     private final List<Meters<Sharers, SlidingRate>> rates = new ArrayList<>();
-    /// Touched on the controller's shard only.
+    /// The meters for partition mutations; accessed only on the controller's shard.
     private final Meters<Sharers, TokenBucket> mutations;
 
     /// @param id the `client.id`
@@ -70,12 +70,13 @@ public final class ClientQuotaManager {
         this.mutations = new Meters<>(() -> new TokenBucket(settings.mutation()), part.get());
     }
 
-    /// An equal part for each shard, for mutations and for addresses.
+    /// Returns one equal part of the meter budget. There is one per shard, one for mutations and one for IP
+    /// addresses.
     public static Budget meterBudget(Limits limits, Shards shards) {
         return limits.part(Limit.QUOTA_METERS, shards.all().size() + 2);
     }
 
-    /// The client ids of a user that have no room for meters of their own share one.
+    /// Returns the client's meter. A user's client ids that exceed the meter budget share one meter.
     private static <M extends Meter> M meter(Meters<Sharers, M> meters, Sharers sharers, Client client, long nowMs) {
         return meters.of(
                         sharers,
@@ -85,22 +86,20 @@ public final class ClientQuotaManager {
                 .orElseGet(() -> meters.of(new Sharers(sharers.key(), client.user(), FURTHER_CLIENTS), nowMs));
     }
 
-    /// Whether anything has to be counted: there are quotas or tenants.
+    /// Whether usage must be recorded, because there are quotas or tenants.
     public boolean areInForce() {
         MetadataImage image = metadata.image();
         return !image.quotas().isEmpty() || !image.tenants().isEmpty();
     }
 
-    /// Counts what a client sent to be appended. Completes on any shard with how long it has to wait, in
-    /// milliseconds.
+    /// Records produced bytes. Completes on any shard with the throttle time in milliseconds.
     public CompletionStage<Integer> produced(Client client, int bytes) {
         count(client, TenantTraffic::bytesIn, bytes);
         return charge(QuotaKey.PRODUCER_BYTE_RATE, client, (all, nowMs) -> record(all, bytes, nowMs));
     }
 
-    /// Counts what a client is about to get, unless it has to wait: then it gets nothing and nothing is
-    /// counted. A single batch may be larger than all that the client may fetch at once; it gets that batch
-    /// when it could have fetched so much.
+    /// Records the bytes of a fetch response, unless the client is throttled: it then gets no records, and nothing
+    /// is recorded. A batch larger than the client's burst is allowed once the whole burst is available.
     public CompletionStage<Integer> fetched(Client client, long bytes) {
         Charge unlessThrottled = (all, nowMs) -> {
             double perSecond = all.stream().mapToDouble(Rate::perSecond).min().orElseThrow();
@@ -115,13 +114,13 @@ public final class ClientQuotaManager {
         });
     }
 
-    /// Counts records that a share consumer holds already. It gets them in any case, and waits afterwards.
+    /// Records bytes that a share consumer has already acquired. It always gets them, and is throttled afterwards.
     public CompletionStage<Integer> acquired(Client client, long bytes) {
         count(client, TenantTraffic::bytesOut, bytes);
         return charge(QuotaKey.CONSUMER_BYTE_RATE, client, (all, nowMs) -> record(all, (double) bytes, nowMs));
     }
 
-    /// Counts the time that a request kept a thread busy. No client waits longer than a window for it.
+    /// Records a request's thread time. The throttle time is capped at one quota window.
     public CompletionStage<Integer> worked(Client client, long nanos) {
         return charge(
                 QuotaKey.REQUEST_PERCENTAGE,
@@ -129,7 +128,8 @@ public final class ClientQuotaManager {
                 (all, nowMs) -> Math.min(settings.clients().sizeMs(), record(all, nanos * PERCENT_PER_NANO, nowMs)));
     }
 
-    /// How much a client may fetch at once: more would be refused again and again, however long it waits.
+    /// Returns the largest fetch that the quota allows; a larger one would be throttled however long the client
+    /// waits.
     public int maxFetchBytes(Client client) {
         if (!areInForce()) {
             return Integer.MAX_VALUE;
@@ -146,10 +146,9 @@ public final class ClientQuotaManager {
                 * TimeUnit.MILLISECONDS.toSeconds(settings.clients().sizeMs());
     }
 
-    /// A client's quota of partitions, for one request.
+    /// Returns the client's partition mutation quota for one request.
     ///
-    /// @param strict whether the request is refused while the quota is exceeded; older clients are only told to
-    /// wait
+    /// @param strict whether the request is rejected while the quota is exceeded; older clients are only throttled
     public Mutations mutations(Client client, boolean strict) {
         return new Mutations(limit(QuotaKey.CONTROLLER_MUTATION_RATE, client), client, strict);
     }
@@ -159,8 +158,7 @@ public final class ClientQuotaManager {
         if (limits.isEmpty()) {
             return FREE;
         }
-        // All meters of a tenant are on one shard, so that a request counts for its user and its tenant, or for
-        // neither.
+        // One shard owns all meters of a tenant, so that a request is charged to both user and tenant, or to neither.
         int hash = client.tenant().isPresent()
                 ? client.owner().hashCode()
                 : limits.getFirst().who().hashCode();
@@ -177,7 +175,7 @@ public final class ClientQuotaManager {
         });
     }
 
-    /// A tenant's own meter needs no room: clients cannot make more of them.
+    /// Pairs a limit with its meter. A tenant's own meter is exempt from the budget: clients cannot create more.
     private static Rate rate(Meters<Sharers, SlidingRate> meters, QuotaLimit limit, Client client, long nowMs) {
         boolean isOfTenant = client.tenant().isPresent() && limit.who().user().equals(client.owner());
         return new Rate(
@@ -185,7 +183,7 @@ public final class ClientQuotaManager {
                 limit.perSecond());
     }
 
-    /// Counts an amount, and returns the longest wait.
+    /// Records an amount in all meters, and returns the longest throttle time.
     private static long record(List<Rate> rates, double amount, long nowMs) {
         long throttleMs = 0;
         for (Rate rate : rates) {
@@ -214,7 +212,7 @@ public final class ClientQuotaManager {
         return (int) Math.min(Integer.MAX_VALUE, throttleMs);
     }
 
-    /// The client's own, and its tenant's.
+    /// Returns the client's quota and its tenant's rate limit, where set.
     private List<QuotaLimit> limits(QuotaKey key, Client client) {
         var all = new ArrayList<QuotaLimit>();
         limit(key, client).ifPresent(all::add);
@@ -229,7 +227,7 @@ public final class ClientQuotaManager {
                 : quotas.limit(key, client.user(), client.id()).map(limit -> withinTenant(limit, client));
     }
 
-    /// Tenants that use the same client id do not share its quota.
+    /// Scopes a client id's quota to the tenant, so that tenants with the same client id do not share it.
     private static QuotaLimit withinTenant(QuotaLimit limit, Client client) {
         Sharers who = limit.who();
         return client.tenant().isPresent() && who.user().isEmpty()
@@ -273,7 +271,8 @@ public final class ClientQuotaManager {
             return true;
         }
 
-        /// How long the client has to wait, in milliseconds; to be asked when the request is decided.
+        /// Returns the throttle time in milliseconds; to be called after the controller has handled the
+        /// request.
         public int throttleMs() {
             return throttled(QuotaKey.CONTROLLER_MUTATION_RATE, throttleMs);
         }

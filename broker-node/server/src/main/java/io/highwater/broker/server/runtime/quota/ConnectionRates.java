@@ -32,7 +32,7 @@ public final class ConnectionRates {
     private volatile Names names = new Names(ClientQuotasImage.EMPTY, Map.of());
     private final ReentrantLock lock = new ReentrantLock();
 
-    /// Touched with the lock in hand only.
+    /// The meters by IP address; guarded by `lock`.
     private final Meters<String, SlidingRate> rates;
 
     public ConnectionRates(
@@ -48,10 +48,10 @@ public final class ConnectionRates {
         this.rates = new Meters<>(() -> new SlidingRate(settings.clients()), meters);
     }
 
-    /// Counts a new connection, unless there are too many: then it must be closed after this time, so that a
-    /// client that tries again at once is slowed down, and it is not counted.
+    /// Records a new connection, unless it exceeds the quota. It must then be closed after the returned delay,
+    /// which slows down a client that reconnects immediately.
     ///
-    /// @return in milliseconds; 0 when the connection is welcome
+    /// @return the delay in milliseconds; 0 if the connection is accepted
     public long delayMs(InetAddress address) {
         var quotas = metadata.image().quotas();
         if (quotas.isEmpty()) {
@@ -68,7 +68,8 @@ public final class ConnectionRates {
         return delayMs;
     }
 
-    /// The name under which an address has a quota; the address itself when it has none or that is not known yet.
+    /// Returns an address's name in the quotas; the address itself if it has none, or the names are not resolved
+    /// yet.
     private String nameOf(InetAddress address, ClientQuotasImage quotas) {
         Names known = names;
         if (!known.isOf(quotas)) {
@@ -81,12 +82,12 @@ public final class ConnectionRates {
 
     /// Maps IP addresses to their names in the quotas, which may be host names or differ from Java's notation.
     private record Names(ClientQuotasImage quotas, Map<String, String> byAddress) {
-        @SuppressWarnings("ReferenceEquality") // whether it is this very image, not whether it looks the same
+        @SuppressWarnings("ReferenceEquality") // the same instance, not an equal one
         boolean isOf(ClientQuotasImage image) {
             return quotas == image;
         }
 
-        /// Asks the resolver of the machine, which may take its time.
+        /// Resolves the host names in the quotas. May block on DNS.
         static Names resolve(ClientQuotasImage quotas) {
             var byAddress = new HashMap<String, String>();
             for (String name : quotas.addresses()) {
@@ -104,7 +105,7 @@ public final class ConnectionRates {
         long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         lock.lock();
         try {
-            // The addresses that have no room for meters of their own share one.
+            // Addresses that exceed the meter budget share one meter.
             String number = address.getHostAddress();
             SlidingRate rate =
                     rates.of(number, Budget.ANONYMOUS, number.length(), nowMs).orElseGet(() -> rates.of("", nowMs));

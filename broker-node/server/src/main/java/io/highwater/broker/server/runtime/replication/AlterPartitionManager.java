@@ -51,8 +51,7 @@ public final class AlterPartitionManager implements InSyncReplicaChanges {
         }
     }
 
-    /// @param brokerEpoch the registration of this node
-    /// @param controller  asks the active controller, wherever it is
+    /// @param controller sends a request to the active controller, whether local or remote
     public AlterPartitionManager(
             int nodeId,
             Shard shard,
@@ -73,7 +72,7 @@ public final class AlterPartitionManager implements InSyncReplicaChanges {
             waiting.put(key(partition), proposal);
             if (!busy) {
                 busy = true;
-                // Others may have something to propose for the same reason.
+                // Deferred, so that other partitions' proposals with the same cause share the request.
                 shard.execute(this::send);
             }
         });
@@ -106,7 +105,7 @@ public final class AlterPartitionManager implements InSyncReplicaChanges {
                 }));
     }
 
-    /// The controller has decided something else since; the image brings it to the leader.
+    /// Whether the partition epoch has advanced since the proposal. The leader learns of that from the image.
     private boolean isOutdated(Proposal proposal) {
         return metadata.image()
                 .topic(proposal.partition.topicId())
@@ -143,12 +142,12 @@ public final class AlterPartitionManager implements InSyncReplicaChanges {
 
     private void again(Map<Key, Proposal> sent, String reason) {
         LOG.atDebug().addKeyValue("error", reason).log("in-sync replicas could not be changed; trying again");
-        // What was proposed since is newer.
+        // Newer proposals take precedence.
         sent.forEach(waiting::putIfAbsent);
         shard.schedule(BACKOFF_MS, this::send);
     }
 
-    // --- answers
+    // --- responses
 
     private void answered(Map<Key, Proposal> sent, AlterPartitionResponse answer) {
         for (AlterPartitionResponse.TopicData topic : answer.topics()) {

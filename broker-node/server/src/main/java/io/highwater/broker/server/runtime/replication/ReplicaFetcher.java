@@ -40,12 +40,12 @@ import org.slf4j.LoggerFactory;
 final class ReplicaFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
     private static final short VERSION = 17;
-    /// How long an answer may take beyond the time that the leader may keep a request. A leader whose machine has gone
-    /// says nothing; one behind a slow line gets more time with every failure.
+    /// The minimum response timeout, in addition to the fetch's maximum wait. It detects a leader whose machine has
+    /// failed, and grows with every failure to allow for a slow network.
     private static final int SHORTEST_TIMEOUT_MS = 2_000;
 
     private static final int LONGEST_TIMEOUT_MS = 30_000;
-    /// The node that learns of a new leader first waits for the others to learn of it.
+    /// The back-off after a leader change, while other nodes may not have received the new metadata yet.
     private static final int EPOCH_PAUSE_MS = 10;
 
     private final ReplicaFetcherManager owner;
@@ -56,7 +56,7 @@ final class ReplicaFetcher {
     /// The partitions that the next request must list.
     private Set<Entry> changed = new LinkedHashSet<>();
     private final List<Key> forgotten = new ArrayList<>();
-    /// Looked up for each session: a node gets another address only by a restart, which ends its sessions.
+    /// The leader's address, looked up once per session: it changes only with a restart, which ends the session.
     private Optional<Peer> leader = Optional.empty();
 
     private int sessionId;
@@ -67,11 +67,11 @@ final class ReplicaFetcher {
     private int timeoutMs = SHORTEST_TIMEOUT_MS;
 
     private enum State {
-        /// nothing is under way: partitions may be added
+        /// No request is in progress; partitions may be added.
         READY,
-        /// a request will be sent in this turn of the event loop
+        /// A request will be sent in this event loop iteration.
         SENDING,
-        /// the request waits for the disk or is at the leader, or its answer is being worked on
+        /// The request is waiting for a flush or is in flight, or its response is being processed.
         BUSY
     }
 
@@ -119,14 +119,14 @@ final class ReplicaFetcher {
         return leaderId;
     }
 
-    // --- what is fetched
+    // --- partitions
 
-    /// Whether a partition that is added now is asked for at once.
+    /// Whether a partition that is added now is fetched immediately.
     boolean isReady() {
         return state != State.BUSY;
     }
 
-    /// Whether its next request waits for a flush.
+    /// Whether the next request is waiting for a flush.
     boolean waitsForDisk() {
         return unsafeLogs > 0;
     }
@@ -136,7 +136,7 @@ final class ReplicaFetcher {
         entries.put(entry.key, entry);
         changed.add(entry);
         if (state == State.READY) {
-            // Others may be added in this turn.
+            // Deferred, because more partitions may be added in this event loop iteration.
             state = State.SENDING;
             shard.execute(this::send);
         }
@@ -152,7 +152,7 @@ final class ReplicaFetcher {
         }
     }
 
-    /// Gives all partitions away; a later answer is ignored.
+    /// Removes and returns all partitions; a later response is ignored.
     List<Partition> handOver() {
         List<Partition> all =
                 entries.values().stream().map(entry -> entry.partition).toList();
@@ -162,7 +162,7 @@ final class ReplicaFetcher {
         return all;
     }
 
-    // --- asking
+    // --- requests
 
     private void send() {
         for (Entry entry : List.copyOf(changed)) {
@@ -209,8 +209,8 @@ final class ReplicaFetcher {
                 });
     }
 
-    /// A request tells the leader that all records before its offsets are safe here. Not only those of the last answer
-    /// may be unsafe: a partition also brings records from another fetcher or an earlier role.
+    /// Waits for the logs to be durable, because a request acknowledges all records before its offsets. Unflushed
+    /// records may also come from another fetcher or an earlier role, not only from the last response.
     private void watchUnsafeLogs() {
         for (Entry entry : changed) {
             Optional<FollowerRole> following = roleOf(entry);
@@ -221,7 +221,7 @@ final class ReplicaFetcher {
         }
     }
 
-    /// Empty also when the partition has just got another leader, and is about to be dropped.
+    /// Returns the follower role; empty also if the partition's leader has just changed, and it will be dropped.
     private Optional<FollowerRole> roleOf(Entry entry) {
         return entry.partition.following().filter(following -> following.leaderId() == leaderId);
     }
@@ -257,7 +257,7 @@ final class ReplicaFetcher {
                         .add(wanted(entry.key.partition(), entry.asked, entry.logStartOffset));
             }
         }
-        // Clearing a set takes as long as it once was large.
+        // Replaced, because clearing a set takes time proportional to its largest past size.
         changed = new LinkedHashSet<>();
         return request;
     }
@@ -294,7 +294,7 @@ final class ReplicaFetcher {
         shard.schedule(delayMs, this::send);
     }
 
-    // --- answers
+    // --- responses
 
     private void unanswered(Throwable error) {
         sessionEpoch = 0;
@@ -370,7 +370,7 @@ final class ReplicaFetcher {
         }
     }
 
-    /// How long a replica that must not hurry leaves its leader alone after this answer.
+    /// Records the bytes that a throttled replica has fetched, and returns the delay before its next fetch.
     private long waitMs(Partition partition, int bytes) {
         if (bytes == 0 || !mustNotHurry(partition)) {
             return 0;
@@ -389,7 +389,7 @@ final class ReplicaFetcher {
         }
     }
 
-    /// Asks again after a while, and then at once.
+    /// Drops the partition after an error, and fetches it again after a back-off.
     private void pause(Entry entry, ErrorCode error) {
         LOG.atDebug()
                 .addKeyValue("partition", entry.partition)
@@ -411,10 +411,10 @@ final class ReplicaFetcher {
     private void comeBack(Partition partition, int leaderEpoch, long delayMs) {
         shard.schedule(delayMs, () -> {
             if (partition.leaderEpoch() != leaderEpoch) {
-                // Another role has brought it to a fetcher already.
+                // The role change has already assigned the partition to a fetcher.
                 return;
             }
-            // What was copied may have to be waited for longer than the throttle says at a time.
+            // The throttle caps each delay, so the fetched bytes may require several.
             long moreMs = partition.following().isPresent() && mustNotHurry(partition)
                     ? owner.throttle().waitMs(partition.shard().monotonicMs())
                     : 0;

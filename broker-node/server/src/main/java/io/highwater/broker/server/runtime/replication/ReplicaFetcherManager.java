@@ -37,9 +37,9 @@ public final class ReplicaFetcherManager {
     /// @param backoffMs the back-off after a failure
     public record Settings(int nodeId, int waitMs, int partitionMaxBytes, int maxBytes, int backoffMs) {}
 
-    /// @param throttle    for partitions that have to take their time
-    /// @param metadata    where other nodes listen for their kind
-    /// @param brokerEpoch the registration of this node, -1 while there is none
+    /// @param throttle limits the fetch rate of throttled replicas
+    /// @param metadata provides the leaders' inter-broker addresses
+    /// @param brokerEpoch supplies this node's broker epoch; -1 while it is not registered
     public ReplicaFetcherManager(
             Settings settings,
             Shards shards,
@@ -57,7 +57,7 @@ public final class ReplicaFetcherManager {
                 .toList();
     }
 
-    /// The partition has another role: fetch for it, from another leader, or no longer.
+    /// Starts, redirects or stops the fetching of a partition, according to its current role.
     public void assign(Partition partition) {
         Map<Integer, List<ReplicaFetcher>> ofShard =
                 byShard.get(partition.shard().id());
@@ -82,8 +82,8 @@ public final class ReplicaFetcherManager {
         return fetcher;
     }
 
-    /// An answer has come. The oldest fetcher of a leader takes over what the others fetch from it, but not their
-    /// wait for a disk.
+    /// Called after a response. The oldest fetcher for a leader takes over the partitions of the others, except
+    /// those that are waiting for a flush.
     void answered(ReplicaFetcher fetcher) {
         List<ReplicaFetcher> ofLeader = byShard.get(fetcher.shard().id()).getOrDefault(fetcher.leaderId(), List.of());
         if (ofLeader.size() > 1 && ofLeader.getFirst() == fetcher) {
@@ -94,7 +94,7 @@ public final class ReplicaFetcherManager {
         }
     }
 
-    /// The fetcher has nothing left to fetch.
+    /// Removes a fetcher that has no partitions left.
     void ended(ReplicaFetcher fetcher) {
         List<ReplicaFetcher> ofLeader = byShard.get(fetcher.shard().id()).get(fetcher.leaderId());
         if (ofLeader != null) {
@@ -106,7 +106,7 @@ public final class ReplicaFetcherManager {
         return settings;
     }
 
-    /// Whether producers wait for this node's replica.
+    /// Whether this node's replica is in the ISR.
     boolean isInSync(Partition partition) {
         return metadata.image()
                 .topic(partition.topicId())

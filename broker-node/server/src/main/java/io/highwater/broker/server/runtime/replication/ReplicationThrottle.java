@@ -11,19 +11,19 @@ import java.util.function.DoubleSupplier;
 ///
 /// Thread-safety: any thread.
 public final class ReplicationThrottle {
-    /// A changed rate takes effect within this time.
+    /// The maximum delay, so that a changed rate takes effect within this time.
     private static final long LONGEST_MS = 1_000;
 
     private final DoubleSupplier bytesPerSecond;
     private final ReentrantLock lock = new ReentrantLock();
     private final TokenBucket bucket = new TokenBucket(new Windows(1, 1_000));
 
-    /// @param bytesPerSecond asked each time; negative for no limit
+    /// @param bytesPerSecond supplies the current rate; negative for no limit
     public ReplicationThrottle(DoubleSupplier bytesPerSecond) {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /// How long nothing may be copied; 0 when it may go on.
+    /// Returns the delay before more bytes may be copied; 0 if there is none.
     public long waitMs(long nowMs) {
         lock.lock();
         try {

@@ -17,7 +17,7 @@ public final class Alarm {
         this.onRing = onRing;
     }
 
-    /// @param dueMs by [Shard#monotonicMs]
+    /// @param dueMs the deadline, on the clock of [Shard#monotonicMs]
     public void ringBy(long dueMs) {
         if (timer != null && ringsMs <= dueMs) {
             return;

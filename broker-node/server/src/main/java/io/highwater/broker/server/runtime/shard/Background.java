@@ -25,7 +25,7 @@ public interface Background {
         return submit(home, work);
     }
 
-    /// Does the same to all, as many at a time as may wait for the disk, and returns when all is done. Blocking.
+    /// Applies `work` to all elements, with the same parallelism as flushes. Blocks until all are done.
     <T> void inParallel(Collection<T> all, Consumer<T> work);
 
     /// Variant of [#run] for journal writers and object store calls; never queues behind other work.
@@ -33,6 +33,6 @@ public interface Background {
         run(work);
     }
 
-    /// Runs the work; no caller waits for it.
+    /// Runs the work without returning a result.
     void run(Runnable work);
 }

@@ -20,9 +20,8 @@ public final class BackgroundThreads implements Background, AutoCloseable {
     private static final long IDLE_SECONDS = 30;
     private static final long SHUTDOWN_SECONDS = 30;
 
-    /// How many flushes may wait for the disk at a time. They cost no processor, and file systems write
-    /// down together what is forced at the same time: 1,000 files took 2.4 s one by one and 0.2 s with sixteen
-    /// threads.
+    /// The maximum number of concurrent flushes. They use no CPU, and file systems batch concurrent fsyncs: 1,000
+    /// files took 2.4 s sequentially, and 0.2 s with sixteen threads.
     private static final int FLUSHES = 16;
 
     private static final int READS = 8;
@@ -36,12 +35,12 @@ public final class BackgroundThreads implements Background, AutoCloseable {
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
             new Names("background-at-once-"));
-    /// Long computations have threads of their own, so that no flush waits for them.
+    /// A separate pool for long computations, so that no flush waits for them.
     private final ThreadPoolExecutor computing;
-    /// Wakes the thread that slept last, so that a single busy log keeps to one thread.
+    /// The flush pool. It wakes the most recently idle thread, so that a single busy log stays on one thread.
     private final ForkJoinPool flushes;
 
-    /// @param count how many work at a time, besides those that compute, read or flush
+    /// @param count the number of general threads, in addition to those that compute, read or flush
     public BackgroundThreads(int count) {
         threads = pool(count, "background-");
         computing = pool(Runtime.getRuntime().availableProcessors(), "computing-");

@@ -18,7 +18,7 @@ public final class EventLoopShard implements Shard {
         this.loop = loop;
     }
 
-    /// The loop that sockets of this shard register with.
+    /// Returns the event loop that this shard's sockets register with.
     public EventLoop loop() {
         return loop;
     }

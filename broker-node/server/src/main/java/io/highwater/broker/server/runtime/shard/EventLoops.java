@@ -45,7 +45,6 @@ public final class EventLoops implements AutoCloseable {
         return loops;
     }
 
-    /// The ids of the loops' threads.
     public List<Long> threadIds() {
         return loops.stream()
                 .map(shard -> ((SingleThreadEventExecutor) shard.loop())
@@ -54,12 +53,11 @@ public final class EventLoops implements AutoCloseable {
                 .toList();
     }
 
-    /// The loops as a group, for listeners.
+    /// Returns the event loops as a Netty group, for the network listeners.
     public EventLoopGroup group() {
         return group;
     }
 
-    /// The shard that runs on a loop.
     public Shard shardOf(EventLoop loop) {
         for (EventLoopShard shard : loops) {
             if (shard.loop().equals(loop)) {
@@ -69,7 +67,7 @@ public final class EventLoops implements AutoCloseable {
         throw new IllegalArgumentException("a loop outside of the shards");
     }
 
-    /// Whether sockets are native epoll sockets.
+    /// Whether the native epoll transport is used.
     public boolean isNativeTransport() {
         return nativeTransport;
     }

@@ -16,12 +16,12 @@ public final class ScatterGather {
 
     private ScatterGather() {}
 
-    /// Runs each part on its shard (one task for all parts of a shard) and completes on `home` with the results in the
-    /// order of the parts. Fails when one part fails, but not before all have ended: until then they may still
-    /// use what the request brought.
+    /// Runs each part on its shard, in one task per shard, and completes on `home` with the results in the order of
+    /// the parts. Fails if a part fails, but only after all have ended, because they may still use the request's
+    /// data.
     ///
-    /// @param owner which shard a part belongs to
-    /// @param work  starts a part; runs on its owner and may complete anywhere
+    /// @param owner returns the shard that owns a part
+    /// @param work starts a part; runs on its owner, and may complete on any thread
     public static <P, T> CompletionStage<List<T>> gather(
             Shard home, List<P> parts, Function<P, Shard> owner, Function<P, CompletionStage<T>> work) {
         return new Gathering<>(home, parts, work, false).start(owner);
@@ -34,7 +34,7 @@ public final class ScatterGather {
         return new Gathering<>(home, parts, work, parts.size() > 1).start(owner);
     }
 
-    /// Completes on `home` when all steps have ended; fails when one of them did.
+    /// Completes on `home` when all steps have ended; fails if any has failed.
     public static CompletionStage<Void> allOf(Shard home, List<? extends CompletionStage<?>> steps) {
         var all = new CompletableFuture<Void>();
         CompletionStage<Void> done = CompletableFuture.allOf(
@@ -103,7 +103,7 @@ public final class ScatterGather {
                 startPart(index);
                 if (yields && shard.nanoTime() - beginNs > TURN_NS) {
                     int next = index + 1;
-                    // A timer, because a task would run before the sockets are looked at.
+                    // A timer, because a plain task would run before the sockets are polled.
                     shard.schedule(0, () -> startOwn(shard, next));
                     return;
                 }

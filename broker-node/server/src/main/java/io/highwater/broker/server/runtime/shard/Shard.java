@@ -8,23 +8,23 @@ import java.util.function.Supplier;
 /// One thread and the state that it owns: connections, partitions and coordinators. Only that thread accesses the
 /// state; other threads submit tasks. Code that runs on a shard must not block.
 public interface Shard extends Executor {
-    /// Position among the shards of the node, from 0.
+    /// Returns the shard's zero-based index on this node.
     int id();
 
-    /// Whether the caller already is on this shard's thread.
+    /// Whether the caller is on this shard's thread.
     boolean isCurrent();
 
-    /// Runs the task on this shard after everything that was sent before it.
+    /// Runs the task on this shard, after all tasks that were submitted before it.
     @Override
     void execute(Runnable task);
 
-    /// Runs the task on this shard once the delay has passed, unless it is cancelled before.
+    /// Runs the task on this shard after the delay, unless it is cancelled first.
     Timer schedule(long delayMs, Runnable task);
 
-    /// The wall clock, in milliseconds since 1970.
+    /// Returns the wall-clock time, in milliseconds since the epoch.
     long nowMs();
 
-    /// A clock that never jumps, in nanoseconds since some moment, to measure how long things take.
+    /// Returns a monotonic time in nanoseconds from an arbitrary origin, for measuring durations.
     long nanoTime();
 
     /// Returns [#nanoTime] in milliseconds. Deadlines use it, because the wall clock may be set back by minutes.
@@ -32,7 +32,7 @@ public interface Shard extends Executor {
         return nanoTime() / 1_000_000;
     }
 
-    /// Runs the task at once when the caller is on this shard, else sends it.
+    /// Runs the task immediately if the caller is on this shard, otherwise submits it.
     default void run(Runnable task) {
         if (isCurrent()) {
             task.run();
@@ -41,7 +41,7 @@ public interface Shard extends Executor {
         }
     }
 
-    /// Computes something on this shard; the result completes on this shard as well.
+    /// Calls `question` on this shard. The result completes on the same thread as the stage that it returns.
     default <T> CompletionStage<T> ask(Supplier<CompletionStage<T>> question) {
         if (isCurrent()) {
             return question.get();
@@ -65,7 +65,7 @@ public interface Shard extends Executor {
 
     /// A scheduled task that can be cancelled.
     interface Timer {
-        /// Calls it off; without effect when it already happened.
+        /// Cancels the task, unless it has already run.
         void cancel();
     }
 }

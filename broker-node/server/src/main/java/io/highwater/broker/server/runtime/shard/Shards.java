@@ -7,7 +7,7 @@ import java.util.List;
 public final class Shards {
     private final List<Shard> shards;
 
-    /// @param shards by id, at least one
+    /// @param shards at least one shard, ordered by id
     public Shards(List<? extends Shard> shards) {
         this.shards = List.copyOf(shards);
     }
@@ -17,14 +17,14 @@ public final class Shards {
         return shards;
     }
 
-    /// The shard that owns a partition and everything that is bound to it.
+    /// Returns the shard that owns a partition and all state bound to it.
     public Shard of(TopicPartition partition) {
-        // Consecutive, so that the partitions of a topic are spread evenly.
+        // Consecutive hashes spread a topic's partitions evenly.
         int hash = 31 * partition.topic().hashCode() + partition.partition();
         return shards.get(Math.floorMod(hash ^ (hash >>> 16), shards.size()));
     }
 
-    /// The shard of the controller and other things a node has once.
+    /// Returns the shard that runs the controller and the node's other singletons.
     public Shard first() {
         return shards.getFirst();
     }

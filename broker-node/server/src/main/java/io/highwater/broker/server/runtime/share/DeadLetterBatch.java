@@ -24,11 +24,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: none.
 final class DeadLetterBatch {
-    /// No record is added to a batch of this size.
+    /// The size at which a batch accepts no more records.
     static final int FULL_BYTES = 256 * 1024;
 
     private static final int MAX_DECOMPRESSED_BYTES = 16 * 1024 * 1024;
-    /// A batch may wait for a connection that never comes, so it is left to the garbage collector.
+    /// Unpooled heap memory, left to the garbage collector, because a batch may wait for a connection that never
+    /// opens.
     private static final ByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
 
     private static final String HEADER_PREFIX = "__dlq.errors.";
@@ -44,7 +45,7 @@ final class DeadLetterBatch {
     /// @param copies how many of them include the content of the original record
     record Built(ByteBuf bytes, int count, int copies) {}
 
-    /// @param letters in the order of their offsets
+    /// @param letters the dead letters, in offset order
     DeadLetterBatch(String groupId, TopicPartition source, List<DeadLetter> letters, long timestampMs) {
         this.groupId = groupId;
         this.source = source;
@@ -69,7 +70,7 @@ final class DeadLetterBatch {
         } finally {
             originals.release();
         }
-        // A record may fit into a topic only because it is compressed.
+        // Keep the compression: a record may fit the topic's size limit only when compressed.
         builder = new RecordBatchBuilder(new RecordBatch(bytes, 0).compression());
         addBefore(logStartOffset);
         for (RecordBatch batch : RecordBatches.of(bytes)) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /// Thread-safety: each call runs on the shard of its source partition.
 final class DeadLetterWriter {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterWriter.class);
-    /// The last one that names topics.
+    /// The last Produce version that identifies topics by name.
     private static final short PRODUCE_VERSION = 12;
 
     private static final int TIMEOUT_MS = 5_000;
@@ -89,7 +89,7 @@ final class DeadLetterWriter {
                         source.shard());
     }
 
-    /// The broker writes with its own rights, so the topic must have been made for this.
+    /// Returns why the topic may not be used. The broker writes with its own privileges, so the topic must opt in.
     private Optional<String> obstacle(Route route, boolean exists) {
         String topic = route.target.topic();
         if (!Stream.of(topic, route.source.id().topic())
@@ -195,7 +195,7 @@ final class DeadLetterWriter {
                 .orElseGet(() -> CompletableFuture.completedFuture(batch.withoutCopies()));
     }
 
-    /// @throws IllegalStateException while they are on their way from the object store
+    /// @throws IllegalStateException while the original records are being downloaded from the object store
     private static Optional<FileRecords> originals(Partition source, long offset) {
         if (!source.tiering().isCold(offset)) {
             return source.reader().readLocal(offset, DeadLetterBatch.FULL_BYTES);

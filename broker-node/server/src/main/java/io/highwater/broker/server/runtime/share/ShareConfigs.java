@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 public record ShareConfigs(MetadataCache metadata, DynamicBrokerConfig live) {
     private static final int WITHOUT_DEAD_LETTERS = 1;
 
-    /// Whether the cluster has share groups.
+    /// Whether share groups are enabled in the cluster.
     public boolean areServed() {
         return Features.shareVersion(metadata.image()) > 0;
     }

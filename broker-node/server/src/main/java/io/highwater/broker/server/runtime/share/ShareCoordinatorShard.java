@@ -28,11 +28,11 @@ import org.slf4j.LoggerFactory;
 /// Thread-safety: none; owned by the shard of its partition.
 final class ShareCoordinatorShard implements CoordinatorShard {
     private static final Logger LOG = LoggerFactory.getLogger(ShareCoordinatorShard.class);
-    /// The log is pruned after so many records, which bounds the time that the next coordinator loads.
+    /// The number of records after which the log is pruned, which bounds the next coordinator's load time.
     private static final int RECORDS_PER_PRUNING = 10_000;
     /// Each stored state delays pruning by this many records, so that snapshots stay a small part of the writes.
     private static final int RECORDS_PER_SNAPSHOT = 4;
-    /// Shorter than another node waits. The answers for other partitions are behind this one on its connection.
+    /// Shorter than a remote caller's timeout, because responses for other partitions queue behind this one.
     private static final long COMMIT_TIMEOUT_MS = 2_000;
 
     private final Partition partition;
@@ -122,7 +122,7 @@ final class ShareCoordinatorShard implements CoordinatorShard {
         }
     }
 
-    /// Writes every state anew, and deletes what lies before once all of that is committed.
+    /// Appends a snapshot of every state, and deletes the earlier records once all snapshots are committed.
     private void prune() {
         long offset = partition.nextOffset();
         prunedAt = offset;

@@ -28,7 +28,7 @@ public record ShareGroups(
             Function<CreatableTopic, CompletionStage<ErrorCode>> creation,
             Limits limits) {}
 
-    /// @param stateTopic how `__share_group_state` is created
+    /// @param stateTopic the definition of the `__share_group_state` topic
     public static ShareGroups of(Setup setup, DynamicBrokerConfig live, CreatableTopic stateTopic) {
         var configs = new ShareConfigs(setup.metadata, live);
         var states = new ShareStatePersister(setup, stateTopic);

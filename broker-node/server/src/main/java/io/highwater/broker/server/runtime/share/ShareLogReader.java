@@ -25,11 +25,11 @@ import java.util.function.LongConsumer;
 ///
 /// Thread-safety: none; runs on the partition's shard.
 final class ShareLogReader {
-    /// Several headers of small batches, and little of a large one.
+    /// The read-ahead size: it covers several headers of small batches, but little of a large batch.
     private static final int READ_AHEAD_BYTES = 2 * 1024;
-    /// Bounds the time of a walk through records that are all aborted.
+    /// The maximum offsets per read, which bounds the time to scan records that are all aborted.
     private static final int MAX_OFFSETS = 10_000;
-    /// An answer is one range of the file. It ends rather than carry more than this for other members.
+    /// The maximum gap of other members' batches in a response, which is one contiguous range of the file.
     private static final int MAX_FOREIGN_BYTES = 32 * 1024;
 
     private static final String BY_DURATION = "by_duration:";
@@ -50,7 +50,7 @@ final class ShareLogReader {
         this.room = room;
     }
 
-    /// Finds where a group begins by this value of `share.auto.offset.reset`.
+    /// Finds a group's initial offset for the given value of `share.auto.offset.reset`.
     static void findStart(
             Partition partition, String reset, boolean committedOnly, LongConsumer found, Consumer<ErrorCode> failed) {
         long end = partition.reader().end(committedOnly);

@@ -33,7 +33,7 @@ public final class ShareOffsets {
         this.states = states;
     }
 
-    /// Completes on `home`, without the partitions of deleted topics.
+    /// Returns the positions on `home`, omitting the partitions of deleted topics.
     public CompletionStage<List<Position>> of(Shard home, List<SharePartitionKey> wanted) {
         var known = new LinkedHashMap<SharePartitionKey, TopicPartition>();
         wanted.forEach(key -> node.metadata()

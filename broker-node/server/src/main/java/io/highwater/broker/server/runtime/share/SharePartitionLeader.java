@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safety: none; owned by the shard of its partition.
 final class SharePartitionLeader implements FetchWaiter {
     private static final long RETRY_MS = 500;
-    /// No message says that a group's offsets were reset, and a session can outlast that. So a share partition that is
-    /// quiet for this long writes its state again, which is fenced after a reset and appends nothing otherwise.
+    /// The idle time after which the state is written again, to detect an offset reset: no message announces one,
+    /// and a session can outlast it. The write is fenced after a reset, and otherwise appends nothing.
     private static final long PROBE_MS = 3_000;
 
     /// Records that may be in flight even when their memory budget is exhausted, so that no group stalls.
@@ -55,9 +55,9 @@ final class SharePartitionLeader implements FetchWaiter {
     private final Set<ShareReader> readers = new HashSet<>();
     private final Set<ShareReader> parked = new LinkedHashSet<>();
 
-    /// Null until it is loaded, and after the end.
+    /// The share partition; null until it is loaded, and after it has ended.
     private @Nullable SharePartition share;
-    /// The outcome of the write that is under way, or else of the last one.
+    /// The result of the state write in progress, or else of the last one.
     private CompletableFuture<ErrorCode> lastWrite = CompletableFuture.completedFuture(ErrorCode.NONE);
 
     private CompletableFuture<ErrorCode> nextWrite = new CompletableFuture<>();
@@ -67,7 +67,7 @@ final class SharePartitionLeader implements FetchWaiter {
     private boolean hasEnded;
     private long lockBytes;
     private long probeAtMs;
-    /// A start at `earliest`, which is stored only with the first change. Tools then show what they do on Apache Kafka.
+    /// An `earliest` start offset, persisted only with the first change, so that tools show the same as on Kafka.
     private long unstoredStart = ShareState.UNKNOWN;
 
     /// The resources that all share partitions of a node use.
@@ -79,7 +79,7 @@ final class SharePartitionLeader implements FetchWaiter {
             Budget locks,
             RateLimitedLogger warnings) {}
 
-    /// @param owner whose share of the memory it takes
+    /// @param owner the user that the memory is charged to
     SharePartitionLeader(SharePartitionKey key, Partition partition, String owner, Context around, Runnable onEnd) {
         this.key = key;
         this.partition = partition;
@@ -117,8 +117,8 @@ final class SharePartitionLeader implements FetchWaiter {
         });
     }
 
-    /// A start that depends on the time is stored at once. The next leader would decide on a later one, and lose the
-    /// records in between.
+    /// Determines the start offset. One that depends on the time is persisted immediately, because the next leader
+    /// would choose a later one, and lose the records in between.
     private void decideStart(ShareState read) {
         String reset = around.configs.get(key.groupId(), Settings.SHARE_OFFSET_RESET);
         ShareLogReader.findStart(
@@ -170,7 +170,7 @@ final class SharePartitionLeader implements FetchWaiter {
 
     Acquisition acquire(ShareReader reader, Acquisition.Params params) {
         if (readers.add(reader) && share != null) {
-            // A new member does not wait for the next probe.
+            // Probe immediately for a new member, instead of waiting for the timer.
             share.storeAgain();
             whenStored().thenRun(reader::wake);
             return Acquisition.NOTHING;
@@ -199,7 +199,7 @@ final class SharePartitionLeader implements FetchWaiter {
         change(loaded -> endedSession.ifPresent(loaded::release));
     }
 
-    /// The log has more, or the leadership is over.
+    /// Called when the log has more records, or the leadership has ended.
     @Override
     public void wake() {
         if (partition.reader().checkLeader(leaderEpoch) != ErrorCode.NONE) {
@@ -210,7 +210,7 @@ final class SharePartitionLeader implements FetchWaiter {
         }
     }
 
-    /// Wakes the readers if there is something for them.
+    /// Wakes the parked readers if records can be acquired.
     private void offer() {
         if (!parked.isEmpty()
                 && share != null
@@ -239,7 +239,7 @@ final class SharePartitionLeader implements FetchWaiter {
         return around.configs.readsCommitted(key.groupId());
     }
 
-    // --- what follows each change
+    // --- follow-up to changes
 
     private void change(Consumer<SharePartition> step) {
         if (share != null) {
@@ -253,14 +253,14 @@ final class SharePartitionLeader implements FetchWaiter {
         offer();
     }
 
-    /// Counts the memory, stores, sets the timer, and ends if there is nothing left to do.
+    /// Updates the memory usage, persists changes, sets the timer, and ends this leader if it is unused.
     private void settle() {
         long dueMs = SharePartition.NONE;
         if (share != null) {
             charge(share.bytes());
             store(share);
         }
-        // A write that makes the disk fail ends this leader before it returns.
+        // Checked again: a state write that fails the disk ends this leader before it returns.
         if (share != null) {
             dueMs = share.nextDueMs();
             alarm.ringBy(Math.min(dueMs, probeAtMs));
@@ -284,7 +284,7 @@ final class SharePartitionLeader implements FetchWaiter {
         lockBytes = bytes;
     }
 
-    // --- storing
+    // --- persistence
 
     /// Calls [#changed], and completes when all changes so far are persisted or the write has failed.
     private CompletionStage<ErrorCode> whenStored() {
@@ -368,7 +368,7 @@ final class SharePartitionLeader implements FetchWaiter {
                 }));
     }
 
-    // --- the end
+    // --- closing
 
     private void end() {
         if (hasEnded) {

@@ -43,12 +43,12 @@ public final class SharePartitionManager {
                 .toList();
     }
 
-    /// The memory that sessions share with the partitions that they load. Any thread.
+    /// Returns the memory budget of sessions and the share partitions that they load. Callable from any thread.
     public Budget sessionMemory() {
         return around.sessions();
     }
 
-    /// Locks records for a reader, which keeps the share partition loaded until it [#leave]s.
+    /// Acquires records for a reader, which keeps the share partition loaded until [#leave] is called.
     public Acquisition acquire(TopicPartition id, ShareReader reader, Acquisition.Params params) {
         SharePartitionKey key = reader.key();
         ErrorCode refusal = checkLeader(id, key);
@@ -59,7 +59,7 @@ public final class SharePartitionManager {
         SharePartitionLeader host = own.get(key);
         if (host == null) {
             if (!around.sessions().admits(reader.user(), SharePartitionLeader.bytes(key))) {
-                // Clients log this error and ask again. They throw at those that would say more.
+                // Clients log this error and retry; they would throw for more specific ones.
                 return Acquisition.failed(ErrorCode.UNKNOWN_SERVER_ERROR);
             }
             host = new SharePartitionLeader(
@@ -74,7 +74,7 @@ public final class SharePartitionManager {
         return host.acquire(reader, params);
     }
 
-    /// Completes when the acknowledgements are stored, or with the reason why they may not be.
+    /// Completes when the acknowledgements are persisted, or with an error if they may not have been.
     public CompletionStage<ErrorCode> acknowledge(
             TopicPartition id, SharePartitionKey key, long session, List<Acknowledgement> all) {
         ErrorCode refusal = checkLeader(id, key);
@@ -87,9 +87,9 @@ public final class SharePartitionManager {
                 : host.acknowledge(session, all);
     }
 
-    /// A reader fetches no more.
+    /// Removes a reader that has stopped fetching.
     ///
-    /// @param endedSession its session, if that has ended; else it may still acknowledge what it holds
+    /// @param endedSession its session, if that has ended; otherwise it may still acknowledge its acquired records
     public void leave(TopicPartition id, ShareReader reader, OptionalLong endedSession) {
         SharePartitionLeader host = hostsAt(id).get(reader.key());
         if (host != null) {

@@ -9,6 +9,6 @@ public interface ShareReader {
     /// Returns the owner that the reader's memory is charged to.
     String user();
 
-    /// There may be something to acquire, or the partition is not what it was. Called on the partition's shard.
+    /// Called on the partition's shard when records may be available, or the partition's state has changed.
     void wake();
 }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /// Thread-safety: any shard.
 public final class ShareStatePersister {
     private static final Logger LOG = LoggerFactory.getLogger(ShareStatePersister.class);
-    /// Long enough for another coordinator to take over from one whose process has died.
+    /// The retry timeout, long enough for a coordinator failover after a process has died.
     private static final long TIMEOUT_MS = 5_000;
 
     private static final long FIRST_BACKOFF_MS = 10;
@@ -62,14 +62,14 @@ public final class ShareStatePersister {
         return coordinators;
     }
 
-    /// Asks the key's coordinator if that is on this node. May complete on any shard.
+    /// Queries the key's coordinator if it is on this node. May complete on any shard.
     public CompletionStage<StateResult> askHere(SharePartitionKey key, StateRequest request) {
         return coordinators.ask(key.coordinatorKey(), host -> host.ask(key, request), StateResult::of);
     }
 
-    /// Carries out what a group's coordinator has decided. Completes on `home` with the first error, or `NONE`.
+    /// Executes a group coordinator's state change. Completes on `home` with the first error, or `NONE`.
     ///
-    /// @param isWanted whether that coordinator is still in charge; asked on `home`
+    /// @param isWanted whether that group coordinator is still active; called on `home`
     public CompletionStage<ErrorCode> change(Shard home, StateChange change, BooleanSupplier isWanted) {
         return ensureTopic()
                 .thenComposeAsync(
@@ -131,7 +131,8 @@ public final class ShareStatePersister {
         return inPortions(home, all);
     }
 
-    /// Asks for a few seconds, until a coordinator answers. On `home`, and completes there, never at once.
+    /// Retries for a few seconds until a coordinator responds. Called on `home`; completes there, never
+    /// synchronously.
     CompletionStage<StateResult> ask(
             Shard home, SharePartitionKey key, StateRequest request, BooleanSupplier isWanted) {
         return new Attempts(home, key, request, isWanted, home.monotonicMs() + TIMEOUT_MS).start();

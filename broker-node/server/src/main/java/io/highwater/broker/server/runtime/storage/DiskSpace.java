@@ -13,19 +13,19 @@ import java.util.concurrent.atomic.LongAdder;
 ///
 /// Thread-safety: any thread.
 public final class DiskSpace {
-    /// The value of `highwater.disk.reserve.bytes` that lets the size of the disk decide.
+    /// The value of `highwater.disk.reserve.bytes` that derives the reserve from the disk size.
     public static final long AUTOMATIC = -1;
 
     private static final long DEFAULT_RESERVE_BYTES = 64L << 20;
     private static final int RESERVES_IN_A_SMALL_DISK = 8;
     private static final int ALLOWANCES_IN_THE_ROOM = 8;
 
-    /// A large disk with a few percent left still has room for days of a small cluster.
+    /// Caps the low-space threshold: a few percent of a large disk can last a small cluster for days.
     private static final long LOW_BYTES = 5L << 30;
 
     private static final int LOW_PARTS = 4;
 
-    /// A disk without a reserve is short of space below this, which is about one batch.
+    /// The shortage threshold of a disk without a reserve; about one batch.
     private static final long LEAST_BYTES = 1L << 20;
 
     private final Disk disk;
@@ -37,17 +37,17 @@ public final class DiskSpace {
 
     /// One measurement of the file system.
     public record Usage(long freeBytes, long totalBytes, long reserveBytes) {
-        /// Whether an operator should hear of it.
+        /// Whether free space is low enough to warn the operator.
         public boolean isLow() {
             return isShort() || freeBytes < Math.min(LOW_BYTES, totalBytes / LOW_PARTS);
         }
 
-        /// Whether producers are refused, or will be soon.
+        /// Whether producers are rejected, or soon will be.
         public boolean isShort() {
             return freeBytes / 2 < reserveBytes || freeBytes < Math.min(LEAST_BYTES, totalBytes / LOW_PARTS);
         }
 
-        /// Whether producers are refused.
+        /// Whether producers are rejected.
         public boolean isFull() {
             return freeBytes < reserveBytes || freeBytes == 0;
         }
@@ -60,12 +60,12 @@ public final class DiskSpace {
         this.configuredBytes = configuredBytes;
     }
 
-    /// The reserve holds from now on. Before, a start restores the journal with whatever room there is.
+    /// Starts enforcing the reserve. Until then, startup may use all free space to replay the journal.
     void begin() {
         reserveBytes = reserveBytes(configuredBytes, disk.totalBytes(directory));
     }
 
-    /// The reserve of a file system; none if its size is unknown.
+    /// Returns the reserve for a file system; 0 if its size is unknown.
     public static long reserveBytes(long configuredBytes, long totalBytes) {
         return configuredBytes == AUTOMATIC || totalBytes == 0
                 ? Math.min(DEFAULT_RESERVE_BYTES, totalBytes / RESERVES_IN_A_SMALL_DISK)
@@ -80,35 +80,37 @@ public final class DiskSpace {
         return reserveBytes;
     }
 
-    /// Empty when the file system does not tell, or the directory is gone.
+    /// Returns the current usage; empty if the file system reports no size, or the directory no longer exists.
     public Optional<Usage> measure() {
         long totalBytes = disk.totalBytes(directory);
         return totalBytes == 0 ? Optional.empty() : Optional.of(new Usage(freeBytes(), totalBytes, reserveBytes));
     }
 
-    /// Asks the file system. A directory that is gone reports no room, but its writes must fail for their real reason.
+    /// Queries the free space. A missing directory counts as unlimited, so that its writes fail with their real
+    /// cause.
     long freeBytes() {
         long freeBytes = disk.usableBytes(directory);
         allowance.set((freeBytes - reserveBytes) / ALLOWANCES_IN_THE_ROOM);
         return freeBytes == 0 && disk.totalBytes(directory) == 0 ? Long.MAX_VALUE : freeBytes;
     }
 
-    /// Counts a write, and returns whether it is known to leave the reserve alone. Even a few bytes may take a block.
+    /// Counts a write, and returns whether it certainly leaves the reserve free. Even a few bytes may occupy a
+    /// block.
     boolean allows(long bytes) {
         return reserveBytes == 0 || allowance.addAndGet(-bytes - Disk.BLOCK_BYTES) > 0;
     }
 
-    /// Whether nothing but the reserve is left.
+    /// Whether only the reserve is left.
     public boolean refusesProducers() {
         return reserveBytes > 0 && allowance.get() <= 0 && freeBytes() < reserveBytes;
     }
 
-    /// The file system has refused a write. It may report free space all the same, if it lacks inodes or has a quota.
+    /// Counts a write that failed for lack of space. Exhausted inodes or a quota can cause that despite free bytes.
     void writeFailed() {
         failedWrites.increment();
     }
 
-    /// How often [#writeFailed] was called.
+    /// Returns the number of [#writeFailed] calls.
     public long failedWrites() {
         return failedWrites.sum();
     }

@@ -26,13 +26,13 @@ public final class FutureLogs {
     private final Placements placements;
     private final Consumer<HostedPartition> closed;
     private final SecureRandom random;
-    /// Copies that grew in an earlier life, by the directory that they are in.
+    /// The unfinished copies from the previous run, with their log directories.
     private final Map<UnfinishedCopy, LogDirectory> unfinished = new ConcurrentHashMap<>();
 
     /// One future log.
     public record Copy(LogDirectory directory, Path path, PartitionLog log) {}
 
-    /// @param closed hears of logs that were closed well and will be opened again
+    /// @param closed notified of logs that were closed cleanly and will be reopened
     FutureLogs(
             LogDirectories directories, Placements placements, Consumer<HostedPartition> closed, SecureRandom random) {
         this.directories = directories;
@@ -61,8 +61,8 @@ public final class FutureLogs {
                 .findFirst();
     }
 
-    /// Goes on with the copy that an earlier life began in another directory, or begins an empty one. No checkpoint
-    /// tells of copies: all that is there is checked.
+    /// Resumes the previous run's copy in another log directory, or creates an empty one. Copies have no
+    /// checkpoints, so their whole content is recovered.
     public Copy open(TopicPartition partition, Uuid topicId, Path target, LogConfig config, long nowMs) {
         LogDirectory directory =
                 directories.online(target).orElseThrow(() -> new DirectoryOfflineException(partition, List.of(target)));
@@ -75,18 +75,16 @@ public final class FutureLogs {
         return new Copy(directory, path, log);
     }
 
-    /// The copy is not wanted any more.
-    ///
-    /// @return what is to be deleted
+    /// Abandons a copy, and returns a task that deletes its files.
     public Runnable drop(Copy copy) {
         copy.log().abandon();
         return () -> copy.directory().deleteCopy(copy.path());
     }
 
-    /// The partition's own log and its copy were closed well: the copy takes its place. Should the machine stop in
-    /// between, the partition is there twice rather than nowhere, and the next start knows which one is newer.
+    /// Replaces the partition's log with its copy; both must have been closed cleanly. A crash in between leaves
+    /// the partition in both directories rather than in none, and the next start can identify the newer one.
     ///
-    /// @return what is to be deleted
+    /// @return a task that deletes the obsolete files
     public Runnable adopt(Uuid topicId, Copy copy, long highWatermark) {
         TopicPartition partition = copy.log().partition();
         synchronized (placements) {
@@ -100,8 +98,8 @@ public final class FutureLogs {
             }
             before.expectSuccessor(partition);
             Path path = copy.directory().adopt(partition, copy.path());
-            // The next start may find the copy and delete the other log: whatever fails now, that one takes no more
-            // records.
+            // The next start may find the copy and delete the old log, so the old log must accept no more records, even
+            // if a later step fails.
             placements.put(partition, copy.directory(), topicId);
             closed.accept(hosted(topicId, copy.log(), path, highWatermark));
             LogDirectory inUse = copy.directory();
@@ -122,7 +120,7 @@ public final class FutureLogs {
         return new HostedPartition(log.partition(), path, topicId, state, highWatermark);
     }
 
-    /// Deletes copies of partitions that went elsewhere, or were deleted, while this node was away.
+    /// Deletes the copies of partitions that were reassigned or deleted while this node was down.
     void deleteLost() {
         var wanted = new HashSet<UnfinishedCopy>();
         placements.forEach((partition, placement) ->

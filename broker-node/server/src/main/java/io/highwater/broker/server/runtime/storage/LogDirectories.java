@@ -58,12 +58,12 @@ public final class LogDirectories implements AutoCloseable {
         this.clusterId = clusterId;
     }
 
-    /// Locks the directories and gives new ones an identity.
+    /// Locks the directories, and formats new ones.
     ///
-    /// @param clusterId  the id that the directories must have; empty when any will do
-    /// @param newCluster gives the id for new directories when that is empty
-    /// @throws WrongIdentityException when a directory belongs to another cluster or node
-    /// @throws DirectoryFaultException when the metadata directory, or every other one, cannot be used
+    /// @param clusterId the required cluster id; empty to accept any
+    /// @param newCluster supplies the cluster id if `clusterId` is empty and all directories are new
+    /// @throws WrongIdentityException if a directory belongs to another cluster or node
+    /// @throws DirectoryFaultException if the metadata directory or all data directories are unusable
     static LogDirectories open(
             Disk disk,
             JournalSettings journal,
@@ -81,7 +81,7 @@ public final class LogDirectories implements AutoCloseable {
             var identities = new LinkedHashMap<Path, Optional<MetaProperties>>();
             for (Path path : all(dataPaths, metadataPath)) {
                 try {
-                    // A directory of nothing but the metadata log has no writer that a reserve could hold back.
+                    // A directory with only the metadata log has no writer that a reserve would restrict.
                     var space = new DiskSpace(disk, path, dataPaths.contains(path) ? reserveBytes : 0);
                     spaces.put(path, space);
                     LogDirectory directory = LogDirectory.open(new ReservingDisk(disk, space), path, journal);
@@ -154,7 +154,7 @@ public final class LogDirectories implements AutoCloseable {
         }
     }
 
-    /// Gives the directory of the metadata log another id, as if it were new.
+    /// Assigns a new directory id to the metadata directory.
     void renewMetadata(SecureRandom random) {
         int nodeId = metadata().metaProperties().orElseThrow().nodeId();
         metadata().format(new MetaProperties(clusterId, nodeId, Uuid.random(random)));
@@ -171,11 +171,9 @@ public final class LogDirectories implements AutoCloseable {
         }
     }
 
-    // --- failing
+    // --- failures
 
-    /// A directory cannot be used any more. A full disk is no such failure.
-    ///
-    /// @return whether that is news
+    /// Marks a directory as failed, and returns whether that is a change. A full disk does not count as a failure.
     boolean fail(Path path, Throwable cause) {
         if (cause instanceof DiskFullException
                 || failed.putIfAbsent(path, String.valueOf(cause.getMessage())) != null) {
@@ -194,7 +192,7 @@ public final class LogDirectories implements AutoCloseable {
         return true;
     }
 
-    /// Rare enough to wait for the disk.
+    /// Deletes a directory's running marker. Blocks on the disk, which is acceptable because failures are rare.
     private static void forgetRunning(LogDirectory directory) {
         try {
             directory.forgetRunning();
@@ -203,12 +201,12 @@ public final class LogDirectories implements AutoCloseable {
         }
     }
 
-    /// Completes with the reason when the node cannot go on.
+    /// Completes with the reason when the node cannot continue.
     public CompletionStage<String> ended() {
         return ended.minimalCompletionStage();
     }
 
-    /// Whether a failed directory is known to have a log of this name that counts as the newest of its name.
+    /// Whether a failed directory is known to contain the partition's log with the successor marker.
     boolean hasFailedSuccessor(TopicPartition partition) {
         return opened.values().stream()
                 .anyMatch(directory -> isFailed(directory.path()) && directory.isSuccessor(partition));
@@ -218,14 +216,14 @@ public final class LogDirectories implements AutoCloseable {
         return failed.containsKey(path);
     }
 
-    /// The failed directories of data and of the metadata, with the reasons.
+    /// Returns the failed data and metadata directories, with the reasons.
     public Map<Path, String> failed() {
         return Map.copyOf(failed);
     }
 
-    // --- plain facts
+    // --- accessors
 
-    /// The directories of data that can be used.
+    /// Returns the usable data directories.
     List<LogDirectory> online() {
         return dataPaths.stream()
                 .filter(path -> !isFailed(path))
@@ -253,34 +251,33 @@ public final class LogDirectories implements AutoCloseable {
         return Optional.ofNullable(opened.get(metadataPath)).orElseThrow();
     }
 
-    /// The space of each directory that can be used, that of the metadata log included.
+    /// Returns the disk space of each usable directory, including the metadata directory.
     public List<DiskSpace> spaces() {
         return onlineWithMetadata().stream()
                 .map(directory -> space(directory.path()))
                 .toList();
     }
 
-    /// The space of a directory that has partitions.
+    /// Returns the disk space of a directory, which must have been opened.
     public DiskSpace space(Path path) {
         return Objects.requireNonNull(spaces.get(path));
     }
 
-    /// The disk of a directory that can be used.
+    /// Returns the disk of a directory, which must have been opened.
     public Disk disk(Path path) {
         return opened(opened, path).disk();
     }
 
-    /// The directories of data, failed ones as well.
+    /// Returns all data directories, including failed ones.
     public List<Path> dataPaths() {
         return dataPaths;
     }
 
-    /// To which cluster the directories belong.
     public String clusterId() {
         return clusterId;
     }
 
-    /// The ids of the directories that can be used, for the node's registration.
+    /// Returns the ids of the usable data directories, for the broker registration.
     public List<Uuid> ids() {
         return ids(online().stream());
     }
@@ -308,32 +305,30 @@ public final class LogDirectories implements AutoCloseable {
                                 Path.of(name).toAbsolutePath().normalize().equals(absolute));
     }
 
-    /// The ids of the directories that are cordoned, for the controller.
+    /// Returns the ids of the cordoned directories, for the controller.
     public List<Uuid> cordonedIds() {
-        // Each heartbeat asks.
+        // Fast path, because every heartbeat calls this.
         return cordoned.get().isEmpty()
                 ? List.of()
                 : ids(online().stream().filter(directory -> isCordoned(directory.path())));
     }
 
-    /// The id of the directory that the metadata log lies in.
+    /// Returns the directory id of the metadata directory.
     public Uuid metadataId() {
         return metadata().metaProperties().map(MetaProperties::directoryId).orElse(Uuid.ZERO);
     }
 
-    /// The directory that the metadata log lies in.
     public Path metadataPath() {
         return metadataPath;
     }
 
-    /// The disk that the metadata log lies on.
     public Disk metadataDisk() {
         return metadata().disk();
     }
 
-    // --- the node that writes to them
+    // --- run markers
 
-    /// The logs are about to change.
+    /// Marks the directories as in use, and starts enforcing their reserves; called before any log changes.
     void begin() {
         for (LogDirectory directory : onlineWithMetadata()) {
             try {
@@ -345,20 +340,20 @@ public final class LogDirectories implements AutoCloseable {
         }
     }
 
-    /// The broker is registered and begins to write.
+    /// Writes the running markers; called when the broker is registered and starts to write.
     public void markRunning(long brokerEpoch) {
         for (LogDirectory directory : online()) {
             try {
                 directory.markRunning(brokerEpoch);
             } catch (DirectoryFaultException e) {
-                // Without the marker the broker passes for one that may have lost something.
+                // Without the marker, the next start assumes that records may have been lost.
                 fail(directory.path(), e);
             }
         }
     }
 
-    /// The epoch of the last broker's registration if its logs hold everything that it has acknowledged, because it
-    /// closed them or because only its process died; else -1.
+    /// Returns the previous broker epoch if the logs contain everything that was acknowledged in it, because they
+    /// were closed cleanly or only the process died; otherwise -1.
     public long formerBrokerEpoch() {
         long[] epochs = online().stream()
                 .mapToLong(LogDirectory::formerBrokerEpoch)

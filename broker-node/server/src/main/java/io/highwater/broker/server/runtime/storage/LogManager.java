@@ -33,12 +33,12 @@ import org.slf4j.LoggerFactory;
 
 /// Finds, opens and deletes the logs in the node's log directories. Empty directories are formatted automatically.
 ///
-/// The file's sections are: opening, logs, moving, deletion, checkpoints, accessors. [LogDirectories] tracks which
+/// The file's sections are: opening, logs, deletion, checkpoints, failures, accessors. [LogDirectories] tracks which
 /// directories are usable, and which node and cluster they belong to.
 ///
 /// Thread-safety: all methods block, and must run off the shards. Partitions may be opened and deleted concurrently.
 public final class LogManager implements AutoCloseable {
-    /// The log of decisions about the cluster.
+    /// The partition of the cluster metadata log.
     public static final TopicPartition METADATA = new TopicPartition("__cluster_metadata", 0);
 
     private static final Logger LOG = LoggerFactory.getLogger(LogManager.class);
@@ -49,8 +49,8 @@ public final class LogManager implements AutoCloseable {
     private final SecureRandom random;
     /// The partitions found at startup that have not been opened yet.
     private final Map<TopicPartition, HostedPartition> found = new ConcurrentHashMap<>();
-    /// Further folders of a name, with another id: a topic was made anew, and a failed directory or a power loss has
-    /// kept the old folder. Only the metadata tells which counts.
+    /// Further directories of the same partition name with another topic id: the topic was recreated, and a failed
+    /// log directory or a power loss preserved the old one. Only the metadata shows which is current.
     private final List<Namesake> namesakes = new CopyOnWriteArrayList<>();
 
     private final Placements placements;
@@ -74,12 +74,12 @@ public final class LogManager implements AutoCloseable {
 
     // --- opening
 
-    /// Locks and reads the directories; gives new ones an identity. A directory that cannot be used is left out.
+    /// Locks and scans the log directories, and formats new ones. Unusable directories are skipped.
     ///
-    /// @param reserveBytes as `highwater.disk.reserve.bytes`
-    /// @param clusterId    the id that the directories must have; empty when any will do
-    /// @param newCluster   gives the id for new directories when that is empty; may take its time
-    /// @throws WrongIdentityException when a directory belongs to another cluster or node
+    /// @param reserveBytes `highwater.disk.reserve.bytes`
+    /// @param clusterId the required cluster id; empty to accept any
+    /// @param newCluster supplies the cluster id if `clusterId` is empty and all directories are new; may be slow
+    /// @throws WrongIdentityException if a directory belongs to another cluster or node
     public static LogManager open(
             Disk disk,
             JournalSettings journal,
@@ -96,7 +96,7 @@ public final class LogManager implements AutoCloseable {
             var storage = new LogManager(directories, random);
             directories.onlineWithMetadata().forEach(storage::lookInto);
             if (!storage.found.containsKey(METADATA)) {
-                // A node that voted with the log that was here must not vote with an empty one.
+                // A node that voted with a previous log must not vote with an empty one under the same directory id.
                 directories.renewMetadata(random);
             }
             return storage;
@@ -135,7 +135,8 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    /// A power loss can tear the files with the ids. Then only the mark of a move tells two folders apart.
+    /// Whether two directories are indistinguishable: a power loss tore their topic ids, and successor markers
+    /// agree.
     private boolean areBothInDoubt(LogDirectory directory, HostedPartition hosted) {
         TopicPartition partition = hosted.partition();
         LogDirectory elsewhere = placements.of(partition).orElseThrow().directory();
@@ -148,7 +149,8 @@ public final class LogManager implements AutoCloseable {
         return !one.equals(Uuid.ZERO) && !other.equals(Uuid.ZERO) && !one.equals(other);
     }
 
-    /// A move that ended between its last two steps leaves the partition in both directories: the older one is deleted.
+    /// Deletes the older of two logs that an interrupted move left behind, and returns whether `hosted` is the
+    /// newer.
     private boolean isNewer(LogDirectory directory, HostedPartition hosted, HostedPartition other) {
         TopicPartition partition = hosted.partition();
         LogDirectory elsewhere = placements.of(partition).orElseThrow().directory();
@@ -174,7 +176,7 @@ public final class LogManager implements AutoCloseable {
         directories.begin();
     }
 
-    /// Opens the metadata log, which is always flushed before any request is answered.
+    /// Opens the metadata log, which is always flushed before a request gets its response.
     public PartitionLog openMetadataLog(long nowMs) {
         LogDirectory directory = directories.metadata();
         HostedPartition hosted = found.remove(METADATA);
@@ -195,8 +197,8 @@ public final class LogManager implements AutoCloseable {
                 RecoveryReport::tell));
     }
 
-    /// The metadata log, which must not be open, is of no use: the next one begins empty, and the directory gets
-    /// another id, because it has forgotten what it has voted for.
+    /// Sets aside an unusable metadata log, which must not be open, so that the next one starts empty. The
+    /// directory gets a new id, because its votes are lost.
     public void setMetadataAside(String reason) {
         setAside(METADATA, reason);
         placements.forceNames();
@@ -209,11 +211,11 @@ public final class LogManager implements AutoCloseable {
     /// @param space the disk space of its log directory
     public record Opened(PartitionLog log, long highWatermark, DiskSpace space) {}
 
-    /// Opens the log of a partition, where it was found or in the directory with the fewest partitions. A new folder
-    /// is durable after the next [#forceNames], and what recovery found after the first flush.
+    /// Opens a partition's log where it was found, or in the log directory with the fewest partitions. A new
+    /// directory is durable after the next [#forceNames], and recovered records after the first flush.
     ///
-    /// @param isNew whether the partition was created just now: then it cannot lie in a directory that failed
-    /// @throws DirectoryOfflineException when the partition must be in a failed directory
+    /// @param isNew whether the partition was just created, and so cannot be in a failed directory
+    /// @throws DirectoryOfflineException if the partition must be in a failed directory
     public Opened openLog(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs, boolean isNew) {
         Folder folder = place(partition, topicId, isNew);
         PartitionLog log = PartitionLog.open(
@@ -260,7 +262,7 @@ public final class LogManager implements AutoCloseable {
             }
             LogDirectory directory = known.orElseGet(() -> placements.choose(partition));
             if (known.isEmpty()) {
-                // Before it is placed: deleting its topic must not take the other's folder.
+                // Checked before placing it, so that deleting its topic cannot delete another topic's directory.
                 directory.requireOwnFolder(partition);
             }
             placements.put(partition, directory, topicId);
@@ -287,8 +289,8 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    /// A folder whose id a power loss has torn may be of the topic too. Of two such folders, the one with the mark of a
-    /// move counts, or else the one that names the topic.
+    /// Whether a duplicate directory is the topic's current one, which it may be even if a power loss tore its id.
+    /// Of two candidates, the one with the successor marker wins, or else the one with the topic's id.
     private boolean counts(Namesake namesake, Uuid topicId) {
         TopicPartition partition = namesake.hosted().partition();
         if (areOtherTopics(namesake.hosted().topicId(), topicId)) {
@@ -323,7 +325,7 @@ public final class LogManager implements AutoCloseable {
                     .log("begins empty, because no folder was found for it; if it had one, that was deleted or its"
                             + " disk replaced");
         }
-        // A failed directory may still have an earlier log of this name: the next start must know which one counts.
+        // A failed directory may still have an older log of this name, so mark the new one as its successor.
         Path path = directories.failed().isEmpty()
                 ? directory.create(partition, topicId)
                 : directory.adopt(partition, directory.createCopy(partition, topicId, random));
@@ -331,38 +333,35 @@ public final class LogManager implements AutoCloseable {
         return new Folder(directory, path, LogState.NEW, 0);
     }
 
-    /// Makes durable which partitions there are, for all that were created and deleted before.
+    /// Makes all earlier creations and deletions of partition directories durable.
     public void forceNames() {
         placements.forceNames();
     }
 
-    /// A partition that is to come shall lie there.
+    /// Sets the log directory for a partition that this node does not have yet.
     public void prefer(TopicPartition partition, Path path) {
         placements.prefer(partition, path);
     }
 
-    /// The logs that grow in other directories than their partition's.
     public FutureLogs copies() {
         return copies;
     }
 
-    /// The log of a partition was closed well and will be opened again.
+    /// Registers a cleanly closed log that will be reopened.
     public void closed(Uuid topicId, PartitionLog log, long highWatermark) {
         found.put(log.partition(), FutureLogs.hosted(topicId, log, log.directory(), highWatermark));
     }
 
-    /// The log of a partition was given up without a fault of its disk, and will be opened again.
+    /// Registers a log that was abandoned without a disk failure, and will be reopened with recovery.
     public void abandoned(Uuid topicId, PartitionLog log, long highWatermark) {
         var state = new LogState(log.logStartOffset(), log.recoveryPoint(), false);
         found.put(
                 log.partition(), new HostedPartition(log.partition(), log.directory(), topicId, state, highWatermark));
     }
 
-    // --- what must go
+    // --- deletion
 
-    /// Takes the folder of a partition out; its log has been given up.
-    ///
-    /// @return what is to be deleted
+    /// Removes the directory of a partition whose log was abandoned, and returns a task that deletes its files.
     public Runnable delete(TopicPartition partition) {
         synchronized (placements) {
             found.remove(partition);
@@ -375,7 +374,7 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    /// Renames what no topic wants: a human may want it. Afterwards its name is free.
+    /// Renames the directories that belong to no topic, which frees their names but keeps the data for an operator.
     ///
     /// @param isWanted whether a partition of this name belongs to a topic
     public void setStraysAside(Predicate<TopicPartition> isWanted) {
@@ -432,10 +431,10 @@ public final class LogManager implements AutoCloseable {
     public record Position(
             TopicPartition partition, Uuid topicId, long recoveryPoint, long logStartOffset, long highWatermark) {}
 
-    /// Writes the checkpoints of all directories. Partitions that were deleted since are left out: the files know
-    /// names only, and another topic may have the name now. What could not be opened keeps what was known of it.
+    /// Writes the checkpoints of all directories. Deleted partitions are omitted, because entries are keyed by
+    /// name, which another topic may have reused. Partitions that could not be opened keep their previous entries.
     ///
-    /// @return the positions that are on the disk now; a full or failed directory has none
+    /// @return the positions that were written; none for a full or failed directory
     public Set<Position> checkpoint(List<Position> positions) {
         var written = new HashSet<Position>();
         synchronized (placements) {
@@ -491,7 +490,7 @@ public final class LogManager implements AutoCloseable {
         }
     }
 
-    /// A log was closed in good order.
+    /// Records the state of a cleanly closed log for the next start.
     public void noteClosed(TopicPartition partition, Uuid topicId, ClosedLog log) {
         closed.put(partition, new ClosedPartition(partition, topicId, log));
     }
@@ -502,7 +501,7 @@ public final class LogManager implements AutoCloseable {
     ///     start
     public void markCleanShutdown(long brokerEpoch, Collection<TopicPartition> unclean) {
         var unchecked = new ArrayList<>(unclean);
-        // What was never opened was not recovered from an earlier crash either.
+        // A log that was never opened was not recovered from an earlier crash either.
         found.values().stream()
                 .filter(hosted -> !hosted.state().cleanShutdown())
                 .forEach(hosted -> unchecked.add(hosted.partition()));
@@ -525,18 +524,17 @@ public final class LogManager implements AutoCloseable {
         directories.close();
     }
 
-    // --- failing
+    // --- failures
 
-    /// The disk under a partition failed, and with it all of its directory. Unknown partitions are ignored.
+    /// Marks a partition's whole log directory as failed. Unknown partitions are ignored.
     public void fail(TopicPartition partition, Throwable cause) {
         placements
                 .of(partition)
                 .ifPresent(placement -> directories.fail(placement.directory().path(), cause));
     }
 
-    // --- plain facts
+    // --- accessors
 
-    /// The directories that all of this lies in.
     public LogDirectories directories() {
         return directories;
     }
@@ -546,12 +544,12 @@ public final class LogManager implements AutoCloseable {
         return hasLostFolders ? -1 : directories.formerBrokerEpoch();
     }
 
-    /// The directory of a partition.
+    /// Returns the log directory that contains a partition.
     public Optional<Path> pathOf(TopicPartition partition) {
         return placements.of(partition).map(placement -> placement.directory().path());
     }
 
-    /// The partitions that lie here, open or not, without the metadata log.
+    /// Returns the partitions in the log directories, open or not, except for the metadata log.
     public Set<TopicPartition> partitions() {
         Set<TopicPartition> all = placements.partitions();
         all.remove(METADATA);

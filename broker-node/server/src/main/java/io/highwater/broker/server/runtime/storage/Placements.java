@@ -23,7 +23,7 @@ final class Placements {
     private final Map<TopicPartition, Placement> placed = new ConcurrentHashMap<>();
     /// The log directories that administrators requested for partitions that do not exist here yet.
     private final Map<TopicPartition, Path> preferred = new ConcurrentHashMap<>();
-    /// Directories whose names have changed since they were last forced.
+    /// The log directories whose entries have changed since their last fsync.
     private final Set<LogDirectory> unforced = ConcurrentHashMap.newKeySet();
 
     /// A partition's log directory.
@@ -56,19 +56,18 @@ final class Placements {
         placed.put(partition, new Placement(directory, topicId));
     }
 
-    /// The partition leaves its directory; empty when it was nowhere.
     Optional<Placement> remove(TopicPartition partition) {
         return Optional.ofNullable(placed.remove(partition));
     }
 
-    // --- the place of a new partition
+    // --- placing new partitions
 
     void prefer(TopicPartition partition, Path path) {
         preferred.put(partition, path);
     }
 
-    /// The directory that was preferred, or the one with the fewest partitions. One that is cordoned is taken only when
-    /// all are: then an administrator has asked for this broker.
+    /// Returns the preferred directory, or else the one with the fewest partitions. The fallback is a cordoned one
+    /// only if all are cordoned, in which case an administrator has explicitly chosen this broker.
     LogDirectory choose(TopicPartition partition) {
         return Optional.ofNullable(preferred.remove(partition))
                 .flatMap(directories::online)
@@ -84,16 +83,16 @@ final class Placements {
                 .orElseThrow(() -> new DirectoryOfflineException(LogManager.METADATA, directories.dataPaths()));
     }
 
-    // --- names on the disk
+    // --- directory entries
 
-    /// A folder came or went.
+    /// Records that a partition directory was created, renamed or deleted.
     void renamed(LogDirectory directory) {
         unforced.add(directory);
     }
 
-    /// Makes durable which folders there are.
+    /// Fsyncs the log directories whose entries have changed.
     void forceNames() {
-        // In a fixed order, so that a simulation repeats itself.
+        // Sorted, so that simulations are reproducible.
         for (LogDirectory directory : unforced.stream()
                 .sorted(Comparator.comparing(LogDirectory::path))
                 .toList()) {

@@ -15,7 +15,7 @@ public final class ReportingDisk extends ForwardingDisk {
 
     private final LongAdder damages;
 
-    /// A start reads some files several times.
+    /// The last report, to suppress duplicates: startup reads some files several times.
     private final AtomicReference<String> last = new AtomicReference<>("");
 
     public ReportingDisk(Disk disk, MetricRegistry registry) {

@@ -22,7 +22,7 @@ final class ReservingDisk extends ForwardingDisk {
 
     /// The kind of a file, and the sixteenths of the reserve that it must leave free.
     private enum Priority {
-        /// Segments of users' topics, the journal and the cache of tiered storage.
+        /// Segments of user topics, the journal, and the tiered storage cache.
         RECORDS(8),
         /// Segments of internal topics, indexes and new partitions.
         COORDINATION(4),

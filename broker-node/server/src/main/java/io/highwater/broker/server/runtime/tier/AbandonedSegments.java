@@ -56,7 +56,7 @@ final class AbandonedSegments {
         }
     }
 
-    /// @param abandoned by the manifest that this leader has published; none when the leadership ends
+    /// @param abandoned the abandoned segments in this leader's published manifest; empty when the leadership ends
     void watch(List<RemoteLogSegmentMetadata> abandoned) {
         if (!abandoned.equals(watched)) {
             watched = abandoned;

@@ -52,12 +52,12 @@ final class Archive {
                 store, TOPICS + topic(partition) + "/" + partition.id().partition() + "/", scratch);
     }
 
-    /// Nothing is being written for the partition, or will be.
+    /// Releases a partition's remote log; no write for it may be in progress or follow.
     void close(Partition partition) {
         openLogs.computeIfPresent(topic(partition), (_, count) -> count == 1 ? null : count - 1);
     }
 
-    /// Must have succeeded before anything is written.
+    /// Calls [#verify] unless it has already succeeded, which it must before anything is written.
     void requireVerified() {
         if (!isVerified) {
             verify();
@@ -68,12 +68,12 @@ final class Archive {
         return topic(partition.id().topic(), partition.topicId());
     }
 
-    /// The name of a topic's folder, short enough for a file.
+    /// Returns the name of a topic's folder, shortened to fit a file name.
     static String topic(String name, Uuid id) {
         return "%.150s-%s".formatted(name, id);
     }
 
-    /// @throws StoreException unless the store answers, belongs to this cluster, and honours conditions
+    /// @throws StoreException unless the store responds, belongs to this cluster, and supports conditional writes
     void verify() {
         Optional<ObjectStore.Stored> owner = store.get(OWNER).or(() -> {
             store.replace(OWNER, ObjectStore.ABSENT, clusterId);
@@ -96,12 +96,12 @@ final class Archive {
         isVerified = true;
     }
 
-    /// The folders of topics that hold records and are not `known`.
+    /// Returns the topic folders that contain records and are not in `known`.
     List<String> unknownTopics(Set<String> known) {
         return foldersBeside(TOPICS, known);
     }
 
-    /// Likewise those of a topic's partitions.
+    /// Returns the topic's partition folders that contain records and belong to none of its partitions.
     List<String> unknownPartitions(TopicImage topic) {
         return foldersBeside(
                 TOPICS + topic(topic.name(), topic.id()) + "/",
@@ -119,19 +119,19 @@ final class Archive {
                 .toList();
     }
 
-    /// Deletes the objects of a topic.
+    /// Deletes the objects of a topic, unless one of its remote logs is open.
     ///
-    /// @return whether there were none: only that ends a purge, which catches late writes
+    /// @return whether the purge is complete: only a pass that finds no objects ends it, which catches late writes
     boolean purge(String topic) {
         if (openLogs.containsKey(topic) || deleteAll(TOPICS + topic + "/") > 0) {
             return false;
         }
-        // Release a98b8572 has left one for each topic of this node.
+        // The last release before 1.0.0 wrote one such object for each topic of this node.
         store.delete(notes + topic);
         return true;
     }
 
-    /// Returns how many objects there were.
+    /// Deletes all objects in a folder, and returns their number.
     private long deleteAll(String folder) {
         long count = 0;
         List<String> portion;

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 record Chunk(RemoteIndex blocks, FileRecords records, NavigableMap<Long, Integer> positions) implements AutoCloseable {
     private static final int WINDOW_BYTES = 8 * 1024;
 
-    /// Blocking.
+    /// Indexes the downloaded records, and returns a chunk with its own reference to the file. Blocking.
     static Chunk of(RemoteIndex blocks, FileRecords records) {
         var positions = new TreeMap<>(Map.of(Long.MIN_VALUE, 0));
         if (blocks.largestBlock() <= RemoteIndex.BLOCK_BYTES) {
@@ -58,7 +58,7 @@ record Chunk(RemoteIndex blocks, FileRecords records, NavigableMap<Long, Integer
         return new Read.Found(hasMore ? found.withMore() : found, blocks.abortedBetween(offset, upper));
     }
 
-    /// The batch that holds `offset`, or the next one.
+    /// Finds the batch that contains `offset`, or else the next one.
     private Optional<BatchPosition> find(long offset) {
         if (offset >= blocks.endOffset()) {
             return Optional.empty();
@@ -80,7 +80,7 @@ record Chunk(RemoteIndex blocks, FileRecords records, NavigableMap<Long, Integer
         }
     }
 
-    /// The first record from `fromOffset` on whose timestamp is `timestamp` or later. Blocking.
+    /// Finds the first record at or after `fromOffset` with a timestamp at or after `timestamp`. Blocking.
     Optional<OffsetAndTimestamp> search(long timestamp, long fromOffset) {
         Optional<OffsetAndTimestamp> found = Optional.empty();
         try (BatchScanner walk = records.scan(WINDOW_BYTES)) {
@@ -106,7 +106,7 @@ record Chunk(RemoteIndex blocks, FileRecords records, NavigableMap<Long, Integer
         return max;
     }
 
-    /// A topic that was once compacted may have batches without records.
+    /// Returns a batch's largest timestamp; none for an empty batch, which an earlier compaction may have left.
     static long newestRecord(RecordBatch batch) {
         return batch.recordCount() == 0 ? RecordBatch.NO_TIMESTAMP : batch.maxTimestamp();
     }

@@ -21,16 +21,16 @@ import java.util.function.Predicate;
 ///
 /// Thread-safety: any thread. Times are from the monotonic clock.
 final class ChunkCache {
-    /// A chunk stays at least until the fetch that has waited for it is answered.
+    /// The minimum time that a chunk in use is kept, so that the fetch that waited for it can be served.
     private static final long PROTECTED_MS = 3_000;
 
-    /// Between two displacements for readers that were displaced themselves, for each MiB or part of one.
+    /// The minimum interval, per started MiB, between evictions in favor of readers whose own chunk was evicted.
     private static final long RETURN_MS = 1_000;
 
     private static final long IDLE_MS = 120_000;
     private static final long ABANDONED_MS = 3_600_000;
 
-    /// Each chunk is an open file, and has its aborted transactions on the heap.
+    /// Limits the number of chunks, because each is an open file and keeps its aborted transactions on the heap.
     private static final int MAX_CHUNKS = 1_024;
 
     private static final int MAX_ABORTED = 100_000;
@@ -42,16 +42,16 @@ final class ChunkCache {
     private final Executor closer;
     private final NavigableMap<Place, Slot> byPlace = new TreeMap<>(ORDER);
 
-    /// The oldest first.
+    /// The chunks in use, least recently read first.
     private final SequencedSet<Slot> inUse = new LinkedHashSet<>();
 
     private final SequencedSet<Slot> finished = new LinkedHashSet<>();
 
-    /// The end offsets of chunks that had to leave while in use.
+    /// The end offsets of chunks that were evicted while in use.
     private final NavigableMap<Place, Long> displaced = new TreeMap<>(ORDER);
 
-    /// While all chunks are being read, room goes only to places that were refused before. Otherwise each reader would
-    /// take the room of the chunk that it has just finished, and the others would never have a turn.
+    /// The places whose reservation failed. While all chunks are in use, only these may evict one; otherwise each
+    /// reader would reuse the space of the chunk that it has just finished, and starve the others.
     private final Set<Place> refused = new HashSet<>();
 
     private long crowdedUntilMs = Long.MIN_VALUE;
@@ -89,8 +89,8 @@ final class ChunkCache {
         }
     }
 
-    /// @param capacity in bytes; one chunk fits in any case
-    /// @param closer   where files are closed, which frees their space and may block
+    /// @param capacity the size limit in bytes; a single chunk always fits
+    /// @param closer the executor that closes files, which frees their space and may block
     ChunkCache(long capacity, Executor closer) {
         this.capacity = capacity;
         this.closer = closer;
@@ -98,7 +98,7 @@ final class ChunkCache {
 
     // --- reading
 
-    /// The chunk that holds the place, with a share for the caller.
+    /// Returns the chunk that contains the place, as a new reference that the caller must close.
     synchronized Optional<Cached> take(Place place, long nowMs) {
         return find(place).map(slot -> {
             slot.usedMs = nowMs;
@@ -108,7 +108,7 @@ final class ChunkCache {
         });
     }
 
-    /// A reader has left this place behind. Empty unless a chunk ends with it.
+    /// Marks the chunk that ends with this place as finished, and returns its read-ahead state; empty if none does.
     synchronized Optional<ReadAhead> pass(Place place) {
         return find(place)
                 .filter(slot -> slot.chunk.blocks().endOffset() == place.offset + 1)
@@ -131,7 +131,7 @@ final class ChunkCache {
 
     // --- downloading
 
-    /// The room that no reader needs at present.
+    /// Returns the capacity that no reader currently needs.
     synchronized long spareBytes(long nowMs) {
         return capacity
                 - reservedBytes
@@ -140,7 +140,7 @@ final class ChunkCache {
                         .sum();
     }
 
-    /// Whether a download ahead of its reader leaves enough room for those that fetches wait for.
+    /// Whether a prefetch leaves enough space for the downloads that fetches are waiting for.
     synchronized boolean hasRoomAhead(int size, long nowMs) {
         List<Slot> recent = recent(nowMs);
         return size <= spareBytes(nowMs) / 2
@@ -154,7 +154,7 @@ final class ChunkCache {
                 .toList();
     }
 
-    /// Whether a download of this place may begin; it then ends with [#release].
+    /// Reserves space for a download, and returns whether it may start; if so, [#release] must follow.
     synchronized boolean reserve(Place place, int size, long nowMs) {
         Optional<Place> earlier = Optional.ofNullable(displaced.floorEntry(place))
                 .filter(gone -> place.isIn(gone.getKey(), gone.getValue()))
@@ -205,7 +205,7 @@ final class ChunkCache {
         count(-1, reserved, 0);
     }
 
-    /// Keeps a share of the chunk.
+    /// Caches a new reference to the chunk.
     synchronized void add(String segment, Chunk chunk, ReadAhead next, long nowMs) {
         var place = new Place(segment, chunk.blocks().baseOffset());
         if (!closed && !byPlace.containsKey(place)) {
@@ -216,9 +216,9 @@ final class ChunkCache {
         }
     }
 
-    // --- room
+    // --- eviction
 
-    /// Gives back the room of idle chunks.
+    /// Evicts idle chunks.
     synchronized void expire(long nowMs) {
         evictWhile(finished, slot -> nowMs - slot.usedMs > IDLE_MS);
         evictWhile(inUse, slot -> nowMs - slot.usedMs > ABANDONED_MS);
@@ -230,7 +230,7 @@ final class ChunkCache {
         }
     }
 
-    /// Gives back all room: the disk is full or failing.
+    /// Evicts all chunks, for example because the disk is full or failing.
     synchronized void clear() {
         evictWhile(finished, _ -> true);
         evictWhile(inUse, _ -> true);

@@ -20,7 +20,7 @@ final class Envelope {
         return ByteBufUtil.getBytes(buffer.setInt(0, checksum(buffer)));
     }
 
-    /// Empty when the bytes are damaged.
+    /// Returns the content; empty if the bytes are corrupt.
     static Optional<ByteBuf> open(byte[] bytes) {
         ByteBuf buffer = Unpooled.wrappedBuffer(bytes);
         if (bytes.length < Integer.BYTES + Short.BYTES || buffer.readInt() != checksum(buffer)) {

@@ -12,7 +12,7 @@ final class LogView implements TieredLog {
     private final Partition partition;
     private final PartitionLog log;
 
-    /// Read from the disk when it is first needed.
+    /// The revision of a manifest that has this log's remote records; read from disk on first use.
     private @Nullable Long coldRevision;
 
     LogView(Partition partition) {
@@ -24,7 +24,7 @@ final class LogView implements TieredLog {
         return partition;
     }
 
-    /// The manifest has this log's records before the local start.
+    /// Records that the manifest has this log's records below the local log start offset.
     void agreesWith(Manifest manifest) {
         coldRevision = manifest.revision();
     }

@@ -61,7 +61,7 @@ final class PartitionTier implements RemoteTier {
         return remoteTask.manifest().map(Manifest::sizeInBytes).orElse(0L);
     }
 
-    /// While the store has trouble, a replica is better off with what the leader's disk has.
+    /// Returns false while tiering is stalled, because a follower should then fetch from the leader's disk.
     @Override
     public boolean spares(long offset) {
         return offset < endOffset().orElse(0)

@@ -16,17 +16,17 @@ record ReadAhead(int bytes, RemoteIndex index) {
     /// The initial state, for a reader that does not continue from a chunk.
     static final ReadAhead FIRST = new ReadAhead(RemoteIndex.BLOCK_BYTES, new RemoteIndex(List.of(), List.of()));
 
-    /// @param bytes what was allowed to the chunk, which may be smaller at the end of a segment
+    /// @param bytes the size allowed for the previous chunk, which may have been smaller at the end of a segment
     static ReadAhead after(int bytes, RemoteIndex index) {
         return new ReadAhead(Math.min(2 * bytes, MAX_BYTES), index);
     }
 
-    /// Whether the reader has come so far that the next chunk is worth downloading before it is asked for.
+    /// Whether the reader has read enough sequentially that the next chunk is worth prefetching.
     boolean isSequential() {
         return bytes >= MAX_BYTES / 2;
     }
 
-    /// Empty unless it has all the blocks that a download from `offset` on may take.
+    /// Returns the index from `offset`; empty unless it has all the blocks that the next download may need.
     Optional<RemoteIndex> indexFrom(long offset, RemoteLogSegmentMetadata segment) {
         return Optional.of(index.slice(offset, INDEXED_BYTES))
                 .filter(rest -> !rest.entries().isEmpty()

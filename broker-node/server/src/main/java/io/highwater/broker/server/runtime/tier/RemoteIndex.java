@@ -19,15 +19,15 @@ import java.util.zip.CheckedInputStream;
 ///
 /// @param aborted see [SegmentRange#aborted]
 record RemoteIndex(List<Entry> entries, List<AbortedTransaction> aborted) {
-    /// A single batch can make a larger block, and those of release a98b8572 have 4 MiB.
+    /// The block size. A single batch may exceed it, and the last release before 1.0.0 wrote blocks of 4 MiB.
     static final int BLOCK_BYTES = 128 * 1024;
 
     /// @param checksum the CRC-32C of the whole block, because batch checksums exclude offsets and epochs
     record Entry(long baseOffset, long endOffset, int position, int size, long maxTimestamp, int checksum) {}
 
-    /// Reads and verifies the whole range: the upload becomes the only copy. Blocking.
+    /// Builds the index, and verifies the whole range, because the upload will become the only copy. Blocking.
     ///
-    /// @throws CorruptBatchException when it is damaged
+    /// @throws CorruptBatchException if the range is corrupt
     static RemoteIndex of(SegmentRange range) {
         FileRecords records = range.records();
         var entries = new ArrayList<Entry>();
@@ -58,7 +58,7 @@ record RemoteIndex(List<Entry> entries, List<AbortedTransaction> aborted) {
                 baseOffset, endOffset, from - (int) all.position(), to - from, maxTimestamp, checksum(all, from, to));
     }
 
-    /// Whether a file has exactly these blocks. Blocking.
+    /// Whether a file matches the checksums of all blocks. Blocking.
     boolean matches(FileRecords file) {
         return entries.stream().allMatch(entry -> {
             int from = entry.position - position();
@@ -78,7 +78,7 @@ record RemoteIndex(List<Entry> entries, List<AbortedTransaction> aborted) {
         }
     }
 
-    /// The blocks from the one that holds `offset` on.
+    /// Returns the block that contains `offset`, and all later ones.
     List<Entry> from(long offset) {
         return entries.stream().dropWhile(entry -> entry.endOffset <= offset).toList();
     }

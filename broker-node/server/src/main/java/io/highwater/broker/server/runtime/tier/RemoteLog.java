@@ -61,12 +61,12 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
     RemoteLogSegmentMetadata upload(SegmentRange range, long revision, long nowMs) {
         RemoteIndex index = RemoteIndex.of(range);
         long max = index.maxTimestamp();
-        // As on the disk: a timestamp in the future would keep the segment for ever.
+        // As in the local log, ignore a future timestamp, which would retain the segment forever.
         long newestMs = max < 0 || max > nowMs ? range.lastAppendMs() : max;
         int size = range.records().sizeInBytes();
         var segment = new RemoteLogSegmentMetadata(
                 range.baseOffset(), range.endOffset(), revision, range.lastEpoch(), size, max, newestMs);
-        // The small ones first: a store that refuses a large body may close the connection without saying why.
+        // Small objects first: a store that rejects a large body may close the connection without an error message.
         store.put(key(segment) + INDEX, ObjectStore.Content.of(Envelope.seal(index::write)));
         store.put(
                 key(segment) + RemoteLogAuxState.SUFFIX,
@@ -75,16 +75,15 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
         return segment;
     }
 
-    /// Whether a segment's records are there, which are written last.
-    ///
-    /// @param key as [#key]
+    /// Whether the records of the segment with this [#key] exist. They are uploaded last.
     boolean exists(String key) {
         return store.read(key + SegmentNames.LOG, 0, 1, (_, _) -> {});
     }
 
-    /// Whether the segment has this batch. It costs a few bytes for the last batch, and a block for any other.
+    /// Whether the segment contains the batch. Downloads only a header for the last batch, and a block for any
+    /// other.
     ///
-    /// @throws DamagedObjectException when that cannot be told
+    /// @throws DamagedObjectException if the objects are too damaged to compare
     boolean has(RemoteLogSegmentMetadata segment, BatchHeader batch) {
         return endsWith(segment, batch)
                 || batchAt(segment, batch.nextOffset() - 1).map(batch::equals).orElse(true);
@@ -110,14 +109,12 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
                     ? BatchHeader.at(offset, records)
                     : Optional.empty();
         } catch (DirectoryFaultException e) {
-            // That may be another disk than the partition's.
+            // The download file may be on another disk than the partition, which must not be failed for it.
             throw new StoreException("cannot download records to compare them: " + e.getMessage());
         }
     }
 
-    /// The records go first: without their index, a sweep could not tell what they are.
-    ///
-    /// @param key as [#key]
+    /// Deletes the segment with this [#key], records first: a sweep could not identify them without their index.
     void delete(String key) {
         Stream.of(SegmentNames.LOG, RemoteLogAuxState.SUFFIX, INDEX).forEach(suffix -> store.delete(key + suffix));
     }
@@ -139,7 +136,7 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
                                 .formatted(key(segment) + RemoteLogAuxState.SUFFIX, store)));
     }
 
-    /// Empty when it is damaged or missing.
+    /// Downloads a segment's index; empty if it is corrupt or missing.
     Optional<RemoteIndex> index(String key) {
         return store.get(key + INDEX)
                 .flatMap(stored -> Envelope.open(stored.content()))
@@ -152,7 +149,7 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
                 .orElseThrow(() -> damaged(key(segment) + INDEX, segment.endOffset()));
     }
 
-    /// The caller closes the chunk. It ends early if a later block is damaged.
+    /// Downloads blocks as a chunk, which the caller must close. It is shorter if a later block is corrupt.
     Chunk download(RemoteLogSegmentMetadata segment, RemoteIndex blocks) {
         String key = key(segment) + SegmentNames.LOG;
         LogFile file = scratch.get();
@@ -175,7 +172,7 @@ record RemoteLog(ObjectStore store, String folder, Supplier<LogFile> scratch) {
         return download(segment, blocks.slice(blocks.baseOffset(), blocks.sizeInBytes() / 2));
     }
 
-    /// How the keys of its objects begin.
+    /// Returns the common key prefix of a segment's objects.
     String key(RemoteLogSegmentMetadata segment) {
         return folder + SegmentNames.name(segment.baseOffset(), "-" + segment.revision());
     }

@@ -90,7 +90,7 @@ public final class RemoteLogManager implements AutoCloseable {
         return new ThrottledExecutor(node.shard(), node.background(), width, bytesPerSecond);
     }
 
-    /// A file without a name: its space is free when its last reader is done, and after a crash.
+    /// Opens an unlinked file, whose space is freed when its last reader closes it, or after a crash.
     private LogFile scratchFile() {
         LogDirectories directories = node.directories();
         Path emptiest = directories.dataPaths().stream()
@@ -110,18 +110,18 @@ public final class RemoteLogManager implements AutoCloseable {
         }
     }
 
-    /// On the partition's shard.
+    /// Creates a partition's remote tier. Must be called on the partition's shard.
     public RemoteTier open(Partition partition) {
         return new PartitionTier(partition, context);
     }
 
-    /// Takes note of the deletions in a committed image. Completes on the first shard when a snapshot may replace their
-    /// records.
+    /// Records the topic deletions in a committed image. Completes on the first shard when a snapshot may replace
+    /// their metadata records.
     public CompletionStage<Void> follow(MetadataImage image) {
         return topics.follow(image);
     }
 
-    /// When the node has joined its cluster.
+    /// Starts the periodic checks; called when the node has joined its cluster.
     public void start() {
         node.shard().execute(this::check);
     }

@@ -32,12 +32,12 @@ final class RemoteLogReader {
     /// Delay before reporting a failure or rechecking for cache space. Clients retry a failed fetch immediately.
     private static final long PAUSE_MS = 100;
 
-    /// How long a failure waits for its reader.
+    /// How long a failed download's error is kept for the next read of that offset.
     private static final long FAILURE_MS = 60_000;
 
     private static final int MAX_SEARCHES = 32;
 
-    /// A download takes at most one of so many parts of the cache's spare room. More readers get smaller chunks.
+    /// A download gets at most this fraction of the cache's spare capacity, so more readers get smaller chunks.
     private static final int SPARE_PARTS = 8;
 
     private final Partition partition;
@@ -53,7 +53,7 @@ final class RemoteLogReader {
     private @Nullable CompletionStage<Void> loading;
     private int searches;
 
-    /// The least room that a download needs, as far as the last one could tell.
+    /// The minimum space to reserve for a download: the largest block in the last download's index.
     private int blockBytes;
 
     /// @param chunk empty if the first block is larger than the reserved space; the reader then retries
@@ -104,7 +104,7 @@ final class RemoteLogReader {
             }
             return chunk.read(offset, maxBytes, upper);
         } catch (DirectoryFaultException | CorruptBatchException e) {
-            // The cache may lie on another disk than the partition.
+            // The cache may be on another disk than the partition, which must not be failed for it.
             return new Read.Failed(report(e));
         }
     }
@@ -160,7 +160,7 @@ final class RemoteLogReader {
         awaited.add(offset);
         work.whenComplete((_, error) -> shard.schedule(error == null ? 0 : PAUSE_MS, () -> {
             awaited.remove(offset);
-            // Retention may have deleted the records meanwhile, which the reader hears from the partition.
+            // Retention may have deleted the records meanwhile; the partition then reports that to the reader.
             if (error != null && partition.isInUse() && offset >= log.startOffset()) {
                 failures.put(offset, report(error));
                 shard.schedule(FAILURE_MS, () -> failures.remove(offset));
@@ -169,9 +169,9 @@ final class RemoteLogReader {
         }));
     }
 
-    // --- times
+    // --- timestamp searches
 
-    /// @param least no record with an earlier timestamp is of interest
+    /// @param least the smallest timestamp of interest
     CompletionStage<Lookup> search(long least, Function<TimeSearch, Optional<OffsetAndTimestamp>> question) {
         if (searches == MAX_SEARCHES) {
             return CompletableFuture.completedFuture(Lookup.failed(ErrorCode.KAFKA_STORAGE_ERROR));
@@ -209,7 +209,7 @@ final class RemoteLogReader {
         return answer;
     }
 
-    // --- both
+    // --- shared helpers
 
     private Optional<RemoteLogSegmentMetadata> segmentOf(long offset) {
         return manifest.find(offset).filter(segment -> segment.hasColdRecordsOf(log));
@@ -241,8 +241,9 @@ final class RemoteLogReader {
         });
     }
 
-    /// Clients try again after a storage error, and tell their application of a corrupt message. Only a leader calls
-    /// something corrupt: a follower may not have heard yet that retention has deleted it.
+    /// Logs a failure, and returns its error code. Clients retry a storage error, but pass `CORRUPT_MESSAGE` to the
+    /// application. Only a leader returns that, because a follower may not know yet that retention deleted the
+    /// object.
     private ErrorCode report(Throwable error) {
         context.metrics().readErrors().increment();
         context.stallReporter().log("history of " + partition.id(), error);

@@ -36,10 +36,10 @@ final class RemoteLogTask {
     /// Delay after a change, by which a newly closed segment is usually flushed and replicated.
     private static final long SOON_MS = 100;
 
-    /// Between attempts while clients wait for the result.
+    /// The maximum pause between attempts while clients wait for the result.
     private static final long AWAITED_PAUSE_MS = 500;
 
-    /// Elections and busy stores make single steps fail, which is no news for the operator.
+    /// The number of consecutive failures that are not reported, because elections and busy stores cause some.
     private static final int SILENT_FAILURES = 3;
 
     private final Partition partition;
@@ -78,7 +78,7 @@ final class RemoteLogTask {
         }
     }
 
-    /// @param onManifest hears of each that is loaded or published
+    /// @param onManifest receives each manifest that is loaded or published
     RemoteLogTask(LogView log, RemoteLog remote, TieringContext context, Consumer<Manifest> onManifest) {
         this.partition = log.partition();
         this.shard = partition.shard();
@@ -92,7 +92,7 @@ final class RemoteLogTask {
         this.abandoned = new AbandonedSegments(partition, remote, context);
     }
 
-    /// The manifest, if this node leads and has claimed it.
+    /// Returns the manifest; empty unless this node leads and has claimed it.
     Optional<Manifest> manifest() {
         return Optional.of(term.latest.manifest())
                 .filter(known -> term.leader.hasClaimed() && known.leaderEpoch() == partition.leaderEpoch());
@@ -124,7 +124,7 @@ final class RemoteLogTask {
         alarm.ringBy(shard.monotonicMs() + Math.min(delayMs, context.live().get(Settings.REMOTE_INTERVAL_MS)));
     }
 
-    /// Pauses grow while nothing changes, up to the interval.
+    /// Schedules the next step with exponential back-off, up to the task interval.
     private void pause() {
         pauseMs = Math.min(2 * pauseMs, partition.tiering().awaitsStore() ? AWAITED_PAUSE_MS : Integer.MAX_VALUE);
         proceedIn(pauseMs);
@@ -195,7 +195,7 @@ final class RemoteLogTask {
         });
     }
 
-    /// A call whose turn comes after its term is not made.
+    /// Submits an object store call, which is cancelled if its term has ended before it starts.
     private <T> CompletionStage<T> call(ThrottledExecutor executor, long bytes, Supplier<T> work) {
         Term begun = term;
         return executor.submit(shard, bytes, () -> {
@@ -213,7 +213,7 @@ final class RemoteLogTask {
         return remote.load();
     }
 
-    /// The first manifest of a term decides whether the partition has to wait any longer.
+    /// Records a loaded manifest. The first one of a term determines whether the partition must keep waiting.
     private Manifest loaded(Term now, RemoteLog.Versioned found) {
         if (now.equals(term) && partition.isLeader()) {
             if (!found.manifest().isAheadOf(log)) {
@@ -225,7 +225,8 @@ final class RemoteLogTask {
         return know(now, found);
     }
 
-    /// A damaged segment that this leader can upload again counts as different.
+    /// Compares a local batch with the remote one. A corrupt segment that this leader can re-upload counts as
+    /// different.
     private CompletionStage<Boolean> compare(TierStep.Compare step) {
         Optional<BatchHeader> own = partition
                 .reader()
@@ -251,7 +252,8 @@ final class RemoteLogTask {
         });
     }
 
-    /// A new epoch ends the term. Until then the step counts as failing, but not with the failures before it.
+    /// Requests a higher leader epoch, which will end the term. Until then the step fails, with a reset failure
+    /// count.
     private void raiseEpoch(Term now, int usedEpoch) {
         if (!now.hasAskedForEpoch) {
             now.hasAskedForEpoch = true;

@@ -31,7 +31,7 @@ final class StallReporter {
         this.stalls = stalls;
     }
 
-    /// Health names it until [#end].
+    /// Reports a stall, which the health check lists until [#end] is called.
     void begin(String part, Throwable error) {
         stalled.add(part);
         stalls.begin(part, String.valueOf(cause(error).getMessage()));

@@ -8,13 +8,14 @@ import java.util.function.BooleanSupplier;
 ///
 /// Thread-safety: none; owned by the partition's shard.
 final class StoreWait {
-    /// While the partition's steps fail, and the store answers no other call of this node either.
+    /// The timeout while the partition's steps fail, and no other store call of this node succeeds either.
     private static final long DOWN_MS = 5_000;
 
-    /// While calls hang. As long as others are answered, the partition only waits for its turn.
+    /// The timeout while calls hang. It restarts whenever another call succeeds: the partition is then only queued.
     private static final long SILENT_MS = 10_000;
 
-    /// While its steps fail although the store answers, or when the store is known to have later records.
+    /// The timeout while its steps fail although the store responds, or if the store is known to have later
+    /// records.
     private static final long LONGEST_MS = 30_000;
 
     private static final long CHECK_MS = 1_000;
@@ -33,7 +34,7 @@ final class StoreWait {
         this.alarm = new Alarm(partition.shard(), this::check);
     }
 
-    /// The time counts from now, if the partition waits.
+    /// Restarts the timeout if the partition is waiting.
     void begin() {
         alarm.cancel();
         isBehind &= partition.tiering().awaitsStore();
@@ -43,14 +44,14 @@ final class StoreWait {
         }
     }
 
-    /// The store has records beyond the end of the log.
+    /// Extends the wait, because the store has records beyond the log end offset.
     void behind() {
         isBehind = true;
         partition.tiering().mayBeBehind(true);
         begin();
     }
 
-    /// Without effect on a follower, which may have to wait when it is elected.
+    /// Ends the wait. Has no effect on a follower, which may have to wait once it is elected.
     void end() {
         if (partition.tiering().awaitsStore()) {
             alarm.cancel();

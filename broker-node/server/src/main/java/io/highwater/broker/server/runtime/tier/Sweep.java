@@ -54,7 +54,7 @@ final class Sweep {
         this.nowMs = nowMs;
     }
 
-    /// Blocking.
+    /// Deletes one batch of unlisted objects. Blocking.
     SweepResult run() {
         Set<String> abandoned = manifest.abandoned().stream().map(remote::key).collect(Collectors.toSet());
         List<String> objects = remote.store()
@@ -88,7 +88,7 @@ final class Sweep {
                 && (name.baseOffset < deletedBefore || canCompare(name.baseOffset));
     }
 
-    /// False while the log has the offset only on the disk.
+    /// Whether the offset can be compared; false while it is in the local log but not yet uploaded.
     private boolean canCompare(long offset) {
         boolean isPending = offset >= manifest.endOffset() && offset < logEnd;
         awaitsUpload |= isPending;

@@ -30,8 +30,8 @@ final class ThrottledExecutor {
 
     private record Job(long bytes, Runnable work, Runnable refusal) {}
 
-    /// @param width          asked each time
-    /// @param bytesPerSecond likewise
+    /// @param width supplies the current limit on concurrent calls
+    /// @param bytesPerSecond supplies the current rate limit; negative for none
     ThrottledExecutor(Shard shard, Background background, IntSupplier width, DoubleSupplier bytesPerSecond) {
         this.shard = shard;
         this.background = background;
@@ -40,7 +40,7 @@ final class ThrottledExecutor {
         this.alarm = new Alarm(shard, this::startMore);
     }
 
-    /// Completes on `home`.
+    /// Queues a call; completes on `home`.
     <T> CompletionStage<T> submit(Shard home, long bytes, Supplier<T> work) {
         var result = new CompletableFuture<T>();
         CompletionStage<T> atHome = result.whenCompleteAsync(
@@ -63,7 +63,7 @@ final class ThrottledExecutor {
         return atHome;
     }
 
-    /// When a call last succeeded, by [Shard#monotonicMs].
+    /// Returns the time of the last successful call, on the clock of [Shard#monotonicMs].
     long answeredMs() {
         return answeredMs;
     }

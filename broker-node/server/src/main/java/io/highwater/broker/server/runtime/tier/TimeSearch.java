@@ -9,7 +9,7 @@ import java.util.Optional;
 ///
 /// @param fromOffset the log start offset, which may lie within the first segment
 record TimeSearch(RemoteLog remote, List<RemoteLogSegmentMetadata> segments, long fromOffset) {
-    /// The first record whose timestamp is `timestamp` or later.
+    /// Finds the first record with a timestamp at or after `timestamp`.
     Optional<OffsetAndTimestamp> first(long timestamp) {
         return segments.stream()
                 .filter(segment -> segment.maxTimestamp() >= timestamp)
@@ -29,7 +29,7 @@ record TimeSearch(RemoteLog remote, List<RemoteLogSegmentMetadata> segments, lon
                 .findFirst();
     }
 
-    /// The first record with the largest timestamp, unless that is below `least`.
+    /// Finds the first record with the largest timestamp, if that is at least `least`.
     Optional<OffsetAndTimestamp> newest(long least) {
         return first(segments.stream()
                 .filter(segment -> segment.maxTimestamp() >= least)
@@ -37,7 +37,7 @@ record TimeSearch(RemoteLog remote, List<RemoteLogSegmentMetadata> segments, lon
                 .reduce(least, Math::max));
     }
 
-    /// Deleted records may have had later timestamps.
+    /// Returns a segment's largest timestamp from `fromOffset` on; deleted records may have had larger ones.
     private long maxTimestamp(RemoteLogSegmentMetadata segment) {
         if (segment.baseOffset() >= fromOffset) {
             return segment.maxTimestamp();

@@ -34,7 +34,7 @@ final class TopicFolders {
     private volatile List<String> suspected = List.of();
     private volatile int unknownCount;
 
-    /// Blocking.
+    /// Reads the list of deleted topics from disk. Blocking.
     TopicFolders(RemoteLogManager.Setup node, Archive archive) {
         this.node = node;
         this.archive = archive;
@@ -56,9 +56,10 @@ final class TopicFolders {
         });
     }
 
-    /// Blocking. A folder is reported when two checks have found it: this node may not have heard of a new topic yet.
+    /// Purges deleted topics, and reports unknown folders. Blocking. A folder is reported only after two checks,
+    /// because this node's metadata may not include a new topic yet.
     ///
-    /// @return whether nothing waits for a second check
+    /// @return whether no folder is waiting for its second check
     boolean check() {
         List<TopicImage> topics = node.metadata().image().tieredTopics();
         var known = new HashSet<>(names(topics.stream()));

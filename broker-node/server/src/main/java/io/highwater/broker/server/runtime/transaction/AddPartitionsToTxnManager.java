@@ -51,17 +51,17 @@ public final class AddPartitionsToTxnManager {
         return new OfRequest(transactionalId, version, forClient);
     }
 
-    /// Asks the coordinator whether it has given a producer id to a transactional id, and changes nothing. Completes
-    /// with `NONE`, `INVALID_PRODUCER_ID_MAPPING`, or a reason to ask again.
+    /// Checks with the coordinator that the producer id belongs to the transactional id, without changing anything.
+    /// Completes with `NONE`, `INVALID_PRODUCER_ID_MAPPING`, or a retriable error.
     ///
-    /// @param partition any that exists
+    /// @param partition any existing partition
     public CompletionStage<ErrorCode> checkProducerId(
             Shard home, String transactionalId, ProducerIdAndEpoch producer, TopicPartition partition) {
         return new OfRequest(transactionalId, TransactionVersion.V1, UnaryOperator.identity())
                 .ask(new Asker(home, producer), List.of(partition))
                 .exceptionally(_ -> Map.of())
                 .thenApply(errors -> switch (errors.getOrDefault(partition, ErrorCode.COORDINATOR_NOT_AVAILABLE)) {
-                    // The coordinator looks at epoch and state only when the id is right.
+                    // The coordinator checks the epoch and state only if the producer id matches.
                     case NONE, PRODUCER_FENCED, CONCURRENT_TRANSACTIONS, TRANSACTION_ABORTABLE -> ErrorCode.NONE;
                     case INVALID_PRODUCER_ID_MAPPING -> ErrorCode.INVALID_PRODUCER_ID_MAPPING;
                     default -> ErrorCode.COORDINATOR_NOT_AVAILABLE;
@@ -77,7 +77,7 @@ public final class AddPartitionsToTxnManager {
         private final TransactionVersion version;
         private final UnaryOperator<ErrorCode> forClient;
 
-        /// Each entry is touched on its asker's shard only.
+        /// The requests that are not sent yet; each entry is accessed only on the shard in its key.
         private final Map<Asker, Question> unsent = new ConcurrentHashMap<>();
 
         OfRequest(String id, TransactionVersion version, UnaryOperator<ErrorCode> forClient) {
@@ -152,7 +152,7 @@ public final class AddPartitionsToTxnManager {
                         ErrorCode.of(partition.partitionErrorCode()));
             }
         }
-        // The coordinator has not heard of a new topic yet. Clients would give up for the partitions beside it.
+        // The coordinator does not know a new topic yet. For the other partitions, clients would not retry this error.
         results.values().removeIf(ErrorCode.OPERATION_NOT_ATTEMPTED::equals);
         return results;
     }

@@ -45,10 +45,10 @@ final class RunningCoordinator {
 
     private final TransactionMarkerChannel.Sender sender;
 
-    /// Requests that wait for the end of a transaction, by its transactional id.
+    /// The requests that wait for a transaction to complete, by transactional id.
     private final Map<String, List<Runnable>> waiting = new HashMap<>();
 
-    /// Whether the newest record, and so every record, was committed.
+    /// Completes with whether the latest record, and so every record, was committed.
     private CompletionStage<Boolean> written = CompletableFuture.completedFuture(true);
 
     private boolean stopped;
@@ -72,7 +72,7 @@ final class RunningCoordinator {
         T make(TransactionCoordinator coordinator, TransactionCoordinator.Context context);
     }
 
-    /// @param onFailure hears that an append has failed; this coordinator has stopped then
+    /// @param onFailure called after a failed append has stopped this coordinator
     RunningCoordinator(
             Partition partition, TransactionCoordinator coordinator, Environment environment, Runnable onFailure) {
         this.partition = partition;
@@ -101,7 +101,7 @@ final class RunningCoordinator {
 
     // --- requests
 
-    /// Completes with the answer when everything that it rests on is committed.
+    /// Runs an operation, and completes with its result when all records that it depends on are committed.
     <T> CompletionStage<T> decide(Decision<T> decision, Function<ErrorCode, T> refusal) {
         return decide(decision, NO_PRODUCER_ID, refusal);
     }
@@ -136,8 +136,8 @@ final class RunningCoordinator {
                         shard);
     }
 
-    /// Goes on when the markers of the id's last transaction are written, or after a short time. A producer begins its
-    /// next transaction before that; told to try again, it would wait much longer than the markers take.
+    /// Runs `next` when the markers of the id's last transaction are written, or after a short timeout. A producer
+    /// starts its next transaction before that, and its retry back-off would be much longer than the markers take.
     <T> CompletionStage<T> afterEnding(String id, Supplier<CompletionStage<T>> next) {
         if (!coordinator.isEnding(id)) {
             return next.get();
@@ -200,12 +200,12 @@ final class RunningCoordinator {
     private void completed(TransactionEffects.Ending ending) {
         environment.metrics().ended(ending.marker().commits());
         coordinator.onMarkersWritten(ending.transactionalId(), shard.monotonicMs());
-        // First, so that the end of this transaction and the beginning of the next share one append.
+        // Run the waiting requests first, so that this transaction's end and the next one's start share an append.
         List<Runnable> line = waiting.remove(ending.transactionalId());
         if (line != null) {
             line.forEach(Runnable::run);
         }
-        // Without this record, the next coordinator merely sends the markers again.
+        // Deferred: if this record is lost, the next coordinator only resends the markers.
         carryOut(this::appendDeferred);
     }
 
@@ -216,7 +216,7 @@ final class RunningCoordinator {
                 .orElseGet(() -> partition.appendInternal(batch));
     }
 
-    // --- time
+    // --- timers
 
     private void watchTimeouts() {
         timeouts = shard.schedule(environment.setup().timeoutCheckMs(), () -> {

@@ -35,7 +35,7 @@ public final class TransactionCoordinatorService {
     private final TransactionMarkerChannel markers;
     private final CoordinatorRuntime<TransactionCoordinatorShard> coordinators;
 
-    /// @param producerIds gives an id that was never used
+    /// @param producerIds supplies an unused producer id
     public TransactionCoordinatorService(
             TransactionSetup setup,
             Shards shards,
@@ -118,7 +118,7 @@ public final class TransactionCoordinatorService {
         return ask(id, running -> running.decide((coordinator, _) -> reading.apply(coordinator), refusal), refusal);
     }
 
-    /// Reads from every coordinator of the node, with its time in milliseconds; completes on `home`.
+    /// Reads from every coordinator of the node, passing its current time in milliseconds; completes on `home`.
     public <T> CompletionStage<List<T>> readAll(
             Shard home, BiFunction<TransactionCoordinator, Long, T> reading, Function<ErrorCode, T> refusal) {
         RunningCoordinator.Decision<T> read = (coordinator, context) -> reading.apply(coordinator, context.nowMs());
@@ -132,7 +132,7 @@ public final class TransactionCoordinatorService {
                 : CompletableFuture.completedFuture(refusal.apply(ErrorCode.INVALID_REQUEST));
     }
 
-    /// The id must fit into the key of a record. Bytes that were no UTF-8 are longer when they are written again.
+    /// Whether the id fits into a record key. Invalid UTF-8 bytes grow when they are encoded again.
     private static boolean isValid(String id) {
         return !id.isEmpty() && ByteBufUtil.utf8Bytes(id) <= Short.MAX_VALUE;
     }

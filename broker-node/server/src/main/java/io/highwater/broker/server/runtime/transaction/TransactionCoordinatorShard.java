@@ -39,7 +39,8 @@ final class TransactionCoordinatorShard implements CoordinatorShard {
         this.environment = environment;
     }
 
-    /// A new leader may have records that are not committed. A decision among them counts only when they are.
+    /// Loads once the whole log is committed: a new leader may have uncommitted records, which must not take
+    /// effect.
     @Override
     public void load() {
         if (resigned || !partition.isInUse()) {

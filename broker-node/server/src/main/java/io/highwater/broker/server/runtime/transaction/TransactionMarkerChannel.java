@@ -64,7 +64,7 @@ public final class TransactionMarkerChannel {
         this.peers = peers;
     }
 
-    /// Appends a marker to partitions of this node; completes on `home` with the result for each, when it is committed.
+    /// Appends a marker to local partitions; completes on `home` with each partition's result once it is committed.
     public CompletionStage<Map<TopicPartition, ErrorCode>> write(
             Shard home, TxnMarker marker, int coordinatorEpoch, List<TopicPartition> targets) {
         return ScatterGather.gather(home, targets, shards::of, id -> write(id, marker, coordinatorEpoch))
@@ -87,8 +87,8 @@ public final class TransactionMarkerChannel {
                 .orElseGet(() -> CompletableFuture.completedFuture(ErrorCode.NOT_LEADER_OR_FOLLOWER));
     }
 
-    /// Tries until every partition has the marker, then calls `onWritten` on the sender's shard. Gives up only when the
-    /// sender is not active any more: its successor sends the marker again.
+    /// Retries until every partition has the marker, then calls `onWritten` on the sender's shard. Stops only if
+    /// the sender is no longer the coordinator; its successor resends the marker.
     void send(Sender sender, TxnMarker marker, List<TopicPartition> targets, Runnable onWritten) {
         new Delivery(sender, marker, new HashSet<>(targets), onWritten).attempt(targets, FIRST_BACKOFF_MS);
     }
@@ -144,12 +144,14 @@ public final class TransactionMarkerChannel {
             }
         }
 
-        /// A partition that knows a newer epoch has seen the end of this transaction.
+        /// Whether the marker is done. A partition with a newer producer epoch has already seen this
+        /// transaction end.
         private static boolean isWritten(@Nullable ErrorCode result) {
             return result == ErrorCode.NONE || result == ErrorCode.INVALID_PRODUCER_EPOCH;
         }
 
-        /// A coordinator begins before the image that elected it is published, and an older image may lack the topic.
+        /// Whether the partition was deleted. An image older than the coordinator's own leader epoch may just
+        /// lack it.
         private boolean isDeleted(TopicPartition id) {
             return metadata.partition(sender.partition())
                             .filter(own -> own.leaderEpoch() >= sender.epoch())
