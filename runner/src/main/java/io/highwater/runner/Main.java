@@ -2,7 +2,7 @@ package io.highwater.runner;
 
 import io.highwater.runner.command.Commands;
 
-/// The program behind `./highwater`; its commands are in [io.highwater.runner.command].
+/// The entry point of `./highwater`; its commands are in [io.highwater.runner.command].
 public final class Main {
     private Main() {}
 

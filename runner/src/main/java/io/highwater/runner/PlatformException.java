@@ -1,7 +1,6 @@
 package io.highwater.runner;
 
-/// The platform cannot do what was asked for. The message is for the person at the keyboard: what is wrong and what to
-/// do.
+/// Thrown when a command fails. The message is shown to the user, and states the problem and the remedy.
 public class PlatformException extends RuntimeException {
     public PlatformException(String message) {
         super(message);

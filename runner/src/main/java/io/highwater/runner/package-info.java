@@ -1,4 +1,4 @@
-/// The command line that starts, watches and stops the whole platform on one machine, without Docker.
+/// The command line that starts, supervises and stops the whole platform on one machine, without Docker.
 @NullMarked
 package io.highwater.runner;
 

@@ -30,7 +30,7 @@ class ArchitectureTest {
     private static final String SHOP_WORDS =
             "(?i)shop|\\borders|order(-|_|Id)|inventory|payment|orchestrator|notification|insights|alice";
 
-    /// Below all packages.
+    /// The base layer, on which every package may depend.
     private static final DescribedPredicate<JavaClass> BASE =
             resideInAnyPackage(ROOT + "topology").or(JavaClass.Predicates.equivalentTo(PlatformException.class));
 
@@ -90,7 +90,7 @@ class ArchitectureTest {
                 .check(RUNNER);
     }
 
-    /// Constants are inlined, so the names are looked for in the sources.
+    /// Searches the sources, because the compiler inlines constants and hides them from ArchUnit.
     @Test
     void nothingElseNamesTheShop() throws IOException {
         try (var files = Files.walk(Path.of("src/main/java"))) {

@@ -21,11 +21,11 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The files of a checkout that repeat `services.yml`.
+/// Checks the deployment files of a checkout that duplicate information from `services.yml`.
 public record DeploymentFiles(Path checkout) {
     private static final String KUBERNETES = "infrastructure/kubernetes/";
 
-    /// For a compose file, in which each service adds aliases.
+    /// Returns a parser with a raised alias limit, because each service adds aliases to a Compose file.
     public static Yaml yaml() {
         var options = new LoaderOptions();
         options.setMaxAliasesForCollections(1_000);
@@ -33,7 +33,7 @@ public record DeploymentFiles(Path checkout) {
         return new Yaml(options);
     }
 
-    /// Fails with the name of a file that lacks a service, or says something else about it.
+    /// Fails, naming the file, if one lacks a service or contradicts `services.yml`.
     public void assertInStep() throws IOException {
         var catalog = ServiceCatalog.read(checkout.resolve(ServiceCatalog.FILE));
         for (String module : catalog.modules()) {
@@ -90,7 +90,7 @@ public record DeploymentFiles(Path checkout) {
                 service.database());
     }
 
-    /// `ManifestsTest` compares the rest of Kubernetes with compose.
+    /// `ManifestsTest` compares the remaining Kubernetes settings with the Compose file.
     private void assertDeployed(ServiceDefinition service) throws IOException {
         String name = service.name();
         String address = SharedSettings.variable("HIGHWATER_CONSOLE_", name);
@@ -115,7 +115,7 @@ public record DeploymentFiles(Path checkout) {
         return document(file).at(pointer).valueStream().map(JsonNode::asString);
     }
 
-    /// The first one of a file, with the values of `.env`, or else the defaults, in place of its variables.
+    /// Parses a file's first YAML document, resolving its variables from `.env` or their defaults.
     public JsonNode document(String file) {
         try {
             Map<String, String> shared = PropertiesFile.read(checkout.resolve(".env"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// `./highwater` without its run bit and in a path with a space. Maven and the JDKs are stand-ins.
+/// Tests `./highwater` without its executable bit and in a path with a space. Maven and the JDKs are stubs.
 class StartScriptIT {
     private Path home = Path.of("");
     private String script = "highwater";

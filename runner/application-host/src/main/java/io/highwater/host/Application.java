@@ -14,13 +14,13 @@ import org.springframework.beans.BeanUtils;
 import org.springframework.boot.SpringApplication;
 import org.springframework.util.ReflectionUtils;
 
-/// A Spring Boot application, which its own `main` method starts.
+/// A hosted Spring Boot application, started through its own `main` method.
 ///
-/// @param jar on the JVM's class path. Its manifest names the main class and the libraries
-/// @param log gets what the application would print as a process of its own
+/// @param jar the application's jar, on the JVM's class path; its manifest names the main class and the libraries
+/// @param log the file for the output that the application would print as a separate process
 record Application(Path jar, Path log, List<String> arguments) {
 
-    /// @throws IllegalArgumentException unless the words are `JAR LOG [--ARGUMENT]...`, any number of times
+    /// @throws IllegalArgumentException unless the arguments are repetitions of `JAR LOG [--ARGUMENT]...`
     static List<Application> parse(List<String> words) {
         var applications = new ArrayList<Application>();
         for (var rest = words; !rest.isEmpty(); ) {
@@ -39,22 +39,21 @@ record Application(Path jar, Path log, List<String> arguments) {
         return word.startsWith("--");
     }
 
-    /// The name of its log, by which users know it.
+    /// Returns the name shown to users: that of the log file, without `.log`.
     String name() {
         return String.valueOf(log.getFileName()).replaceFirst("\\.log$", "");
     }
 
-    /// Takes over the calling thread: every thread that descends from it has the application's class loader and log.
-    /// Returns when the `main` method does.
+    /// Runs `main` on the calling thread, whose descendants inherit the application's class loader and log.
     ///
-    /// @param onReady hears when the application has started
+    /// @param onReady called when the application has started
     void run(Runnable onReady) throws IOException, ReflectiveOperationException {
         var classes = new ClassPathView(
                 ClassLoader.getSystemClassLoader(),
                 jar,
                 Application.class.getProtectionDomain().getCodeSource().getLocation());
         Thread.currentThread().setContextClassLoader(classes);
-        // Not a channel, which an interrupted thread would close.
+        // // A FileChannel would be closed when a logging thread is interrupted.
         var ownLog = new ApplicationLog(new FileOutputStream(log.toFile(), true));
         LogRouter.assign(ownLog);
         LogRouter.assign(ownLog, classes);

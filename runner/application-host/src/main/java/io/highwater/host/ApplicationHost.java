@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.core.NestedExceptionUtils;
 
-/// Starts the applications that its arguments name. If one cannot start, the JVM ends with exit code 1.
+/// Starts the applications named in its arguments. If one fails to start, the JVM exits with code 1.
 ///
 /// ```
 /// java -cp application-host.jar:a.jar:b.jar io.highwater.host.ApplicationHost \
@@ -20,7 +20,7 @@ public final class ApplicationHost {
 
     private ApplicationHost() {}
 
-    /// @param arguments for each application its jar, its log file, and its own arguments, which begin with `--`
+    /// @param arguments each application's jar, log file and own arguments, which begin with `--`
     public static void main(String[] arguments) throws InterruptedException {
         List<Application> applications;
         try {
@@ -31,16 +31,16 @@ public final class ApplicationHost {
         }
         LogRouter.install();
         System.setProperty(LoggingSystem.SYSTEM_PROPERTY, HostedLoggingSystem.class.getName());
-        // Its one thread for the JVM would prepare the libraries of all with the class loader of the first.
+        // The preinitializer runs once per JVM, and would use the first application's class loader for all.
         System.setProperty("spring.backgroundpreinitializer.ignore", "true");
-        // A JVM has room for one such factory, and only WAR files need it.
+        // A JVM allows only one URL stream handler factory, and only WAR files need Tomcat's.
         TomcatURLStreamHandlerFactory.disable();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stopping = true));
         for (Application application : applications) {
             if (stopping) {
                 return;
             }
-            // One at a time: the static state of libraries is not made for applications that start together.
+            // Start sequentially: the static state of libraries is not safe for concurrent startups.
             var started = new CountDownLatch(1);
             Thread.ofPlatform().name("main").start(() -> run(application, started));
             started.await();
@@ -54,7 +54,7 @@ public final class ApplicationHost {
                 throw new IllegalStateException("its main method has returned without starting a SpringApplication");
             }
         } catch (Throwable e) {
-            // A signal breaks off a start, too.
+            // A shutdown signal also aborts startup with an exception, which is not reported.
             if (!stopping) {
                 fail("""
                     %1$s cannot start, so all end: %2$s; see %3$s

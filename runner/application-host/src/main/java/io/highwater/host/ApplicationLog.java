@@ -13,7 +13,7 @@ import java.util.List;
 import org.springframework.boot.logging.logback.StructuredLogEncoder;
 import org.springframework.core.env.Environment;
 
-/// The levels, the format and the output of one application: a Logback context that only [LogRouter] writes to.
+/// The log levels, format and output of one application: a Logback context that only [LogRouter] writes to.
 ///
 /// Thread-safety: safe, once the format is set.
 final class ApplicationLog {
@@ -31,7 +31,7 @@ final class ApplicationLog {
         logger(Logger.ROOT_LOGGER_NAME).setLevel(Level.INFO);
     }
 
-    /// Takes the format that the application's settings give its console.
+    /// Applies the console log format from the application's properties.
     void formatAs(Environment settings) {
         context.putObject(Environment.class.getName(), settings);
         String format = settings.getProperty("logging.structured.format.console", "");
@@ -42,14 +42,14 @@ final class ApplicationLog {
         return context.getLogger(name);
     }
 
-    /// Counts the lines of this log alone.
+    /// Returns metrics that count only this application's log events.
     LogbackMetrics metrics() {
         return new LogbackMetrics(List.of(), context);
     }
 
     void write(ILoggingEvent event) {
         Logger logger = logger(event.getLoggerName());
-        // The metrics count in a filter.
+        // LogbackMetrics counts events in a turbo filter, which callAppenders bypasses.
         context.getTurboFilterList()
                 .getTurboFilterChainDecision(null, logger, event.getLevel(), event.getMessage(), null, null);
         logger.callAppenders(event);

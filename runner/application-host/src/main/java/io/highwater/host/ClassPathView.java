@@ -19,11 +19,11 @@ import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.SmartClassLoader;
 
-/// Shows an application only its own part of a common class path. So it finds its own settings and migrations, and
-/// Spring Boot configures only the libraries that it has.
+/// A class loader that exposes only one application's part of a shared class path. The application thus finds its own
+/// properties and migrations, and Spring Boot auto-configures only its libraries.
 ///
-/// The parent defines every class, once for all applications, so that a library finds an application's class by its
-/// name. Where that cannot work, the view defines the application's own classes, as Spring Boot's DevTools do.
+/// The parent defines every class once for all applications, so that libraries can load application classes by name.
+/// Where that cannot work, this loader defines the application's own classes, as Spring Boot's DevTools do.
 ///
 /// Thread-safety: safe.
 final class ClassPathView extends ClassLoader implements SmartClassLoader {
@@ -38,8 +38,8 @@ final class ClassPathView extends ClassLoader implements SmartClassLoader {
     private final URLClassLoader visible;
     private final boolean definesOwnClasses;
 
-    /// @param application is visible, with the libraries that its manifest names. It stays open
-    /// @param library     is visible too
+    /// @param application the jar to expose, with the libraries in its manifest; it is never closed
+    /// @param library an additional jar to expose
     ClassPathView(ClassLoader common, Path application, URL library) throws IOException {
         super(common);
         URL location = application.toUri().toURL();
@@ -49,8 +49,8 @@ final class ClassPathView extends ClassLoader implements SmartClassLoader {
         this.definesOwnClasses = needsOwnClasses();
     }
 
-    /// Another jar may have a class of the same name. And Spring Data makes its proxies with this loader, while a
-    /// proxy for an interface that is not public needs the loader of that interface.
+    /// Returns whether another jar shadows an application class, or Spring Data may proxy a non-public interface.
+    /// Spring Data defines its proxies in this loader, which must then define the interface too.
     private boolean needsOwnClasses() throws IOException {
         boolean hasSpringData = visible.findResource(SPRING_DATA) != null;
         for (JarEntry entry : Collections.list(application.entries())) {
@@ -72,7 +72,7 @@ final class ClassPathView extends ClassLoader implements SmartClassLoader {
         }
     }
 
-    /// A sealed interface never gets a proxy.
+    /// Excludes sealed interfaces, which are never proxied.
     private static boolean isNonPublicInterface(ClassModel type) {
         return type.flags().has(AccessFlag.INTERFACE)
                 && !type.flags().has(AccessFlag.PUBLIC)
@@ -96,7 +96,7 @@ final class ClassPathView extends ClassLoader implements SmartClassLoader {
         return visible.getResources(name);
     }
 
-    /// Spring defines the proxies of the parent's classes beside them, where they reach package-private methods.
+    /// Makes Spring define proxies of the parent's classes in the parent, for access to package-private methods.
     @Override
     public ClassLoader getOriginalClassLoader() {
         return getParent();
@@ -123,7 +123,7 @@ final class ClassPathView extends ClassLoader implements SmartClassLoader {
         }
     }
 
-    /// Spring Data looks for such a class before it generates one. The parent's is for a namesake of the own class.
+    /// Spring Data reuses generated classes, but the parent's one belongs to another class of the same name.
     private boolean isGeneratedForOwnClass(String file) {
         return application.getJarEntry(file.replaceFirst("(__|\\$).*", ".class")) != null;
     }
@@ -136,7 +136,7 @@ final class ClassPathView extends ClassLoader implements SmartClassLoader {
         }
     }
 
-    /// A generated class has no file, and is visible to all.
+    /// Loads a class from the parent if it is visible. Generated classes have no file, and are always visible.
     private Class<?> ofParent(String name, String file) throws ClassNotFoundException {
         Class<?> loaded = getParent().loadClass(name);
         if (!loaded.getModule().isNamed()

@@ -9,10 +9,10 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingInitializationContext;
 import org.springframework.boot.logging.LoggingSystem;
 
-/// Lets Spring Boot configure the log of one application in place of the JVM's. Spring Boot creates it by its name, on
-/// the thread that starts the application.
+/// A logging system that configures one application's log instead of the JVM's. Spring Boot instantiates it by class
+/// name, on the thread that starts the application.
 final class HostedLoggingSystem extends LoggingSystem {
-    /// Spring Boot's own defaults, as far as they concern Tomcat and the validator.
+    /// Spring Boot's default log levels for Tomcat and Hibernate Validator.
     private static final Map<String, LogLevel> QUIET = Map.of(
             "org.apache.catalina.startup.DigesterFactory", LogLevel.ERROR,
             "org.apache.catalina.util.LifecycleBase", LogLevel.ERROR,

@@ -16,7 +16,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.io.DefaultResourceLoader;
 
-/// Adapts the `SpringApplication` that a `main` method runs to a JVM that it shares.
+/// Adapts the `SpringApplication` that a `main` method runs to a shared JVM.
 record HostedRun(ClassLoader classes, ApplicationLog log, List<String> arguments, Runnable onReady)
         implements SpringApplicationHook, SpringApplicationRunListener {
     @Override
@@ -24,7 +24,7 @@ record HostedRun(ClassLoader classes, ApplicationLog log, List<String> arguments
         if (application.getResourceLoader() == null) {
             application.setResourceLoader(new DefaultResourceLoader(classes));
         }
-        // Spring Boot's hook is one thread for all. With a hook each they stop together, and log as themselves.
+        // Spring Boot's shutdown hook is one thread. With one each, contexts close in parallel and use their own logs.
         application.setRegisterShutdownHook(false);
         application.addListeners(new Settings(arguments));
         return this;
@@ -41,8 +41,8 @@ record HostedRun(ClassLoader classes, ApplicationLog log, List<String> arguments
         onReady.run();
     }
 
-    /// A `main` method need not pass its arguments on. They name the port and the file with the secrets, so they are
-    /// added before Spring Boot reads any file.
+    /// Adds the arguments as a property source, because a `main` method need not pass them on. They specify the
+    /// port and the secrets file, so this runs before Spring Boot reads any configuration file.
     @Order(Ordered.HIGHEST_PRECEDENCE)
     private record Settings(List<String> arguments)
             implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {

@@ -14,12 +14,12 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
-/// Hands each line to the log of the application whose thread writes it. The logger cannot tell: it is a static field
-/// of a class that all applications share.
+/// Routes each log event to an application's log by the calling thread. The logger does not identify the application,
+/// because it is a static field of a shared class.
 ///
 /// Thread-safety: safe.
 final class LogRouter {
-    /// For the threads of the JVM itself.
+    /// The log of threads that belong to no application.
     private static final ApplicationLog COMMON = new ApplicationLog(System.out);
 
     private static final ThreadLocal<@Nullable ApplicationLog> ASSIGNED = new InheritableThreadLocal<>();
@@ -28,7 +28,7 @@ final class LogRouter {
 
     private LogRouter() {}
 
-    /// Takes over SLF4J, `java.util.logging` and uncaught exceptions for the whole JVM.
+    /// Routes SLF4J, `java.util.logging` and uncaught exceptions through this class, for the whole JVM.
     static void install() {
         var shared = (LoggerContext) LoggerFactory.getILoggerFactory();
         shared.reset();
@@ -43,12 +43,12 @@ final class LogRouter {
                 (thread, e) -> shared.getLogger(Thread.class).error("thread {} has died", thread.getName(), e));
     }
 
-    /// To this thread, and to those that descend from it.
+    /// Assigns the log to the current thread and its descendants.
     static void assign(ApplicationLog log) {
         ASSIGNED.set(log);
     }
 
-    /// To the threads that have this context class loader and inherit no thread locals, as those of local saga steps.
+    /// Assigns the log by context class loader, for threads that inherit no thread locals (local saga steps).
     static void assign(ApplicationLog log, ClassLoader classes) {
         BY_CLASS_LOADER.put(classes, log);
     }

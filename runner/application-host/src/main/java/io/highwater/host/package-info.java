@@ -1,4 +1,4 @@
-/// Several Spring Boot applications in one JVM. They share classes; each has its own context, resources and log.
+/// Runs several Spring Boot applications in one JVM, with shared classes but separate contexts, resources and logs.
 @NullMarked
 package io.highwater.host;
 

@@ -2,7 +2,7 @@ package io.highwater.runner.command;
 
 import picocli.CommandLine.Option;
 
-/// The option of the commands that start services.
+/// The `--no-class-archives` option of the commands that start services.
 final class ClassArchiveOption {
     @Option(
             names = "--no-class-archives",

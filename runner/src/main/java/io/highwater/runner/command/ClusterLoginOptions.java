@@ -4,14 +4,14 @@ import io.highwater.kafka.AccessSettings;
 import io.highwater.runner.PlatformException;
 import java.util.Map;
 
-/// How to log in to a Kafka cluster.
+/// Resolves the client properties for authenticating to a Kafka cluster.
 final class ClusterLoginOptions {
     static final String DESCRIPTION =
             "A file with the client properties for it; HIGHWATER_KAFKA_* in the environment by default.";
 
     private ClusterLoginOptions() {}
 
-    /// The client properties of a file, or those of the environment where no file is given.
+    /// Reads the client properties from the file, or from the environment if `file` is empty.
     static Map<String, String> of(String file) {
         try {
             return file.isEmpty()

@@ -17,8 +17,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 
-/// Carries out a command line. Exit code 0 means that what was asked for is so, 1 that it is not, 2 that there is no
-/// such command, option or argument.
+/// Executes a command line. The exit code is 0 on success, 1 on failure, and 2 for a usage error.
 public final class Commands {
     private static final int LINE_WIDTH = 100;
 
@@ -59,7 +58,7 @@ public final class Commands {
         return new RunLast().execute(parsed);
     }
 
-    /// The list may have been edited since the start, or been named by a variable that this call lacks.
+    /// Uses the service catalog saved at startup: the original may have changed, or its variable be unset.
     private static void useCatalogOfStart(RunDirectory directory, Object command) {
         directory
                 .catalog()
@@ -80,7 +79,7 @@ public final class Commands {
                 }
             }
         } catch (ServiceCatalogException _) {
-            // The help must work with a faulty list too. A command that reads the list names the fault.
+            // Help must work with an invalid service catalog. Commands that read the catalog report the error.
         }
     }
 
@@ -106,7 +105,7 @@ public final class Commands {
         };
     }
 
-    /// Options may stand in front of their command: `--detach up` is `up --detach`.
+    /// Moves options that precede their command behind it: `--detach up` becomes `up --detach`.
     static String[] commandFirst(CommandLine line, String... arguments) {
         var own = new ArrayList<String>();
         var ofTheCommand = new ArrayList<String>();
@@ -132,7 +131,7 @@ public final class Commands {
                 && optionsNamed(line, option).anyMatch(found -> found.arity().max() > 0);
     }
 
-    /// The options of this name, of whichever command.
+    /// Returns the options with this name, from the root command and its subcommands.
     private static Stream<OptionSpec> optionsNamed(CommandLine line, String name) {
         return Stream.concat(Stream.of(line), line.getSubcommands().values().stream())
                 .flatMap(command -> Stream.ofNullable(command.getCommandSpec().findOption(name)));

@@ -1,10 +1,10 @@
 package io.highwater.runner.command;
 
-/// Asks before a change that cannot be undone.
+/// A confirmation prompt for irreversible changes.
 public final class Confirmation {
     private Confirmation() {}
 
-    /// False unless the answer is yes, also when there is no input.
+    /// Returns true only if the user enters `y` or `yes`; false at the end of input.
     public static boolean ask(String question) {
         String answer = IO.readln(question + " [y/N] ");
         return answer != null && answer.strip().matches("(?i)y|yes");

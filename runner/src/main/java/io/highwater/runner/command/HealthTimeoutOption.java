@@ -3,7 +3,7 @@ package io.highwater.runner.command;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/// The option of the commands that start processes and wait for them.
+/// The `--health-timeout` option of the commands that start processes and wait for them.
 final class HealthTimeoutOption {
     @Option(
             names = "--health-timeout",

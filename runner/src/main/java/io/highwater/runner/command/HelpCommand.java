@@ -10,11 +10,11 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `help broker add` as well as `broker add --help`. Picocli's own has an option `--help`, as every command here has.
+/// Supports nested commands, as in `help broker add`. Picocli's `HelpCommand` would duplicate the inherited `--help`.
 @Command(name = "help", header = "Explains a command and its options.", helpCommand = true)
 final class HelpCommand implements Callable<Integer> {
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
+    @SuppressWarnings("NullAway.Init") // injected by picocli
     private CommandSpec spec;
 
     @Parameters(paramLabel = "COMMAND", arity = "0..*")

@@ -15,7 +15,7 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UseDefaultConverter;
 
-/// `./highwater`: its commands, and the options that all of them have because they say which platform is meant.
+/// The root command `./highwater`, with the inherited options that select a platform: data directory and ports.
 @Command(
         name = "./highwater",
         header = "Highwater: an event-driven platform with its own Kafka-compatible broker inside",
@@ -50,7 +50,7 @@ import picocli.CommandLine.UseDefaultConverter;
         })
 public final class Highwater implements Callable<Integer> {
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
+    @SuppressWarnings("NullAway.Init") // injected by picocli
     private CommandSpec spec;
 
     @Option(
@@ -81,18 +81,18 @@ public final class Highwater implements Callable<Integer> {
             usageHelp = true,
             scope = ScopeType.INHERIT,
             description = "Shows this text.")
-    @SuppressWarnings("UnusedVariable") // picocli answers it
+    @SuppressWarnings("UnusedVariable") // handled by picocli
     private boolean help;
 
     @Option(names = "--version", versionHelp = true, description = "Shows version, commit and level of Apache Kafka.")
-    @SuppressWarnings("UnusedVariable") // picocli answers it
+    @SuppressWarnings("UnusedVariable") // handled by picocli
     private boolean version;
 
-    /// The container of the demo gives it in front of every command, also in front of those that do not need it.
+    /// The demo container passes this option before every command, including those that ignore it.
     @Option(names = "--url", hidden = true)
     private String url = "";
 
-    /// Without a command.
+    /// Prints the usage when no command is given.
     @Override
     public Integer call() {
         spec.commandLine().usage(spec.commandLine().getOut());
@@ -107,19 +107,19 @@ public final class Highwater implements Callable<Integer> {
         return Installation.find(directory());
     }
 
-    /// The ports that the command line gives to a platform with this number of brokers.
+    /// Returns the ports that the command line specifies for a platform with this number of brokers.
     Ports givenPorts(int brokers) {
         return Ports.of(portOffset, ports, brokers);
     }
 
-    /// The ports of the platform that runs, or ran last, in the data directory; where none did, the given ones.
+    /// Returns the ports stored in the data directory, or those of the command line if no platform has run there.
     public Ports ports() {
         return directory().isNew()
                 ? givenPorts(Ports.defaultBrokers())
                 : directory().ports();
     }
 
-    /// Those of `--port`.
+    /// Returns the ports given with `--port`, by process name.
     Map<String, Integer> namedPorts() {
         return ports;
     }

@@ -4,28 +4,28 @@ import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.topology.Ports;
 import java.util.Map;
 
-/// Which Kafka cluster a platform uses.
+/// Resolves the Kafka cluster that a platform uses.
 public final class KafkaClusterOptions {
-    /// The name that the bundled brokers share in docker compose and Kubernetes.
+    /// The shared address of the bundled brokers in Docker Compose and Kubernetes.
     static final String OF_CONTAINERS = "broker:9092";
 
     private static final String VARIABLE = "HIGHWATER_BOOTSTRAP_SERVERS";
 
     private KafkaClusterOptions() {}
 
-    /// What the command line says, else the environment; "" where neither does.
+    /// Returns the bootstrap servers from the option, else from the environment, else an empty string.
     public static String of(String option) {
         return option.isEmpty() ? System.getenv().getOrDefault(VARIABLE, "") : option;
     }
 
-    /// As above, else the cluster that the platform was moved to; "" for the bundled brokers.
+    /// Like [#of(String)], but falls back to the target of an earlier move; empty for the bundled brokers.
     static String of(String option, RunDirectory directory) {
         String given = of(option);
         return given.isEmpty() ? directory.home() : given;
     }
 
-    /// The client properties for the cluster that the ports name. In containers the bundled brokers have an address, as
-    /// another cluster has, but take the platform's own login.
+    /// Returns the client properties for the cluster in `ports`. In containers, the bundled brokers are addressed
+    /// like an external cluster, but require the platform's own credentials.
     public static Map<String, Object> client(RunDirectory directory, Ports ports) {
         var client = directory.kafkaClient(ports);
         if (ports.effectiveBootstrapServers().equals(OF_CONTAINERS)) {

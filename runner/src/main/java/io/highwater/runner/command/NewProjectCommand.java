@@ -65,7 +65,7 @@ final class NewProjectCommand extends PlatformCommand {
         return 0;
     }
 
-    /// Returns how the script is called in the project. Not every file system has links.
+    /// Links the script into the project if the file system supports links, and returns the command that runs it.
     private static String link(Path project, Path script) throws IOException {
         try {
             Files.createSymbolicLink(project.resolve("highwater"), script);

@@ -6,17 +6,17 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/// A command for the platform that the common options name.
+/// Base class of commands that act on the platform selected by the common options.
 public abstract class PlatformCommand implements Callable<Integer> {
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
+    @SuppressWarnings("NullAway.Init") // injected by picocli
     private CommandSpec spec;
 
     protected final Highwater highwater() {
         return (Highwater) spec.root().userObject();
     }
 
-    /// The services that it calls. With a list that lacks one, the command is refused and left out of the help.
+    /// Returns the services that the command calls. If the catalog lacks one, the command is rejected and hidden.
     protected List<String> requiredServices() {
         return List.of();
     }

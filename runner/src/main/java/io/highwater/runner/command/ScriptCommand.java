@@ -5,11 +5,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// A command that the start script carries out itself. Here for the help; called only where the script did not
-/// recognise it.
+/// A placeholder that provides the help for a command of the start script. It is executed only if the script did not
+/// recognise the command.
 abstract class ScriptCommand implements Callable<Integer> {
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
+    @SuppressWarnings("NullAway.Init") // injected by picocli
     private CommandSpec spec;
 
     @Override

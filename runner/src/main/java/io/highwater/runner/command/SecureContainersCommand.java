@@ -7,7 +7,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// The two steps of `up --secure` for the compose profile `secure`: before and after the infrastructure starts.
+/// Runs the two steps of `up --secure` for the Compose profile `secure`: before and after the infrastructure starts.
 @Command(name = "secure-containers", header = "Secures the platform of docker compose.", hidden = true)
 final class SecureContainersCommand extends PlatformCommand {
     @Option(names = "--users", description = "Creates users and ACLs; without it, writes the secrets.")

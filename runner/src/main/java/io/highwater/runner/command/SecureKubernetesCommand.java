@@ -12,8 +12,8 @@ import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// What `up --secure` does, in a pod: it makes the Secrets, waits for the servers that start with them, and creates
-/// the users there.
+/// The equivalent of `up --secure` in a pod: creates the Secrets, waits for PostgreSQL and the brokers, which start
+/// with them, and creates their users.
 @Command(name = "secure-kubernetes", header = "Secures the platform in this pod's namespace.", hidden = true)
 final class SecureKubernetesCommand extends PlatformCommand {
     private static final URI API_SERVER = URI.create("https://kubernetes.default.svc");

@@ -39,7 +39,7 @@ final class TenantCommand extends PlatformCommand {
             description = ClusterLoginOptions.DESCRIPTION)
     private String commandConfig = "";
 
-    /// Without a subcommand.
+    /// Lists the tenants when no subcommand is given.
     @Override
     public Integer call() throws InterruptedException {
         list();
@@ -149,7 +149,7 @@ final class TenantCommand extends PlatformCommand {
         }
     }
 
-    /// After the assignment, so that a new user never logs in outside its tenant.
+    /// Must run after the users are assigned, so that a new user can never log in outside its tenant.
     private static void resetPasswords(TenantAdmin admin, TenantOptions options, TenantChanges changes)
             throws InterruptedException {
         if (options.wantsNewPasswords()) {

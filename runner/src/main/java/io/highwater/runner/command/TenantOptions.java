@@ -9,7 +9,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/// The users and limits of `tenant create` and `tenant update`.
+/// The user and limit options of `tenant create` and `tenant update`.
 final class TenantOptions {
     private static final String NO_LIMIT = "none";
 
@@ -34,7 +34,7 @@ final class TenantOptions {
 
     private final Map<String, String> properties = new HashMap<>();
 
-    /// Also takes `User:NAME`, as Apache Kafka's tools write it.
+    /// Validates a user name, and strips the `User:` prefix that Apache Kafka's tools use.
     static final class UserName implements ITypeConverter<String> {
         private static final int MAX_LENGTH = 480;
 

@@ -104,7 +104,7 @@ final class UpCommand extends PlatformCommand {
                 .givenPorts(brokers(directory))
                 .withBootstrapServers(KafkaClusterOptions.of(bootstrapServers, directory));
         var installation = highwater().installation().withClassArchives(classArchives.areWritten());
-        // A platform that runs is refused below, and must stay as it is.
+        // If a platform is already running, the start is rejected below and must change nothing.
         if (tiered && directory.runner().isEmpty()) {
             new TieredHistory(directory).switchOn(ports);
         }
@@ -119,7 +119,7 @@ final class UpCommand extends PlatformCommand {
                 : platform.runInForeground(healthTimeout.duration(), verbose);
     }
 
-    /// A cluster keeps its size: its brokers know each other.
+    /// Returns the number of brokers. An existing cluster keeps its size, because its brokers store the membership.
     private int brokers(RunDirectory directory) {
         if (brokers == 2) {
             throw new PlatformException("two brokers stand still when one is down; take 1, or 3 and more");

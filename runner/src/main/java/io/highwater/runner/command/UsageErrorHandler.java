@@ -7,7 +7,7 @@ import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// Says what is wrong with a command line, and what may have been meant.
+/// Reports a usage error, with a suggestion where possible.
 final class UsageErrorHandler implements IParameterExceptionHandler {
     @Override
     public int handleParseException(ParameterException thrown, String[] arguments) {
@@ -43,7 +43,7 @@ final class UsageErrorHandler implements IParameterExceptionHandler {
         return similar.isEmpty() ? "" : ". Did you mean '%s'?".formatted(similar.getFirst());
     }
 
-    /// Which commands have an option: `'move', 'redrive'`.
+    /// Lists the commands that have the option, such as `'move', 'redrive'`.
     private static String owners(CommandLine command, String option) {
         return command.getCommandSpec().root().subcommands().values().stream()
                 .filter(other -> other.getCommandSpec().findOption(option) != null)

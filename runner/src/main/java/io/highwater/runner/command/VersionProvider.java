@@ -3,7 +3,7 @@ package io.highwater.runner.command;
 import java.util.Objects;
 import picocli.CommandLine.IVersionProvider;
 
-/// Version, commit and level of Apache Kafka, as the build wrote them into the jar.
+/// Provides the version, commit and Apache Kafka compatibility level from the jar's manifest.
 final class VersionProvider implements IVersionProvider {
     @Override
     public String[] getVersion() {

@@ -4,7 +4,7 @@ import io.highwater.runner.topology.Instance;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// The value of an option that takes a number. What is none, or out of range, is refused with the range.
+/// A converter for integer options. Non-numeric and out-of-range values are rejected with the allowed range.
 public abstract class WholeNumber implements ITypeConverter<Integer> {
     private final int least;
     private final int most;
@@ -22,7 +22,7 @@ public abstract class WholeNumber implements ITypeConverter<Integer> {
                 return number;
             }
         } catch (NumberFormatException _) {
-            // Answered below, together with numbers out of range.
+            // Rejected below, like a number out of range.
         }
         throw new TypeConversionException("a number from %s to %s is needed but got '%s'".formatted(least, most, text));
     }
@@ -51,14 +51,14 @@ public abstract class WholeNumber implements ITypeConverter<Integer> {
         }
     }
 
-    /// Of what happens again and again, each second.
+    /// A rate per second.
     public static final class Rate extends WholeNumber {
         Rate() {
             super(1, 10_000);
         }
     }
 
-    /// Up to a day.
+    /// A duration in seconds, up to one day.
     public static final class Seconds extends WholeNumber {
         Seconds() {
             super(1, 86_400);

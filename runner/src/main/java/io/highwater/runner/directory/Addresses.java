@@ -6,12 +6,12 @@ import io.highwater.runner.topology.Ports;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Where the services' REST endpoints are.
+/// Resolves the base URLs of the services' REST endpoints.
 public interface Addresses {
-    /// The root of a service's endpoints, without a slash at its end.
+    /// Returns the service's base URL, without a trailing slash.
     String of(String service);
 
-    /// What requests carry as their bearer token.
+    /// Returns the bearer token for requests, if one is needed.
     default Optional<String> token() {
         return Optional.empty();
     }
@@ -26,12 +26,12 @@ public interface Addresses {
         return new WithToken(this, token);
     }
 
-    /// The platform that runs in a directory, as its operator.
+    /// Returns the addresses of the platform in the data directory, with an operator token if one is needed.
     static Addresses in(RunDirectory directory) {
         return local(directory.ports()).with(new Tokens(directory.secrets()).ofRunner());
     }
 
-    /// As [#in], but each request goes to any instance of its service, as behind a load balancer.
+    /// Like [#in], but picks a random instance of the service for each request, as a load balancer would.
     static Addresses ofAnyInstanceIn(RunDirectory directory) {
         Addresses any = service -> {
             int count = directory.layout().instancesOf(service).size();
@@ -41,7 +41,7 @@ public interface Addresses {
         return any.with(in(directory).token());
     }
 
-    /// Processes of this machine.
+    /// Returns addresses on `localhost`.
     static Addresses local(Ports ports) {
         return service -> "http://localhost:" + ports.of(service);
     }

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// The files in `run/` through which the console watches processes and keeps them down. `NAME.probe` has the addresses
-/// at which a process answers, one in a line. While `NAME.hold` exists, the process is not started again; the file
-/// may say until when.
+/// The files in `run/` through which the console monitors processes and keeps them stopped. `NAME.probe` lists a
+/// process's health check addresses, one per line. While `NAME.hold` exists, the process is not restarted; the file may
+/// describe when the hold ends.
 public record ProcessControlFiles(RunDirectory directory) {
-    /// A new run starts all of its processes, and may have other ones than the last.
+    /// Deletes all probe and hold files: a new run starts all its processes, which may differ from the last run's.
     public void clear() {
         Path folder = directory.folder("run");
         try (var files = Files.newDirectoryStream(folder, "*.{probe,hold}")) {
@@ -33,7 +33,7 @@ public record ProcessControlFiles(RunDirectory directory) {
         }
     }
 
-    /// Whether the runner has taken the process on, and has not stopped it for good.
+    /// Returns whether the runner supervises the process and has not stopped it permanently.
     public boolean isOffered(String process) {
         return Files.exists(file(process + ".probe"));
     }
@@ -43,9 +43,9 @@ public record ProcessControlFiles(RunDirectory directory) {
         delete(file(process + ".probe"));
     }
 
-    /// Keeps a process down from its next end on.
+    /// Prevents the process from being restarted after its next exit.
     ///
-    /// @param until ends the sentence "it stays down until" in the log
+    /// @param until completes the log message "it stays down until"
     public void hold(String process, String until) {
         Path file = file(process + ".hold");
         try {
@@ -59,7 +59,7 @@ public record ProcessControlFiles(RunDirectory directory) {
         delete(file(process + ".hold"));
     }
 
-    /// Empty if the process is not held.
+    /// Returns the description of when the hold ends, or empty if the process is not held.
     public Optional<String> heldUntil(String process) {
         try {
             String until = Files.readString(file(process + ".hold"));

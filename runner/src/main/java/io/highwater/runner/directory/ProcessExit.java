@@ -7,12 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/// The end of a process that is no child of this one. In a container without an init process it remains as a zombie,
-/// which [ProcessHandle] takes for alive.
+/// Detects the exit of a process that is not a child of this one. In a container without an init process, it remains as
+/// a zombie, which [ProcessHandle] reports as alive.
 public final class ProcessExit {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    /// Until its other threads are gone, it still holds its files and ports.
+    /// The thread count matters: a zombie holds its files and ports until its other threads have exited.
     private static final List<String> ZOMBIE = List.of("State:\tZ (zombie)", "Threads:\t1");
 
     private ProcessExit() {}
@@ -21,7 +21,7 @@ public final class ProcessExit {
         return isZombie(process) || !process.isAlive();
     }
 
-    /// Returns whether it ended in time.
+    /// Returns whether the process exited within the timeout.
     public static boolean await(ProcessHandle process, Duration timeout) {
         long beginNs = System.nanoTime();
         while (!hasEnded(process)) {
@@ -38,7 +38,7 @@ public final class ProcessExit {
             return Files.readAllLines(Path.of("/proc", String.valueOf(process.pid()), "status"))
                     .containsAll(ZOMBIE);
         } catch (IOException _) {
-            // It is gone, or this is not Linux.
+            // The process no longer exists, or this is not Linux.
             return false;
         }
     }

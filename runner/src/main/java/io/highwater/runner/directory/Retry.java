@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Retries a request while its service is down or answers "try again". It asks less and less often: hundreds of
-/// requests at once would overload a service that has just come back.
+/// Retries a request while its service is down or temporarily unavailable. Uses exponential back-off, because hundreds
+/// of simultaneous retries would overload a service that has just restarted.
 ///
 /// Thread-safe.
 public final class Retry {
@@ -16,18 +16,17 @@ public final class Retry {
     private final Duration timeout;
     private final AtomicInteger unanswered = new AtomicInteger();
 
-    /// @param timeout for one question
+    /// @param timeout how long each request is retried
     public Retry(Duration timeout) {
         this.timeout = timeout;
     }
 
     public interface Request<T> {
-        /// Throws a [PlatformException] when the service cannot answer now. May be asked again without doing
-        /// anything twice.
+        /// Sends the idempotent request. Throws a [PlatformException] if the service is unavailable.
         T ask() throws InterruptedException;
     }
 
-    /// @throws PlatformException the last one, when patience is at its end
+    /// @throws PlatformException the last failure, once the timeout has elapsed
     public <T> T ask(Request<T> request) throws InterruptedException {
         long begin = System.nanoTime();
         long pauseMs = FIRST_PAUSE_MS;
@@ -45,7 +44,7 @@ public final class Retry {
         }
     }
 
-    /// How many requests got no answer.
+    /// Returns the number of failed attempts that were retried.
     public int unanswered() {
         return unanswered.get();
     }

@@ -28,8 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// The data directory of a platform: `run/` (pid files, ports), `logs/`, and a folder for each process's
-/// state.
+/// The data directory of a platform: `run/` (pid files, ports), `logs/`, and a state folder for each process.
 public record RunDirectory(Path root) {
     private static final String RUNNER = "runner";
     private static final String BOOTSTRAP_SERVERS = "bootstrap.servers";
@@ -50,12 +49,12 @@ public record RunDirectory(Path root) {
         return new Secrets(root.resolve("secrets"));
     }
 
-    /// The client properties with which commands get into the cluster that these ports name.
+    /// Returns the client properties with which commands authenticate to the cluster in `ports`.
     public Map<String, String> kafkaLogin(Ports ports) {
         return ports.isBrokerBundled() ? secrets().kafkaLogin() : AccessSettings.ofEnvironment(System.getenv());
     }
 
-    /// The same with the address of the cluster.
+    /// Returns the properties of [#kafkaLogin] plus `bootstrap.servers`.
     public Map<String, Object> kafkaClient(Ports ports) {
         var client = new HashMap<String, Object>(kafkaLogin(ports));
         client.put("bootstrap.servers", ports.effectiveBootstrapServers());
@@ -66,7 +65,7 @@ public record RunDirectory(Path root) {
         return folder("logs").resolve(process + ".log");
     }
 
-    /// Keeps the log so far as `NAME.previous.log` and starts an empty one.
+    /// Renames the current log to `NAME.previous.log` and creates an empty one.
     public void rotateLog(String process) {
         Path log = log(process);
         try {
@@ -79,7 +78,7 @@ public record RunDirectory(Path root) {
         }
     }
 
-    /// The same for a log that a running process goes on writing to. What it writes in this very moment can be lost.
+    /// Rotates the log of a running process by copying and truncating it. Lines written meanwhile can be lost.
     public void emptyLog(String process) {
         Path log = log(process);
         try (var channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
@@ -115,8 +114,7 @@ public record RunDirectory(Path root) {
         }
     }
 
-    /// The live process that a pid file names, unless its number meanwhile belongs to a program that is
-    /// not ours.
+    /// Returns the process in the pid file; empty if it has exited, or an unrelated program has its pid.
     public Optional<ProcessHandle> handle(String process) {
         try {
             long pid = Long.parseLong(Files.readString(pidFile(process)).strip());
@@ -133,7 +131,7 @@ public record RunDirectory(Path root) {
         }
     }
 
-    /// Names of the processes that run here, or are starting again.
+    /// Returns the names of the processes that are running or restarting, without the runner.
     public List<String> processes() {
         try (var files = Files.newDirectoryStream(folder("run"), "*.pid")) {
             return StreamSupport.stream(files.spliterator(), false)
@@ -146,7 +144,7 @@ public record RunDirectory(Path root) {
         }
     }
 
-    /// The runner that supervises the platform of this directory, when one runs.
+    /// Returns the runner process that supervises this directory's platform, if it is running.
     public Optional<ProcessHandle> runner() {
         return handle(RUNNER);
     }
@@ -159,7 +157,7 @@ public record RunDirectory(Path root) {
         removePid(RUNNER);
     }
 
-    /// Keeps the list of a platform that starts, so that an edit reaches neither its processes nor its commands.
+    /// Saves a copy of the service catalog at startup, so that later edits affect neither processes nor commands.
     public void writeCatalog() {
         try {
             Optional<Path> given = ServiceCatalog.givenFile();
@@ -174,7 +172,7 @@ public record RunDirectory(Path root) {
         }
     }
 
-    /// The list of the platform that runs here, or ran last; empty if that had the list in the runner's jar.
+    /// Returns the service catalog of the current or last run; empty if that used the one in the runner's jar.
     public Optional<Path> catalog() {
         return Optional.of(catalogFile()).filter(Files::exists);
     }
@@ -190,12 +188,12 @@ public record RunDirectory(Path root) {
         write(properties, portsFile(), "The ports of the platform that runs, or ran last, in this directory");
     }
 
-    /// Whether a platform ran here before.
+    /// Returns whether no platform has run in this directory yet.
     public boolean isNew() {
         return !Files.exists(portsFile());
     }
 
-    /// The ports of the platform that runs here, or the usual ones where none ran yet.
+    /// Returns the ports of the current or last run, or the default ports if there was none.
     public Ports ports() {
         return read(portsFile()).map(RunDirectory::portsIn).orElseGet(() -> Ports.of(0, Map.of()));
     }
@@ -217,7 +215,7 @@ public record RunDirectory(Path root) {
         write(properties, layoutFile(), "How the platform runs, or ran last, in this directory");
     }
 
-    /// That of the platform that runs here, or ran last.
+    /// Returns the process layout of the current or last run.
     public ProcessLayout layout() {
         var properties = read(layoutFile()).orElseGet(Properties::new);
         String without = properties.getProperty("without", "");
@@ -232,12 +230,12 @@ public record RunDirectory(Path root) {
                                 service -> service, service -> Integer.valueOf(properties.getProperty(service)))));
     }
 
-    /// What [#layout] and [#ports] are made from. It is much cheaper to get, and so tells a poller when to ask them.
+    /// Returns the raw properties behind [#layout] and [#ports], which are much cheaper to poll for changes.
     public List<Optional<Properties>> layoutAndPortsAsStored() {
         return List.of(read(layoutFile()), read(portsFile()));
     }
 
-    /// Remembers the cluster that a platform was moved to, for every start from now on.
+    /// Stores the cluster that the platform was moved to, for all later starts.
     public void writeHome(String bootstrapServers) {
         try {
             Files.writeString(homeFile(), bootstrapServers + "\n");
@@ -246,7 +244,7 @@ public record RunDirectory(Path root) {
         }
     }
 
-    /// The cluster that the platform of this directory was moved to; "" for the bundled broker.
+    /// Returns the cluster that the platform was moved to, or an empty string for the bundled brokers.
     public String home() {
         try {
             return Files.readString(homeFile()).strip();
@@ -294,7 +292,7 @@ public record RunDirectory(Path root) {
         }
     }
 
-    /// In one step, because the runner reads these files all the time.
+    /// Replaces the file atomically, because the runner polls it.
     private static void write(Properties properties, Path file, String comment) {
         Path temporary = file.resolveSibling(file.getFileName() + ".new");
         try {

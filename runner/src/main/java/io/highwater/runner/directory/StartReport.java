@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The files in `run/` through which a runner tells `up --detach` and `status` how its start goes.
+/// The files in `run/` through which the runner reports startup progress to `up --detach` and `status`.
 public record StartReport(RunDirectory directory) {
     public enum Outcome {
         HEALTHY,
@@ -46,7 +46,7 @@ public record StartReport(RunDirectory directory) {
         }
     }
 
-    /// All whole lines so far.
+    /// Returns the complete lines written so far.
     public List<String> lines() {
         try {
             String text = Files.readString(story());
@@ -56,12 +56,12 @@ public record StartReport(RunDirectory directory) {
         }
     }
 
-    /// The line for an optional process that the start has given up.
+    /// Formats the report line for an optional process that failed to start.
     public static String leftOut(String process, String reason) {
         return "the platform runs without %s, which %s".formatted(process, reason);
     }
 
-    /// The reason in that line; empty if the last start had none for the process.
+    /// Returns the reason from the process's [#leftOut] line, or empty if the last start reported none.
     public Optional<String> whyLeftOut(String process) {
         String beginning = leftOut(process, "");
         List<String> lines = Files.exists(story()) ? lines() : List.of();
@@ -71,7 +71,7 @@ public record StartReport(RunDirectory directory) {
                 .findFirst();
     }
 
-    /// Empty while the start goes on.
+    /// Returns the outcome, or empty while startup is in progress.
     public Optional<Outcome> outcome() {
         return Stream.of(Outcome.values())
                 .filter(outcome -> Files.exists(marker(outcome)))

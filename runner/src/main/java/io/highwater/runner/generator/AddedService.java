@@ -3,8 +3,8 @@ package io.highwater.runner.generator;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What `new service` has done besides writing a module.
+/// The result of `new service`, apart from the new module itself.
 ///
-/// @param changed the files that existed before
-/// @param byHand  texts for which a file had no place, each with the name of that file
+/// @param changed the existing files that were edited
+/// @param byHand the snippets for which no insertion point was found, each with its file name
 public record AddedService(int port, List<Path> changed, List<String> byHand) {}

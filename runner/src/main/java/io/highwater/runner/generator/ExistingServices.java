@@ -11,17 +11,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The names and ports that are taken in a checkout or a project.
+/// The service names and ports already in use in a checkout or a project.
 record ExistingServices(Path root, ServiceCatalog catalog) {
-    /// Exclusive. The ports from 8090 on would meet those of the brokers under `--port-offset 1000`.
+    /// The exclusive upper bound: ports from 8090 collide with the brokers' under `--port-offset 1000`.
     private static final int PORTS_END = 8080;
 
-    /// Not from the list that this runner was built with, which lacks what was added since.
+    /// Reads the catalog from disk, because the one built into the runner lacks services added since the build.
     static ExistingServices in(Path root) {
         return new ExistingServices(root, ServiceCatalog.read(root.resolve(ServiceCatalog.FILE)));
     }
 
-    /// @throws PlatformException if one of the forms of the name is taken
+    /// @throws PlatformException if any form of the name is already in use
     void refuseTaken(ServiceName name) throws IOException {
         for (ServiceDefinition other : catalog.services()) {
             name.refuseIf(name.collidesWith(other.name()), "the service " + other.name());

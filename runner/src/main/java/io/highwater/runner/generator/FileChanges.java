@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// New files and edits below a folder. They are collected first, so that every refusal comes before the first write.
+/// Pending new files and edits under a folder. They are collected so that all validation precedes the first write.
 final class FileChanges {
     private final Path root;
     private final Map<Path, String> contents = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ final class FileChanges {
         contents.putAll(files);
     }
 
-    /// Passes over a file that has been deleted.
+    /// Adds insertions by file path, skipping files that do not exist.
     void insert(Map<String, List<Insertion>> insertions) throws IOException {
         for (var entries : insertions.entrySet()) {
             Path file = root.resolve(entries.getKey());
@@ -57,12 +57,12 @@ final class FileChanges {
         }
     }
 
-    /// The files that existed before.
+    /// Returns the existing files that are edited.
     List<Path> edited() {
         return List.copyOf(edited);
     }
 
-    /// Texts for which a file had no place, each with the name of that file.
+    /// Returns the snippets for which no insertion point was found, each with its file name.
     List<String> byHand() {
         return List.copyOf(byHand);
     }

@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A text for an existing file. The file is not parsed, so that its comments and its layout stay.
+/// A snippet to insert into an existing file. The file is not parsed, which preserves its comments and layout.
 ///
-/// @param before   a regular expression. The text goes before its first match, or before its group if it has one
-/// @param optional whether a file that has no such place does not need the text
+/// @param before a regular expression; the snippet goes before its first match, or before its group if it has one
+/// @param optional whether a file without a match can do without the snippet
 record Insertion(String before, String text, boolean optional) {
-    /// The new content, with the line ends that it had; empty if it has no such place.
+    /// Returns the content with the snippet and its original line endings, or empty if the pattern does not match.
     Optional<String> into(String content) {
         String lines = content.lines().collect(Collectors.joining("\n", "", "\n"));
         var place = Pattern.compile(before, Pattern.MULTILINE).matcher(lines);

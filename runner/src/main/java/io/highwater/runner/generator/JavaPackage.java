@@ -8,7 +8,7 @@ import javax.lang.model.SourceVersion;
 public record JavaPackage(String text) {
     private static final int MAX_LENGTH = 200;
 
-    /// @throws PlatformException if Java, a file system or Highwater would not take it
+    /// @throws PlatformException if the name is reserved, or is invalid for Java or a file system
     public JavaPackage {
         if (text.length() > MAX_LENGTH
                 || !text.matches("[a-z][a-z0-9_]*(\\.[a-z_][a-z0-9_]*)*")
@@ -27,7 +27,7 @@ public record JavaPackage(String text) {
         return new JavaPackage(text + "." + name);
     }
 
-    /// The replacements that move a template's code here, in contents and in paths.
+    /// Returns the replacements that move a template's code to this package, in file contents and paths.
     Map<String, String> inPlaceOf(String other) {
         return Map.of(other, text, other.replace('.', '/'), text.replace('.', '/'));
     }

@@ -2,15 +2,15 @@ package io.highwater.runner.generator;
 
 import io.highwater.runner.PlatformException;
 
-/// What the names of services and of projects have in common.
+/// Validation shared by service names and project names.
 final class Names {
-    /// With the suffixes of Kubernetes it stays within the 63 characters of a DNS label.
+    /// Leaves space for Kubernetes' suffixes within the 63 characters of a DNS label.
     static final int MAX_LENGTH = 40;
 
     private Names() {}
 
-    /// @param kind what it names, for the message
-    /// @throws PlatformException unless Maven, Docker and DNS take it
+    /// @param kind "service" or "project", for the error message
+    /// @throws PlatformException unless the name is valid for Maven, Docker and DNS
     static void requireLegal(String kind, String text) {
         if (text.length() > MAX_LENGTH) {
             throw new PlatformException("the name of a %s has at most %s characters".formatted(kind, MAX_LENGTH));

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Writes a [Project] and its further services, from `project-template`. Every refusal is a [PlatformException], and
-/// comes before the first file is written.
+/// Generates a [Project] and its additional services from `project-template`. Invalid input causes a
+/// [PlatformException] before any file is written.
 ///
 /// @param installation a checkout or an unpacked archive
-/// @param folder       absolute
+/// @param folder the project's absolute path
 public record ProjectGenerator(Path installation, Path folder) {
     private static final String TEMPLATE = "project-template";
     private static final String PACKAGE = "com.example.myproject";
@@ -25,7 +25,7 @@ public record ProjectGenerator(Path installation, Path folder) {
     private static final ServiceName PARTICIPANT = new ServiceName("venue");
     private static final int PARTICIPANT_PORT = 8051;
 
-    /// @param javaPackage by default one that follows from the name
+    /// @param javaPackage the base package, or null to derive it from the name
     public void write(String name, @Nullable String javaPackage) throws IOException {
         Names.requireLegal("project", name);
         if (name.equals("highwater")) {
@@ -42,7 +42,7 @@ public record ProjectGenerator(Path installation, Path folder) {
         changes.write();
     }
 
-    /// A module that takes part in sagas, with its messages in the contracts, and its entries in the other files.
+    /// Adds a saga participant module, its messages in `contracts`, and its entries in the project's other files.
     public AddedService addService(ServiceName name) throws IOException {
         var project = new Project(folder);
         var existing = ExistingServices.in(folder);
@@ -72,7 +72,7 @@ public record ProjectGenerator(Path installation, Path folder) {
         changes.insert(template.insertions());
     }
 
-    /// Without the files that only mark the packages for the null checks of Highwater's build.
+    /// Copies template code without the `package-info.java` files, which only serve Highwater's null checks.
     private Map<Path, String> code(Template template, String... parts) throws IOException {
         var files = template.copy(folder, parts);
         files.keySet().removeIf(file -> file.endsWith("package-info.java"));
@@ -106,7 +106,7 @@ public record ProjectGenerator(Path installation, Path folder) {
         }
     }
 
-    /// Of the nearest folder that exists.
+    /// Returns the real path of `path`, or of its nearest existing ancestor.
     private static Path realPath(Path path) throws IOException {
         Path parent = path.getParent();
         return Files.exists(path) || parent == null ? path.toRealPath() : realPath(parent);
@@ -124,7 +124,7 @@ public record ProjectGenerator(Path installation, Path folder) {
         return own.isEmpty() ? project.pomValue("parent/" + element) : own;
     }
 
-    /// From the sources, because the group of the POM may have been changed without them.
+    /// Derives the base package from the sources, because the POM's group id may have been changed independently.
     private JavaPackage basePackage() throws IOException {
         Path sources = folder.resolve(CONTRACTS + "/src/main/java");
         if (Files.isDirectory(sources)) {

@@ -6,16 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// Writes a new service for the platform of a checkout, from `service-template`. Every refusal is a
-/// [PlatformException], and comes before the first file is written.
+/// Generates a service for a checkout's platform from `service-template`. Invalid input causes a [PlatformException]
+/// before any file is written.
 public record ServiceGenerator(Path checkout, ServiceName name) {
     static final String TEMPLATE = "service-template";
     private static final int PORT = 8050;
 
-    /// Projects do not know of each other, so their names spread them over so many ports below those of the modules.
+    /// The size of the port range for standalone projects, which cannot coordinate and so hash their names.
     private static final int PROJECT_PORTS = 40;
 
-    /// A module of the checkout, with its entries in the other files.
+    /// Adds the service as a module of the checkout, with its entries in the checkout's other files.
     public AddedService addModule() throws IOException {
         Template template = Template.in(checkout, TEMPLATE);
         int port = freePort(PORT);
@@ -28,9 +28,9 @@ public record ServiceGenerator(Path checkout, ServiceName name) {
         return new AddedService(port, changes.edited(), changes.byHand());
     }
 
-    /// A Maven project of its own, with the dependencies of a module. The checkout stays as it is.
+    /// Writes the service as a standalone Maven project with the same dependencies. The checkout is not changed.
     ///
-    /// @param folder absolute; new, or with only hidden entries such as `.git`
+    /// @param folder an absolute path that is new or contains only hidden entries such as `.git`
     public void writeProject(Path folder) throws IOException {
         Template template = Template.in(checkout, TEMPLATE);
         int port = freePort(PORT - 1 - Math.floorMod(name.text().hashCode(), PROJECT_PORTS));

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 
-/// The name of a new service, in each of the forms that it takes.
+/// The name of a new service, and the identifiers derived from it.
 ///
-/// @param text as in DNS: `gift-cards`
+/// @param text the name as a DNS label, such as `gift-cards`
 public record ServiceName(String text) {
-    /// @throws PlatformException if one of its forms is illegal or reserved
+    /// @throws PlatformException if the name or a derived identifier is illegal or reserved
     public ServiceName {
         Names.requireLegal("service", text);
         if (text.matches(".*-\\d+")) {
@@ -31,41 +31,40 @@ public record ServiceName(String text) {
         }
     }
 
-    /// `giftcards`
+    /// Returns the package name segment, such as `giftcards`.
     String javaPackage() {
         return letters(text);
     }
 
-    /// `GiftCards`
+    /// Returns the class name prefix, such as `GiftCards`.
     private String javaClass() {
         return Stream.of(text.split("-"))
                 .map(word -> Character.toUpperCase(word.charAt(0)) + word.substring(1))
                 .collect(Collectors.joining());
     }
 
-    /// `gift_cards`, also the beginning of its topics.
+    /// Returns the database name, such as `gift_cards`, which is also the prefix of the service's topics.
     public String database() {
         return text.replace('-', '_');
     }
 
-    /// `GIFT_CARDS`
+    /// Returns the form used in environment variables, such as `GIFT_CARDS`.
     private String variable() {
         return database().toUpperCase(Locale.ROOT);
     }
 
-    /// Whether a Java package, a Spring setting or a file system would take the two for the same.
+    /// Returns whether the two names would collide as a Java package, a Spring property or a file name.
     boolean collidesWith(String other) {
         return letters(other).equals(letters(text));
     }
 
-    /// @throws PlatformException if `isTaken`
     void refuseIf(boolean isTaken, String owner) {
         if (isTaken) {
             throw new PlatformException("the name '%s' is taken by %s".formatted(text, owner));
         }
     }
 
-    /// The replacements that give this name to a template's service, whose name is one word.
+    /// Returns the replacements that rename a template's service, which must have a one-word name, to this name.
     Map<String, String> inPlaceOf(ServiceName other) {
         return Map.ofEntries(
                 Map.entry("database=" + other.text, "database=" + database()),

@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.yaml.snakeyaml.Yaml;
 
-/// A folder of working code, which is read with other words in its paths and contents.
+/// A folder of working code that is copied with strings replaced in its paths and contents.
 ///
-/// @param words what replaces each string; of two that begin at the same place, the longer one counts
+/// @param words the replacement for each string; of two matches at the same position, the longer one wins
 record Template(Path folder, Map<String, String> words) {
     /// @throws PlatformException if there is no such folder
     static Template in(Path installation, String name) {
@@ -28,7 +28,7 @@ record Template(Path folder, Map<String, String> words) {
         }
         var words = new HashMap<String, String>();
         Versions.ALL.forEach((property, version) -> words.put("@" + property + "@", version));
-        // Only the template's own tests are left to the full tier.
+        // Generated tests lose the tag: only the template's own tests belong to the full test tier.
         words.put("import org.junit.jupiter.api.Tag;\n", "");
         words.put("@Tag(\"full\")\n", "");
         return new Template(installation.resolve(name), words);
@@ -40,13 +40,13 @@ record Template(Path folder, Map<String, String> words) {
         return new Template(folder, all);
     }
 
-    /// The same, with the dependencies of the template's own POM in place of `@dependencies@`.
+    /// Returns a template that also replaces `@dependencies@` with the dependencies of the template's own POM.
     Template withDependencies() throws IOException {
         String dependencies = read("pom.xml").replaceFirst("(?s).*?<dependencies>(.*?)</dependencies>.*", "$1");
         return replacing(Map.of("@dependencies@", dependencies));
     }
 
-    /// These files and folders, by their new paths below the target.
+    /// Returns the renamed contents of the given files and folders, keyed by their new paths under the target.
     Map<Path, String> copy(Path target, String... parts) throws IOException {
         var files = new LinkedHashMap<Path, String>();
         for (String part : parts) {
@@ -63,12 +63,12 @@ record Template(Path folder, Map<String, String> words) {
         return files;
     }
 
-    /// All that is in a folder of the template, directly below the target.
+    /// Like [#copy], but places the contents of the folder `part` directly under the target.
     Map<Path, String> copyContent(Path target, String part) throws IOException {
         return new Template(folder.resolve(part), words).copy(target, "");
     }
 
-    /// What a service adds to existing files, by their paths.
+    /// Returns the snippets that a service adds to existing files, keyed by file path.
     Map<String, List<Insertion>> insertions() throws IOException {
         Map<String, List<Map<String, Object>>> entries = new Yaml().load(read("generator/entries.yml"));
         var insertions = new LinkedHashMap<String, List<Insertion>>();
@@ -87,7 +87,7 @@ record Template(Path folder, Map<String, String> words) {
         return TextFile.read(folder.resolve(file)).replace("\r\n", "\n");
     }
 
-    /// In one pass, because a new name may contain an old one.
+    /// Applies all replacements in one pass, because a new name may contain an old one.
     private String renamed(String text) {
         return Pattern.compile(words.keySet().stream()
                         .sorted(Comparator.comparingInt(String::length).reversed())

@@ -1,4 +1,4 @@
-/// `new service` and `new project`: copy `service-template` and `project-template` under other names.
+/// Implements `new service` and `new project`, which copy and rename `service-template` and `project-template`.
 @NullMarked
 package io.highwater.runner.generator;
 

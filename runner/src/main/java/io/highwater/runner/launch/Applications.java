@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// How the platform's applications run: each in a JVM of its own, or all in one.
+/// Builds the process specifications of the platform's applications: one JVM each, or one shared JVM.
 public final class Applications {
     public static final String HEALTH = "/actuator/health";
     private static final String PORT = "SERVER_PORT";
@@ -58,11 +58,11 @@ public final class Applications {
         return processes;
     }
 
-    /// Never in the common JVM: it is no Spring application, and runs any connector.
+    /// The worker never runs in the shared JVM: it is not a Spring application, and runs arbitrary connectors.
     ProcessSpec connectWorker() {
         int port = ports.of(Ports.CONNECT);
         Map<String, String> environment = environment(Instance.named(Ports.CONNECT));
-        // Its REST API runs any connector, so other machines never reach it.
+        // The REST API can run arbitrary connectors, so it always binds to the loopback address.
         environment.put("SERVER_ADDRESS", "127.0.0.1");
         environment.put(
                 "HIGHWATER_CONNECT_DATA_DIRECTORY",
@@ -90,14 +90,14 @@ public final class Applications {
     private ProcessSpec alone(Instance instance) {
         String name = instance.service();
         int port = ports.of(instance.name());
-        // Only one may write the list of classes for the archive.
+        // Only one instance may write the class list for the class archive.
         var classes = instance.isFirst() ? launcher : new Launcher(installation.withClassArchives(false));
         boolean isConsole = name.equals(Ports.CONSOLE);
         return new ProcessSpec(
                 instance.name(),
                 Kind.SERVICE,
                 () -> {
-                    // The console has little work, and huge pages and C2 take memory.
+                    // The console has little load, so huge pages and C2 would only cost memory.
                     var command = isConsole ? java.plain(name, name) : java.tuned("service", name);
                     command.add(temporaryFolder());
                     command.addAll(classes.arguments(catalog.get(name).module()));
@@ -109,7 +109,7 @@ public final class Applications {
                 "http://localhost:" + port + catalog.get(name).page());
     }
 
-    /// With all of its settings as variables, which hold in any working directory.
+    /// Describes a user-started application, with all settings as variables valid in any working directory.
     private ProcessSpec leftOut(ProcessSpec application) {
         String name = application.name();
         var environment = new HashMap<>(application.environment());
@@ -135,7 +135,7 @@ public final class Applications {
         var environment = new HashMap<String, String>();
         hosted.forEach(application -> environment.putAll(application.environment()));
         environment.remove(PORT);
-        // The relay sizes its queues by the heap, which is not its own here. It takes this much as a process.
+        // The relay sizes its queues from the heap, which is shared here. 4MB is its size in a separate JVM.
         environment.put(RELAY_MEMORY, System.getenv().getOrDefault(RELAY_MEMORY, "4MB"));
         return new ProcessSpec(
                 ProcessLayout.HOST,
@@ -160,7 +160,7 @@ public final class Applications {
         return command;
     }
 
-    /// A service that is killed leaves its temporary files behind: in here they go with the data.
+    /// Puts temporary files in the data directory, so that those of a killed service are deleted with it.
     private String temporaryFolder() {
         return "-Djava.io.tmpdir=" + installation.directory().folder("tmp");
     }
@@ -182,7 +182,7 @@ public final class Applications {
                     SharedSettings.variable("HIGHWATER_CONSOLE_", service),
                     Addresses.local(ports).of(service));
         }
-        // Every process works in that folder.
+        // The run directory is every process's working directory.
         environment.put(RUN_DIRECTORY, ".");
         return environment;
     }
@@ -193,13 +193,13 @@ public final class Applications {
         environment.put(PORT, String.valueOf(ports.of(instance.name())));
         environment.put("HIGHWATER_BOOTSTRAP_SERVERS", ports.effectiveBootstrapServers());
         if (ports.isBrokerBundled()) {
-            // How to log in to another cluster, from the runner's environment, is not for the bundled one.
+            // Credentials for an external cluster in the runner's environment do not apply to the bundled brokers.
             System.getenv().keySet().stream()
                     .filter(name -> name.startsWith("HIGHWATER_KAFKA_"))
                     .forEach(name -> environment.put(name, ""));
         }
         ServiceCatalog.givenFile().ifPresent(file -> environment.put(ServiceCatalog.FILE_VARIABLE, file.toString()));
-        // The files keep all details. The log aggregator shortens the lines.
+        // The log files keep all details; the log aggregator shortens the lines.
         environment.put("HIGHWATER_LOG_FORMAT", "full");
         environment.put("HIGHWATER_POSTGRES_HOST", "localhost");
         environment.put("HIGHWATER_POSTGRES_PORT", String.valueOf(ports.of(Ports.POSTGRES)));

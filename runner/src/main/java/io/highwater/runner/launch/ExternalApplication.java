@@ -18,15 +18,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// An application that the user starts.
+/// An application that is excluded with `--without` and started by the user.
 public record ExternalApplication(RunDirectory directory, String name) {
-    /// Headers hold secrets.
+    /// The tracing variables, except OTLP headers, which contain secrets.
     private static final Pattern TRACING = Pattern.compile("OTEL_(?!.*HEADERS)\\w+|HIGHWATER_CONSOLE_TRACE_URL");
 
-    /// For a command that would wait in vain for a service. Asks each that is left out, for a few seconds at most.
+    /// Fails fast if a required service has no instance, or is left out and unhealthy. Each check takes a few
+    /// seconds at most.
     ///
-    /// @param unneeded those that the command can do without
-    /// @throws PlatformException if one is not healthy
+    /// @param unneeded the services that the calling command does not need
+    /// @throws PlatformException if a required service is unavailable
     public static void requireJoined(RunDirectory directory, Set<String> unneeded) {
         ProcessLayout layout = directory.layout();
         for (String name : layout.scale().keySet()) {
@@ -47,10 +48,10 @@ public record ExternalApplication(RunDirectory directory, String name) {
         }
     }
 
-    /// In a file that both a shell and an IDE read. It names the secrets, and holds none.
+    /// Writes the variables to a file that shells and IDEs can read. It has paths to secrets, but no secrets.
     ///
-    /// @param own an empty value means that the variable is not set
-    /// @param inherited the runner's environment, of which the file gets where traces go
+    /// @param own the application's variables; an empty value means unset
+    /// @param inherited the runner's environment, from which the tracing variables are copied
     public void writeVariables(Map<String, String> own, Map<String, String> inherited) {
         var environment = new HashMap<>(inherited);
         environment.keySet().removeIf(variable -> !TRACING.matcher(variable).matches());
@@ -85,7 +86,7 @@ public record ExternalApplication(RunDirectory directory, String name) {
         if (service.external()) {
             return "mvn spring-boot:run";
         }
-        // Only Highwater's parent POM lets the goal pass over the modules that have no main class.
+        // Only Highwater's parent POM makes spring-boot:run skip the modules without a main class.
         String command = project.filter(own -> own.hasModule(service.module())).isPresent()
                 ? "mvn -DskipTests -pl %1$s -am install && mvn -pl %1$s spring-boot:run"
                 : "mvn -Punchecked -pl %s -am spring-boot:run";

@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Checks the health of a process. Blocks for a few seconds at most.
 public interface HealthCheck {
-    /// `""` when it is well, else what is wrong in a few words.
+    /// Returns a short description of the problem, or an empty string if the process is healthy.
     String complaint();
 
     default boolean isWell() {
@@ -30,7 +30,7 @@ public interface HealthCheck {
         return new Http(URI.create("http://localhost:" + port + path));
     }
 
-    /// Names the first that is not well.
+    /// Returns a check that reports the first unhealthy part.
     static HealthCheck ofAll(List<ProcessSpec> parts) {
         return () -> parts.stream()
                 .filter(part -> !part.health().isWell())
@@ -64,7 +64,7 @@ public interface HealthCheck {
                 socket.setSoTimeout(2_000);
                 socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
                 byte[] answer = socket.getInputStream().readNBytes(5);
-                // With a password it answers -NOAUTH.
+                // If a password is required, Redis replies -NOAUTH.
                 return new String(answer, StandardCharsets.US_ASCII).matches("\\+PONG|-NOAU")
                         ? ""
                         : "does not answer PING";
@@ -74,7 +74,7 @@ public interface HealthCheck {
         };
     }
 
-    /// Whether one of the addresses of a cluster, `host:port,host:port`, accepts connections.
+    /// Returns a check that passes if any address in `host:port,host:port` accepts connections.
     static HealthCheck anyPort(String addresses) {
         return () -> {
             for (String address : addresses.split(",")) {
@@ -95,9 +95,9 @@ public interface HealthCheck {
         }
     }
 
-    /// A page that answers 200.
+    /// A check that passes if the page returns status 200.
     record Http(URI page) implements HealthCheck {
-        /// Made by the first check: commands that only list the processes do not pay for it.
+        /// Lazy holder, so that commands that only list the processes do not create an HTTP client.
         private static final class Shared {
             static final HttpClient CLIENT = HttpClient.newBuilder()
                     .connectTimeout(Duration.ofSeconds(3))
@@ -126,7 +126,7 @@ public interface HealthCheck {
             }
         }
 
-        /// Of Spring Boot's health page only the components that are not up; any other page as it is.
+        /// Returns the components of a Spring Boot health response that are not up, or else the whole body.
         static String trouble(String page) {
             try {
                 String components = JsonMapper.shared()

@@ -15,10 +15,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Builds the images for the compose file of a project, with the `Dockerfile` of the installation. A folder with the
-/// built programs replaces its stages that run Maven: an archive has no sources, and a checkout need not compile twice.
+/// Builds the images for a project's Compose file from the installation's `Dockerfile`. A folder of built programs
+/// replaces the Maven stages: an archive has no sources, and a checkout need not compile twice.
 public record Images(Installation installation) {
-    /// @param report gets a line for each image
+    /// @param report receives one line per image
     /// @throws PlatformException if Docker is missing or fails
     public void build(Consumer<String> report) throws InterruptedException {
         Path stage = installation.cache().resolve("images");
@@ -39,14 +39,14 @@ public record Images(Installation installation) {
         }
     }
 
-    /// With the paths that the `Dockerfile` copies from its stages `build-broker` and `build-services`.
+    /// Places the programs at the paths that the `Dockerfile` copies from `build-broker` and `build-services`.
     private void fill(Path stage) throws IOException {
         copy(installation.brokerJar(), stage.resolve("source/broker-node/server/target/broker-server.jar"));
         Path layers = stage.resolve("layers");
         Files.createDirectories(layers.resolve("shared"));
         copy(ServiceCatalog.RELAY, layers.resolve(ServiceCatalog.RELAY), "application/service.jar", "dependencies/lib");
         copy(ServiceCatalog.CONSOLE, layers.resolve(ServiceCatalog.CONSOLE), "console.jar", "lib");
-        // The user in the container is not their owner, and the umask may have left it no rights.
+        // The container's user does not own the files, and the umask may have made them unreadable to others.
         try (var files = Files.walk(stage)) {
             for (Path file : files.toList()) {
                 Files.setPosixFilePermissions(

@@ -9,11 +9,11 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Where the built programs are. The runner's own jar tells: it lies in `runner/target` of a checkout, or in
-/// `programs` of an unpacked archive, with all other programs beside it. A [Project] has its own modules.
+/// Locates the built programs from the runner's own jar, which is in `runner/target` of a checkout, or with all other
+/// programs in `programs` of an unpacked archive. A [Project] has its own modules.
 ///
-/// @param root the checkout or the archive
-/// @param directory where state lives
+/// @param root the root folder of the checkout or archive
+/// @param directory the data directory
 /// @param classArchives whether missing class archives are written
 public record Installation(Path root, RunDirectory directory, boolean classArchives) {
     private static final String PROGRAMS = "programs";
@@ -42,7 +42,7 @@ public record Installation(Path root, RunDirectory directory, boolean classArchi
         return new Installation(root, directory, wanted);
     }
 
-    /// Throws when something was not built, naming it, before anything is started.
+    /// Throws if a required jar or configuration file is missing, so that `up` fails before starting anything.
     public void refuseIncomplete(boolean withBroker) {
         runnerJar();
         if (withBroker) {
@@ -80,12 +80,12 @@ public record Installation(Path root, RunDirectory directory, boolean classArchi
                 .orElseGet(() -> jar(service, service));
     }
 
-    /// The project, or else the root.
+    /// Returns the current project's root, or else the installation's.
     Path workspace() {
         return Project.current().map(Project::root).orElse(root);
     }
 
-    /// For what the runner derives from the jars. It may be deleted while no platform runs.
+    /// Returns the folder for files derived from the jars. They may be deleted while no platform is running.
     Path cache() {
         boolean isArchive = Project.current().isEmpty() && Files.isDirectory(root.resolve(PROGRAMS));
         return workspace().resolve(isArchive ? PROGRAMS : "target");
@@ -107,7 +107,7 @@ public record Installation(Path root, RunDirectory directory, boolean classArchi
         return existing(root.resolve("infrastructure/redis/redis.conf"));
     }
 
-    /// Options of the JVM for the broker or a service, for `java @FILE`.
+    /// Returns the JVM options file for a kind of process, for `java @FILE`.
     Path javaOptions(String kind) {
         return existing(root.resolve("infrastructure/java").resolve(kind + ".options"));
     }

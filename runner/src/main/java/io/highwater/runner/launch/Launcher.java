@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Decides how the JVM of a service finds its classes: in a class archive if there is one, else in the jars.
+/// Decides how a service's JVM loads its classes: from a class archive if one exists, otherwise from the jars.
 ///
 /// Thread-safety: safe.
 public record Launcher(Installation installation) {
-    /// The last arguments of `java`.
+    /// Returns the `java` arguments that select the class archive, class path and main class.
     ///
-    /// @param service the name of its jar, or [ProcessLayout#HOST]
+    /// @param service the name of the service's jar, or [ProcessLayout#HOST]
     List<String> arguments(String service) {
         try {
             Program program = program(service);
@@ -43,7 +43,7 @@ public record Launcher(Installation installation) {
         }
     }
 
-    /// The plain jar of a service.
+    /// Returns the service's plain jar, without nested libraries.
     Path jar(String service) {
         try {
             return program(service).jar();
@@ -52,7 +52,7 @@ public record Launcher(Installation installation) {
         }
     }
 
-    /// A sentence for each of these applications that gets another version of a library in their common JVM.
+    /// Returns a warning for each application that gets a different version of a library in the shared JVM.
     public List<String> libraryConflicts(List<String> hosted) {
         var conflicts = new ArrayList<String>();
         try {
@@ -77,8 +77,8 @@ public record Launcher(Installation installation) {
                 "cannot unpack %s into %s: %s".formatted(service, installation.cache(), cause), cause);
     }
 
-    /// Deletes what a build has replaced, and writes the missing archives from what the running services have loaded.
-    /// An interrupt ends it at once; the next start then goes on with it.
+    /// Deletes outdated unpacked programs, and writes missing class archives from the running services' class
+    /// lists. An interrupt stops the work at once; the next start resumes it.
     public void prepareNextStart(List<String> running, Consumer<String> report) {
         try {
             var lists = listsForMissingArchives(running);
@@ -97,7 +97,7 @@ public record Launcher(Installation installation) {
         }
     }
 
-    /// All are read at once, because a service that is killed begins its list anew.
+    /// Reads all class lists up front, because a service that is killed and restarted overwrites its list.
     private Map<String, String> listsForMissingArchives(List<String> running) throws IOException {
         var lists = new LinkedHashMap<String, String>();
         for (String trainer : running) {
@@ -121,7 +121,7 @@ public record Launcher(Installation installation) {
         programs().keepOnly(current);
     }
 
-    /// The program whose archive another one uses: the first whose libraries it has too.
+    /// Returns the program whose class archive the service uses: the first whose libraries the service also has.
     private String trainerOf(String service) throws IOException {
         Program program = program(service);
         for (String other : applicationModules()) {
@@ -164,7 +164,7 @@ public record Launcher(Installation installation) {
         return service.equals(ProcessLayout.HOST) ? host() : programs().of(installation.serviceJar(service));
     }
 
-    /// With every application on its class path, so that one archive serves whichever are left out.
+    /// Returns the host with all applications on its class path, so that one archive serves any `--without` choice.
     private Program host() throws IOException {
         var applications = new LinkedHashSet<Program>();
         for (String module : applicationModules()) {

@@ -5,15 +5,15 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 
-/// How to run one process of the platform.
+/// Specifies how to run one process of the platform.
 ///
-/// @param name        its name in logs, pid files and options
-/// @param kind        infrastructure is started first and stopped last
-/// @param command     how to start it; asked for anew for every start
-/// @param environment variables for it beside the runner's own
-/// @param health      how to find out that it works
-/// @param url         what a person opens, or an empty text
-/// @param hosted      the applications inside it, if it is their common JVM
+/// @param name the name used in logs, pid files and options
+/// @param kind the role; infrastructure is started first and stopped last
+/// @param command supplies the command line; called again for every start
+/// @param environment variables added to the runner's own
+/// @param health the health check
+/// @param url the address shown to the user, or an empty string
+/// @param hosted the applications that the process hosts, if it is the shared JVM
 public record ProcessSpec(
         String name,
         Kind kind,
@@ -33,12 +33,12 @@ public record ProcessSpec(
         this(name, kind, command, environment, health, url, List.of());
     }
 
-    /// What has a port, a health and a log of its own: the applications inside, or else the process itself.
+    /// Returns the units with their own port, health check and log: the hosted applications, or else this process.
     public List<ProcessSpec> parts() {
         return hosted.isEmpty() ? List.of(this) : hosted;
     }
 
-    /// For each of its [#parts], the address that answers while it runs.
+    /// Returns the health check address of each of the [#parts].
     public List<String> probes(Ports ports) {
         return parts().stream()
                 .map(part -> part.health() instanceof HealthCheck.Http(URI page)
@@ -58,7 +58,7 @@ public record ProcessSpec(
         LEFT_OUT
     }
 
-    /// Prepares what a start needs and says what to execute.
+    /// Prepares the files that a process needs, and returns its command line.
     public interface Command {
         List<String> prepare();
     }

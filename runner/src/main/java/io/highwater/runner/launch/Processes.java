@@ -21,10 +21,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// What the platform consists of: the runner's counterpart of the compose file.
+/// Defines the processes of the platform: the runner's counterpart of the Compose file.
 public final class Processes {
 
-    /// How many brokers vote for the controller: with three, one may be down.
+    /// The number of brokers in the controller quorum. Three tolerate the loss of one.
     public static final int VOTERS = 3;
 
     private static final int REPLICAS = 3;
@@ -43,13 +43,13 @@ public final class Processes {
         this.secrets = installation.directory().secrets();
     }
 
-    /// Writes what the processes read when they start.
+    /// Writes the security configuration files that the processes read at startup.
     public void writeSecrets() throws InterruptedException {
         new ProcessSettings(secrets, ports.isBrokerBundled() ? List.of(SECURED_LISTENER) : List.of())
                 .write(!InetAddress.ofLiteral(settings.listenAddress()).isLoopbackAddress());
     }
 
-    /// For a secured platform whose infrastructure runs.
+    /// Creates the PostgreSQL and Kafka users of a secured platform. The infrastructure must be running.
     public void createUsers() throws InterruptedException {
         var users = new Users(secrets);
         users.inPostgres("localhost:" + ports.of(Ports.POSTGRES), "");
@@ -59,7 +59,7 @@ public final class Processes {
         }
     }
 
-    /// In the order of their start.
+    /// Returns all processes in startup order.
     public List<ProcessSpec> all(ProcessLayout layout) {
         var applications = new Applications(installation, ports, settings);
         var processes = new ArrayList<>(List.of(postgres()));
@@ -75,7 +75,7 @@ public final class Processes {
         return List.copyOf(processes);
     }
 
-    /// Those of [#all] that the runner starts.
+    /// Returns the subset of [#all] that the runner starts.
     public List<ProcessSpec> supervised(ProcessLayout layout) {
         return all(layout).stream()
                 .filter(process -> process.kind() != Kind.EXTERNAL && process.kind() != Kind.LEFT_OUT)
@@ -118,7 +118,7 @@ public final class Processes {
                 "redis://localhost:" + port);
     }
 
-    /// The bundled brokers. The first three vote for the controller.
+    /// Returns the bundled brokers. The first three form the controller quorum.
     public List<ProcessSpec> brokers() {
         return ports.brokers().stream().map(this::broker).toList();
     }
@@ -132,8 +132,7 @@ public final class Processes {
                 () -> {
                     var command = new JavaCommand(installation, settings).tuned("broker", Ports.BROKER);
                     Path jar = installation.brokerJar();
-                    // What the JVM learned when the broker rehearsed. From the cache of an older jar it would run
-                    // the older classes.
+                    // The AOT cache from `--rehearse`. One older than the jar would load stale classes.
                     Path cache = jar.resolveSibling("broker-server.aot");
                     if (cache.toFile().lastModified() >= jar.toFile().lastModified()) {
                         command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off,cds=off"));
@@ -158,7 +157,7 @@ public final class Processes {
         settings.put("log.dirs", installation.directory().folder(name));
         // Each topic is created by its owner, with its partitions and settings.
         settings.put("auto.create.topics.enable", false);
-        // A killed instance keeps its partitions for a session, by default for 45 s.
+        // A killed instance keeps its partitions until the session timeout, which is 45 s by default.
         settings.put("group.consumer.session.timeout.ms", 10_000);
         settings.put("group.consumer.min.session.timeout.ms", 10_000);
         settings.put("group.consumer.heartbeat.interval.ms", 2_000);
@@ -182,7 +181,7 @@ public final class Processes {
         return settings;
     }
 
-    /// The external cluster: checked, never started or stopped.
+    /// Describes the external cluster, which is health-checked but never started or stopped.
     private ProcessSpec cluster() {
         return new ProcessSpec(
                 Ports.BROKER,

@@ -5,10 +5,10 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
-/// Connects to ports on which a process may not listen yet.
+/// Connects to ports on which a process may not be listening yet.
 ///
-/// If the system happens to choose that very port for the outgoing side, TCP connects the socket to itself, and the
-/// process cannot have its port. So clients that cannot tell are used only after [#listens].
+/// If the OS picks the target port as the ephemeral port, TCP connects the socket to itself, and the process cannot
+/// bind it. Clients that cannot detect this are therefore used only after [#listens] succeeds.
 final class Sockets {
     private static final int TIMEOUT_MS = 2_000;
 
@@ -26,12 +26,12 @@ final class Sockets {
         return connect(new Socket(), address);
     }
 
-    /// Closes the socket if that fails.
+    /// Connects the socket, and closes it on failure.
     static Socket connect(Socket socket, InetSocketAddress address) throws IOException {
         try {
             socket.connect(address, TIMEOUT_MS);
             if (socket.getLocalSocketAddress().equals(socket.getRemoteSocketAddress())) {
-                // A reset frees the port at once. After an orderly close it stays taken for a minute.
+                // A reset frees the port at once; a normal close leaves it in TIME_WAIT for a minute.
                 socket.setSoLinger(true, 0);
                 throw new ConnectException("nothing listens on " + address);
             }

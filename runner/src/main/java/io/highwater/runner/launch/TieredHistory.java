@@ -20,14 +20,14 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 
-/// `up --tiered`: the bundled brokers keep old events in a folder that stands in for an object store.
-/// A data directory with that folder stays tiered, because its brokers no longer have all events themselves.
+/// Implements `up --tiered`: the bundled brokers move old segments to a folder that simulates an object store. A data
+/// directory with that folder stays tiered, because the brokers' local logs are incomplete.
 public record TieredHistory(RunDirectory directory) {
     private static final String FOLDER = "object-store";
     private static final String SWITCH = TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG;
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    /// Short times, so that one can watch events leave the brokers.
+    /// Topic settings with short local retention, so that tiering can be observed.
     private static final Map<String, String> TOPIC_SETTINGS = Map.of(
             SWITCH,
             "true",
@@ -42,7 +42,7 @@ public record TieredHistory(RunDirectory directory) {
             TopicConfig.SEGMENT_BYTES_CONFIG,
             "67108864");
 
-    /// From the next start on.
+    /// Enables tiered storage from the next start on.
     public void switchOn(Ports ports) {
         if (!ports.isBrokerBundled()) {
             throw new PlatformException(
@@ -67,14 +67,14 @@ public record TieredHistory(RunDirectory directory) {
                 folder(),
                 "remote.log.manager.task.interval.ms",
                 5_000,
-                // A service that lost its offsets would handle events again that its inbox has long forgotten.
+                // A service whose offsets expired would reprocess events whose inbox rows were deleted long ago.
                 "offsets.retention.minutes",
                 Integer.MAX_VALUE);
     }
 
-    /// Tiers the topics. If that fails, it goes on trying in the background: a topic's owner may have been left out.
+    /// Enables tiering for the topics. Failures are retried in the background, as a topic's owner may be left out.
     ///
-    /// @param sayLater is called on another thread
+    /// @param sayLater receives the messages of the background thread
     public void apply(Ports ports, Consumer<String> say, Consumer<String> sayLater) throws InterruptedException {
         if (!ports.isBrokerBundled() || !Files.isDirectory(folder())) {
             return;
@@ -107,7 +107,7 @@ public record TieredHistory(RunDirectory directory) {
         }
     }
 
-    /// Returns what stood in the way. Once the topic has the switch, on or off, its settings are the operator's.
+    /// Tiers a topic unless it sets `remote.storage.enable` explicitly. Returns the error, if any.
     private Optional<String> tier(String name, Ports ports, Consumer<String> say) throws InterruptedException {
         var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
         try (var admin = Admin.create(directory.kafkaClient(ports))) {

@@ -1,4 +1,4 @@
-/// How each process is started: its command line, its variables and its health check.
+/// Defines how each process is started: its command line, environment variables and health check.
 @NullMarked
 package io.highwater.runner.launch;
 

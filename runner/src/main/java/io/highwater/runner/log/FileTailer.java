@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Reads what is new at the end of a growing file.
+/// Reads the lines appended to a growing file.
 ///
 /// Thread-safety: none.
 public final class FileTailer {
@@ -23,19 +23,19 @@ public final class FileTailer {
         this.parser = parser;
     }
 
-    /// Skips what the file has so far.
+    /// Returns a tailer that starts at the current end of the file.
     public static FileTailer fromNow(Path file, LineParser parser) {
         var tail = new FileTailer(file, parser);
         tail.position = file.toFile().length();
         return tail;
     }
 
-    /// How many bytes of the file have been returned.
+    /// Returns the byte position of the next read.
     public long position() {
         return position;
     }
 
-    /// Whole lines only, unless one is longer than a mebibyte. None if the file cannot be read.
+    /// Returns the new complete lines, or none if the file is unreadable. A line longer than 1 MiB is split.
     public List<Line> newLines() {
         byte[] bytes = newBytes();
         int end = bytes.length;
@@ -46,7 +46,7 @@ public final class FileTailer {
             end = bytes.length;
         }
         position += end;
-        // Not lines(): a carriage return must not begin a line.
+        // String.lines() would also split at carriage returns.
         return Stream.of(new String(bytes, 0, end, UTF_8).split("\n"))
                 .filter(line -> !line.isEmpty())
                 .map(parser::parse)
@@ -54,13 +54,13 @@ public final class FileTailer {
     }
 
     private byte[] newBytes() {
-        if (file.toFile().length() == position) { // also when there is none yet
+        if (file.toFile().length() == position) { // also true for a file that does not exist yet
             return new byte[0];
         }
         try (var reader = new RandomAccessFile(file.toFile(), "r")) {
             long size = reader.length();
             if (size < position) {
-                // The file was emptied.
+                // The file was truncated.
                 position = 0;
             }
             var bytes = new byte[(int) Math.min(size - position, MOST_BYTES_A_READ)];

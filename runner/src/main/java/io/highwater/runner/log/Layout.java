@@ -10,18 +10,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// How a line looks on the terminal. Control characters of the line itself become `?`.
+/// Formats log lines for the terminal. Control characters in a line are replaced with `?`.
 ///
-/// @param zone in which times are shown
+/// @param zone the time zone in which timestamps are shown
 public record Layout(boolean coloured, ZoneId zone) {
-    /// The time of a line.
+    /// The timestamp format of a log line.
     public static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}&&[^\\t]]");
     private static final Pattern NUMBERED = Pattern.compile("(.+)-(\\d+)");
     private static final int SHORT_ID = 6;
 
-    // Parameters of the escape sequence that sets a colour.
+    // ANSI SGR parameters.
     private static final int BOLD = 1;
     private static final int FAINT = 2;
     private static final int RED = 31;
@@ -36,7 +36,7 @@ public record Layout(boolean coloured, ZoneId zone) {
 
     private record Label(String name, int colour) {}
 
-    /// For standard output: coloured on a terminal, unless `NO_COLOR` has a value.
+    /// Returns the layout for standard output: coloured on a terminal, unless `NO_COLOR` has a value.
     public static Layout ofOutput(ZoneId zone) {
         return of(Boolean.getBoolean("highwater.terminal"), System.getenv(), zone);
     }
@@ -45,7 +45,7 @@ public record Layout(boolean coloured, ZoneId zone) {
         return new Layout(isTerminal && environment.getOrDefault("NO_COLOR", "").isEmpty(), zone);
     }
 
-    /// `12:00:01.250 courier       aa58c1 booking is BOOKED`
+    /// Formats a line in the short form: `12:00:01.250 courier       aa58c1 booking is BOOKED`.
     public String brief(Line line) {
         Label label = label(line);
         String time = line.kind() == Kind.UNKNOWN ? "" : TIME.format(line.time().atZone(zone));
@@ -59,12 +59,12 @@ public record Layout(boolean coloured, ZoneId zone) {
                 message(line));
     }
 
-    /// As [#brief], and the whole correlation id at the end.
+    /// Like [#brief], but appends the full correlation id.
     public String briefWithId(Line line) {
         return line.correlationId().isEmpty() ? brief(line) : brief(line) + "  " + paint(FAINT, line.correlationId());
     }
 
-    /// All that the process wrote, after its name.
+    /// Returns the full original line, prefixed with the process name.
     public String whole(Line line) {
         return paint(label(line).colour, "%-31s |".formatted(line.process())) + " " + asText(line.text());
     }
@@ -77,7 +77,7 @@ public record Layout(boolean coloured, ZoneId zone) {
         };
     }
 
-    /// A further instance adds only its number, for which the longest labels have room: `saga2`.
+    /// An additional instance appends only its number, as in `saga2`, so that the longest labels still fit.
     private static Label label(Line line) {
         var catalog = ServiceCatalog.current();
         var instance = NUMBERED.matcher(line.process());

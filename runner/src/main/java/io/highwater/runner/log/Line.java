@@ -2,21 +2,21 @@ package io.highwater.runner.log;
 
 import java.time.Instant;
 
-/// One line of a process's log.
+/// A parsed line of a process's log.
 ///
-/// @param text    as the process wrote it
-/// @param time    its own, or else that of the line before it
-/// @param correlationId whole; empty if it is about no business process
-/// @param message without time, level and details
+/// @param text the line as the process wrote it
+/// @param time the line's timestamp, or that of the previous line if it has none
+/// @param correlationId the full id; empty if the line belongs to no business process
+/// @param message the text without timestamp, level and details
 public record Line(String process, String text, Instant time, Kind kind, String correlationId, String message) {
-    /// How much a line matters to someone who watches the platform.
+    /// The severity of a line, which decides whether and how it is shown.
     public enum Kind {
-        /// The normal work of brokers, PostgreSQL and Redis.
+        /// Routine output of the brokers, PostgreSQL and Redis.
         ROUTINE,
         INFO,
         WARN,
         ERROR,
-        /// In no known format: a stack trace, JSON, or the last words of a JVM.
+        /// A line in no known format, such as a stack trace, JSON, or a JVM crash message.
         UNKNOWN
     }
 }

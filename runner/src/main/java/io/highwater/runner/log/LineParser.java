@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Takes the lines of one process apart, in their order.
+/// Parses the log lines of one process, which must be passed in order.
 ///
 /// Thread-safety: none.
 public final class LineParser {
@@ -23,7 +23,7 @@ public final class LineParser {
     private static final Pattern SERVICE = pattern(
             TIME + " (?<level>[A-Z ]{5}) .{6} (?<message>[^\\t]*)\\t(?:\\S* \\[\\w*] \\[(?<correlation>[^]]*)])?.*");
 
-    /// The runner itself and the Connect worker.
+    /// The format of the runner and the Connect worker.
     private static final Pattern PLAIN = pattern(TIME + " (?<level>[A-Z]+) (?<message>.*)");
 
     private static final Pattern BROKER =
@@ -33,8 +33,8 @@ public final class LineParser {
     private static final Pattern REDIS =
             pattern("\\d+:\\w \\d+ \\w+ \\d+ " + TIME + " (?<level>[-.*#]) (?<message>.*)");
 
-    /// Part of every start or stop, whatever level it has. Redis needs overcommit only to save, which it never does
-    /// here. PostgreSQL logs each health check that comes too early.
+    /// Messages of every start or stop, which are routine at any level. Redis needs overcommit only for saving,
+    /// which is disabled. PostgreSQL logs each health check that arrives before it is ready.
     private static final Pattern HARMLESS = Pattern.compile(String.join(
             "|",
             "highwater .* started in \\d+ ms|stopped$",
@@ -42,7 +42,7 @@ public final class LineParser {
             "oO0OoO0OoO0Oo|Redis version=|Configuration loaded|Server initialized|WARNING Memory overcommit",
             "\\d+:signal-handler|User requested shutdown|Redis is now ready to exit"));
 
-    /// PostgreSQL gives these the level of its routine.
+    /// Problems that PostgreSQL logs at its routine level, `LOG`.
     private static final Pattern POSTGRES_TROUBLE = Pattern.compile(String.join(
             "|",
             "was terminated by signal|was interrupted|not properly shut down",
@@ -53,14 +53,14 @@ public final class LineParser {
     private Instant time;
     private Kind kind = Kind.UNKNOWN;
 
-    /// @param clock gives the day, and the zone of times that have none
+    /// @param clock supplies the date, and the zone for timestamps without one
     public LineParser(String process, Clock clock) {
         this.process = process;
         this.clock = clock;
         this.time = clock.instant();
     }
 
-    /// Takes any text.
+    /// Parses a line in any format; never fails.
     public Line parse(String text) {
         for (Pattern format : List.of(SERVICE, PLAIN, BROKER, POSTGRES, REDIS)) {
             Matcher parts = format.matcher(text);
@@ -84,13 +84,13 @@ public final class LineParser {
             case "ERROR", "FATAL", "PANIC" -> Kind.ERROR;
             case "WARN", "WARNING", "#" -> Kind.WARN;
             case "LOG" -> POSTGRES_TROUBLE.matcher(part(parts, "message")).find() ? Kind.WARN : Kind.ROUTINE;
-            // PostgreSQL's additions to the line before.
+            // PostgreSQL's supplements to the previous line.
             case "DETAIL", "HINT", "CONTEXT", "QUERY", "STATEMENT" -> kind;
             default -> isInfrastructure ? Kind.ROUTINE : Kind.INFO;
         };
     }
 
-    /// On the day that brings it closest to now.
+    /// Combines the line's time of day with the date that puts it closest to now.
     private Instant timeOf(Matcher parts) {
         Instant now = clock.instant();
         try {

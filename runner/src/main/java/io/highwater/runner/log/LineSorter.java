@@ -5,15 +5,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Sorts lines that are read from several files, round after round. A cause may be written just after its file was
-/// read, and its effect just before the next file is. So each line waits for one more round, and never longer,
-/// whatever the clock does.
+/// Sorts lines that are polled from several files. A cause may be logged just after its file was read, and its effect
+/// just before the next file is read. Each line is therefore held back for at most one poll, regardless of the clock.
 ///
 /// Thread-safety: none.
 public final class LineSorter {
     private List<Line> waiting = List.of();
 
-    /// Takes the lines of a round, and returns those that are due. Lines of the same time keep their order.
+    /// Accepts the lines of one poll, and returns those that are due. Lines with equal timestamps keep their order.
     public List<Line> next(List<Line> read) {
         Instant limit =
                 waiting.stream().map(Line::time).max(Comparator.naturalOrder()).orElse(Instant.MIN);

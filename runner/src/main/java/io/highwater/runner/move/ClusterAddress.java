@@ -8,11 +8,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// A cluster and how to log in to it.
+/// A Kafka cluster's address and credentials.
 ///
-/// @param client client properties beside the address
+/// @param client the client properties other than `bootstrap.servers`
 public record ClusterAddress(String bootstrapServers, Map<String, String> client) {
-    /// A platform that is moved is busy, and often on the same machine.
+    /// A generous timeout, because the platform being moved is under load, and often on the same machine.
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     public ClusterAddress {
@@ -25,18 +25,18 @@ public record ClusterAddress(String bootstrapServers, Map<String, String> client
         return properties;
     }
 
-    /// Why the cluster cannot be used, and what to do; empty when it can.
+    /// Returns why the cluster is unusable and how to fix that, or empty if it is usable.
     Optional<String> complaint() throws InterruptedException {
         return new ClusterProbe(bootstrapServers, client, TIMEOUT)
                 .complaint(ServiceCatalog.current().firstTopic());
     }
 
-    /// As [#complaint()] for a source, whose user needs no right to the platform's topics.
+    /// Like [#complaint()], but checks only the connection: a source needs no access to platform topics.
     Optional<String> connectionComplaint() throws InterruptedException {
         return new ClusterProbe(bootstrapServers, client, TIMEOUT).connectionComplaint();
     }
 
-    /// What a client's exception says about the cluster.
+    /// Translates a Kafka client exception into a message about this cluster.
     String complaint(Exception thrown) {
         return Complaint.of(thrown, bootstrapServers, client.getOrDefault("security.protocol", "PLAINTEXT"));
     }

@@ -11,10 +11,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/// Copies one cluster to another, or into a tenant: topics, records, and the offsets of consumer groups.
+/// Copies topics, records and consumer group offsets to another cluster, or into a tenant.
 ///
-/// [#open] and [#copy] may run while the source is in use, and take most of the work out of the pause; before
-/// [#finish], all producers and consumer groups of the source must have stopped.
+/// [#open] and [#copy] may run while the source is in use, which shortens the downtime. All producers and consumer
+/// groups of the source must have stopped before [#finish].
 ///
 /// Thread-safety: none; one owner.
 public final class ClusterCopy implements AutoCloseable {
@@ -41,7 +41,7 @@ public final class ClusterCopy implements AutoCloseable {
         topics = new TargetTopics(source, target, replicationFactor);
     }
 
-    /// Looks at both clusters, refuses what cannot go well, and creates the topics.
+    /// Validates both clusters and creates the topics in the target.
     public static ClusterCopy open(
             ClusterAddress source, ClusterAddress target, short replicationFactor, Consumer<String> report)
             throws InterruptedException {
@@ -57,13 +57,13 @@ public final class ClusterCopy implements AutoCloseable {
         }
     }
 
-    /// Copies what there is by now and was not copied yet.
+    /// Copies the records that have not been copied yet, up to the current end offsets.
     public void copy() throws InterruptedException {
         attempt(() -> report.accept(
                 "copied %s records of %s partitions".formatted(mirror.copy(partitions), partitions.size())));
     }
 
-    /// Copies the rest, counts, and carries the groups' positions over.
+    /// Copies the remaining records, verifies the record counts, and transfers the groups' offsets.
     public void finish() throws InterruptedException {
         copy();
         attempt(() -> {
@@ -85,7 +85,7 @@ public final class ClusterCopy implements AutoCloseable {
         partitions = topics.create();
     }
 
-    /// Why a copy could not begin; empty when it could. Changes nothing.
+    /// Returns the reasons why a copy cannot start, if any. Changes nothing.
     static List<String> obstacles(Admin source, Admin target, TargetTopics topics)
             throws ExecutionException, InterruptedException {
         List<String> ofOneCluster = new SharedCluster(source, target).obstacles();
@@ -110,7 +110,7 @@ public final class ClusterCopy implements AutoCloseable {
         }
     }
 
-    /// Throws when the cluster cannot be used, with what to do.
+    /// Throws if the cluster is unusable, with the remedy in the message.
     static void refuseUnusable(ClusterAddress address) throws InterruptedException {
         var complaint = address.complaint();
         if (complaint.isPresent()) {
@@ -118,7 +118,7 @@ public final class ClusterCopy implements AutoCloseable {
         }
     }
 
-    /// As [#refuseUnusable], for a cluster that is only read.
+    /// Like [#refuseUnusable], but checks only the connection, for a cluster that is only read.
     static void refuseUnreachable(ClusterAddress address) throws InterruptedException {
         var complaint = address.connectionComplaint();
         if (complaint.isPresent()) {
@@ -126,7 +126,7 @@ public final class ClusterCopy implements AutoCloseable {
         }
     }
 
-    /// For a move, after which the source's brokers are gone.
+    /// Rejects a move within one cluster, because the source's brokers no longer run after a move.
     static void refuseSameCluster(ClusterAddress from, ClusterAddress to) throws InterruptedException {
         refuseUnreachable(from);
         refuseUnreachable(to);
@@ -160,7 +160,7 @@ public final class ClusterCopy implements AutoCloseable {
         target.close();
     }
 
-    /// Something that asks a cluster.
+    /// An operation that sends requests to a cluster.
     private interface Step {
         void run() throws ExecutionException, InterruptedException;
     }

@@ -14,12 +14,11 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Locale;
 
-/// Moves a platform to another cluster: copies while it runs, stops it, copies the rest, starts it over
-/// there. Rows that were not relayed yet stay in the outboxes and are sent to the new cluster. When
-/// something goes wrong before the end, the platform runs on where it was.
+/// Moves a platform to another cluster: copies while it runs, stops it, copies the rest, and starts it on the target.
+/// Outbox rows that were not yet relayed are sent to the new cluster. If the copy fails, the platform continues on the
+/// old cluster.
 ///
-/// @param target        where to
-/// @param healthTimeout how long the platform may take to be healthy again
+/// @param healthTimeout how long the platform may take to become healthy again
 public record ClusterMigration(
         Installation installation,
         RunDirectory directory,
@@ -28,7 +27,7 @@ public record ClusterMigration(
         PrintStream out) {
     private static final String REPLICATION_FACTOR = "HIGHWATER_TOPICS_REPLICATION_FACTOR";
 
-    /// Returns the exit code.
+    /// Performs the move and returns the exit code.
     public int run() throws InterruptedException {
         refuseLeftOut();
         Ports ports = directory.ports();
@@ -41,8 +40,8 @@ public record ClusterMigration(
         return 0;
     }
 
-    /// Says what [#run] would do, and moves nothing. A running platform runs on. The brokers of a stopped one run while
-    /// they are asked. Returns 0 only if the move could begin.
+    /// Prints what [#run] would do, and returns 0 only if the move could start. A running platform is not
+    /// interrupted; the brokers of a stopped one are started for the duration of the check.
     public int preview() throws InterruptedException {
         refuseLeftOut();
         if (directory.isNew()) {
@@ -69,7 +68,7 @@ public record ClusterMigration(
         }
     }
 
-    /// What the runner has not started it cannot stop, and that would go on writing to the old cluster.
+    /// The runner cannot stop services that it did not start, and they would keep writing to the old cluster.
     private void refuseLeftOut() {
         var without = directory.layout().without();
         if (!without.isEmpty()) {
@@ -86,8 +85,8 @@ public record ClusterMigration(
         }
     }
 
-    /// A platform that is stopped must be able to start again: here if the copy fails, else on the target, where its
-    /// processes log in as the environment says.
+    /// Checks that the platform can restart after the stop: on the source if the copy fails, otherwise on the
+    /// target, with the credentials from the environment.
     private void refuseImpossibleStart(Ports ports) throws InterruptedException {
         installation.refuseIncomplete(ports.isBrokerBundled());
         ClusterCopy.refuseUnusable(
@@ -148,7 +147,7 @@ public record ClusterMigration(
         return new Platform(installation, directory, ports.withBootstrapServers(target.bootstrapServers()), layout);
     }
 
-    /// The bundled brokers without the platform around them; nothing where the source is an external cluster.
+    /// Starts only the bundled brokers, or nothing if the source is an external cluster.
     private StandaloneBrokers loneBrokers(Ports ports) throws InterruptedException {
         return ports.isBrokerBundled()
                 ? StandaloneBrokers.start(installation, directory, ports, healthTimeout)
@@ -159,7 +158,7 @@ public record ClusterMigration(
         return new ClusterAddress(ports.effectiveBootstrapServers(), directory.kafkaLogin(ports));
     }
 
-    /// As the services have it, for topics that they would otherwise create.
+    /// Returns the replication factor with which the services create topics; -1 is the cluster's default.
     public static short replicationFactor() {
         String text = System.getenv().getOrDefault(REPLICATION_FACTOR, "-1");
         try {

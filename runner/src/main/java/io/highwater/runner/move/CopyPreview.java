@@ -12,24 +12,24 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/// What a copy from one cluster to another would do. Both clusters are only read.
+/// The result of a dry run of a cluster copy. Neither cluster is changed.
 ///
-/// @param topics    by name
-/// @param backlogs  records that each consumer group has not handled yet
-/// @param obstacles why the copy could not begin
-/// @param warning   what the copy would leave behind
+/// @param topics the size of each topic, by name
+/// @param backlogs the lag of each consumer group, in records
+/// @param obstacles the reasons why the copy cannot start
+/// @param warning a warning about data that would not be copied
 public record CopyPreview(
         Map<String, Size> topics, Map<String, Long> backlogs, List<String> obstacles, Optional<String> warning) {
-    /// How large a topic is.
+    /// The size of a topic.
     ///
-    /// @param records an upper limit: compaction and transactions leave offsets without a record
+    /// @param records an upper bound: compaction and transactions leave offsets without a record
     public record Size(int partitions, long records) {
         private Size plus(Size other) {
             return new Size(partitions + other.partitions, records + other.records);
         }
     }
 
-    /// @param replicationFactor as the copy would get it
+    /// @param replicationFactor the factor for new topics, as passed to the real copy
     public static CopyPreview of(ClusterAddress source, ClusterAddress target, short replicationFactor)
             throws InterruptedException {
         ClusterCopy.refuseUnreachable(source);
@@ -46,7 +46,7 @@ public record CopyPreview(
         }
     }
 
-    /// Returns 0 only if the copy could begin.
+    /// Prints the preview, and returns 0 only if the copy could start.
     public int print(PrintStream out) {
         Size all = topics.values().stream().reduce(new Size(0, 0), Size::plus);
         out.printf(
@@ -74,7 +74,7 @@ public record CopyPreview(
         for (var group : source.listGroups().all().get()) {
             OffsetTranslator.committed(source, group).forEach((partition, position) -> {
                 Long end = ends.get(partition);
-                if (end != null) { // else its topic is not copied
+                if (end != null) { // null if the topic is not copied
                     long next = Math.max(begins.getOrDefault(partition, 0L), position.offset());
                     backlogs.merge(group.groupId(), Math.max(0, end - next), Long::sum);
                 }

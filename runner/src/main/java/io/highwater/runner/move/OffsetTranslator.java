@@ -12,13 +12,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 
-/// Translates the committed offsets of consumer groups: they count from 0 in the target, whatever was deleted before.
+/// Translates committed group offsets for the target, where offsets start at 0 and omit deleted records.
 record OffsetTranslator(Admin source, Admin target, TopicMirror mirror) {
-    /// Commits in the target, for every group of the source, the position behind the last record it has
-    /// handled.
+    /// Commits each source group's position in the target, just after the last record that it has processed.
     ///
-    /// @param ends where the copied partitions end in the target
-    /// @return how many records the groups have not handled yet, by group
+    /// @param ends the end offsets of the copied partitions in the target
+    /// @return the remaining lag of each group, in records
     Map<String, Long> carryOver(Map<TopicPartition, Long> ends) throws ExecutionException, InterruptedException {
         var left = new HashMap<String, Long>();
         for (var group : source.listGroups().all().get()) {
@@ -51,7 +50,7 @@ record OffsetTranslator(Admin source, Admin target, TopicMirror mirror) {
         }
     }
 
-    /// Why the target would not take the positions: it refuses them for a group that has members.
+    /// Returns an error for each source group that has members in the target, which would reject its offsets.
     static List<String> obstacles(Admin source, Admin target) throws ExecutionException, InterruptedException {
         Set<String> names = source.listGroups().all().get().stream()
                 .map(GroupListing::groupId)
@@ -65,7 +64,7 @@ record OffsetTranslator(Admin source, Admin target, TopicMirror mirror) {
                 .toList();
     }
 
-    /// What a group has committed, by partition.
+    /// Returns a group's committed offsets, or a share group's start offsets, by partition.
     static Map<TopicPartition, OffsetAndMetadata> committed(Admin source, GroupListing group)
             throws ExecutionException, InterruptedException {
         if (ShareGroups.includes(group)) {

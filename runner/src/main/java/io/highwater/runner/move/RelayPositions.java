@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/// The position files of the relay's instances. On a new cluster a relay goes by its file, and only the instance that
-/// read a source last has the right one.
+/// The position files of the relay instances. On a new cluster a relay resumes from its file, and only the instance
+/// that last read a source has an up-to-date one.
 record RelayPositions(RunDirectory directory) {
-    /// Leaves the newest file of each source to the first instance, and none to the others. No relay may run.
+    /// Moves each source's newest file to the first instance and deletes the others. All relays must be stopped.
     void gather() {
         Path first = directory.folder("relay");
         try (var others = Files.newDirectoryStream(directory.root(), "relay-{[2-9],10}")) {

@@ -16,8 +16,8 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// What moves of a share group: its oldest unfinished record in each partition, and its settings. No API tells which
-/// later records it has finished, so those are delivered again.
+/// Copies a share group's start offsets and settings. No API exposes which records after the start offset have been
+/// acknowledged, so those are redelivered.
 final class ShareGroups {
     private ShareGroups() {}
 
@@ -47,8 +47,8 @@ final class ShareGroups {
         cluster.alterShareGroupOffsets(group, offsets).all().get();
     }
 
-    /// Only the bundled broker's own settings are left out where the target lacks them. Without the others, a group
-    /// could drop its dead letters or read aborted records.
+    /// Copies the group's dynamic configs, skipping only `highwater.*` ones that the target lacks. Without any of
+    /// the others, the group could drop its dead letters or read aborted records.
     static void copySettings(Admin source, Admin target, String group) throws ExecutionException, InterruptedException {
         var resource = new ConfigResource(ConfigResource.Type.GROUP, group);
         var known = settings(target, resource).map(ConfigEntry::name).toList();

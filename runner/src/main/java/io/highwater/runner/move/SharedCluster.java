@@ -11,12 +11,12 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/// Source and target may be two users of one cluster, if they see different topics: one of them belongs to a tenant.
+/// Checks a copy within one cluster, which is possible if one user belongs to a tenant and so sees different topics.
 record SharedCluster(Admin source, Admin target) {
-    /// A relay that finds the same cluster id trusts this topic instead of its own file, so it has to come along.
+    /// The topic that a relay prefers to its position file within one cluster, so it must be copied too.
     static final String RELAY_POSITIONS = "__outbox_positions";
 
-    /// Only a super user sees topics under the names that the broker stores for tenants.
+    /// The internal names of tenants' topics, which only a super user sees.
     private static final Pattern STORED_NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}\\.[0-9a-f]{8}\\..+");
 
     boolean exists() throws ExecutionException, InterruptedException {
@@ -25,7 +25,7 @@ record SharedCluster(Admin source, Admin target) {
                 target.describeCluster().clusterId().get());
     }
 
-    /// What the operator has to know if [#RELAY_POSITIONS] would be left behind.
+    /// Returns a warning if [#RELAY_POSITIONS] is needed but the source's user may not read it.
     Optional<String> warning() throws ExecutionException, InterruptedException {
         if (!exists()) {
             return Optional.empty();
@@ -45,7 +45,7 @@ record SharedCluster(Admin source, Admin target) {
         return Optional.empty();
     }
 
-    /// Why the one cannot be copied to the other; empty when it can, or when they are different clusters.
+    /// Returns the reasons why a copy within the cluster is impossible; empty for two different clusters.
     List<String> obstacles() throws ExecutionException, InterruptedException {
         if (!exists()) {
             return List.of();

@@ -20,13 +20,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 
-/// The source's topics, created in the target with the same partitions and settings. Topics that the target already has
-/// must be empty and have the same number of partitions: records in them would come before those that are copied, and
-/// the groups' positions would not fit.
+/// Creates the source's topics in the target, with the same partition counts and configs. Existing topics must have
+/// that partition count and be empty: their records would precede the copied ones and invalidate the groups' offsets.
 ///
-/// @param replicationFactor copies of each partition; -1 leaves it to the target
+/// @param replicationFactor the replication factor of new topics; -1 uses the target's default
 record TargetTopics(Admin source, Admin target, short replicationFactor) {
-    /// Creates what is missing and returns the partitions to copy.
+    /// Creates the missing topics and returns the partitions to copy.
     List<TopicPartition> create() throws ExecutionException, InterruptedException {
         Map<String, TopicDescription> wanted = wanted();
         for (NewTopic topic : missing(wanted, new Topics(target).named(wanted.keySet()))) {
@@ -35,7 +34,7 @@ record TargetTopics(Admin source, Admin target, short replicationFactor) {
         return Topics.partitions(wanted.values());
     }
 
-    /// Why the target would not take the topics; empty when it would. Creates nothing.
+    /// Returns the reasons why the target cannot accept the topics, if any. Creates nothing.
     List<String> obstacles() throws ExecutionException, InterruptedException {
         Map<String, TopicDescription> wanted = wanted();
         Map<String, TopicDescription> present = new Topics(target).named(wanted.keySet());
@@ -54,7 +53,7 @@ record TargetTopics(Admin source, Admin target, short replicationFactor) {
         return wanted;
     }
 
-    /// Where the partitions end, which is how many records they hold: they were empty, and no other client writes.
+    /// Returns the end offsets, which equal the record counts: the partitions were empty and have no other writer.
     Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions)
             throws ExecutionException, InterruptedException {
         return new Topics(target).offsets(partitions, OffsetSpec.latest());
@@ -103,7 +102,7 @@ record TargetTopics(Admin source, Admin target, short replicationFactor) {
                 .toList();
     }
 
-    /// What was set for a topic by hand; defaults are the target's own.
+    /// Returns each topic's config overrides. Defaults are not copied, so the target's own apply.
     private Map<String, Map<String, String>> settings(Collection<String> topics)
             throws ExecutionException, InterruptedException {
         var resources = topics.stream()
@@ -120,7 +119,7 @@ record TargetTopics(Admin source, Admin target, short replicationFactor) {
         return settings;
     }
 
-    /// Why the target would refuse the topic's settings; empty when it would take them.
+    /// Returns why the target would reject the topic's configs, or empty if they are valid.
     private Optional<String> refusal(NewTopic topic) throws ExecutionException, InterruptedException {
         try {
             target.createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(true))

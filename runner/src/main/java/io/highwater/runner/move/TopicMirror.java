@@ -18,23 +18,23 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
-/// Copies the records of partitions into the partitions of the same name elsewhere: key, value, headers
-/// and time as they are, in their order, each once. A second call goes on where the first one stopped.
+/// Copies records to the same partitions in another cluster, once each and in order, preserving key, value, headers and
+/// timestamp. Each call resumes where the previous one stopped.
 ///
 /// Thread-safety: none; one owner.
 final class TopicMirror implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(500);
 
-    /// A source that says nothing for so long is taken for dead.
+    /// The copy fails if the source returns no records for this long.
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /// Records wait here for their acknowledgement. Larger ones are refused.
+    /// Size of the producer's buffer for unacknowledged records, and thus the maximum record size.
     private static final int BUFFER_BYTES = 16 << 20;
 
-    /// Few, because a small compressed batch may hold large records.
+    /// A low `max.poll.records`, because a small compressed batch may contain large records.
     private static final int RECORDS_IN_A_POLL = 10;
 
-    /// The time of a poll grows with the partitions that are assigned.
+    /// The number of partitions assigned at once. A poll takes longer with each assigned partition.
     private static final int PARTITIONS_AT_ONCE = 100;
 
     private static final int SHOWN = 5;
@@ -50,7 +50,7 @@ final class TopicMirror implements AutoCloseable {
         to = new KafkaProducer<>(producer(target), new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    /// Copies what is there by now. Returns how many records that were.
+    /// Copies up to the current end offsets, and returns the number of records copied.
     long copy(Collection<TopicPartition> partitions) {
         long before = total();
         Map<TopicPartition, Long> begins = new HashMap<>();
@@ -61,12 +61,12 @@ final class TopicMirror implements AutoCloseable {
         return total() - before;
     }
 
-    /// How many records went to each partition so far.
+    /// Returns the number of records sent to each partition so far.
     Map<TopicPartition, Long> copied() {
         return Map.copyOf(copied);
     }
 
-    /// How many records of each partition lie at or behind an offset.
+    /// Counts each partition's records at or after the given offset.
     Map<TopicPartition, Long> countFrom(Map<TopicPartition, Long> offsets) {
         var counts = new HashMap<TopicPartition, Long>();
         offsets.keySet().forEach(partition -> counts.put(partition, 0L));
@@ -74,9 +74,9 @@ final class TopicMirror implements AutoCloseable {
         return counts;
     }
 
-    /// Reads partitions from the given offsets, or from their begin if that is later, to their present ends.
+    /// Reads each partition from the given offset, or its log start offset if later, to its current end.
     ///
-    /// @return where to go on
+    /// @return the offsets at which to resume
     private Map<TopicPartition, Long> read(
             Map<TopicPartition, Long> offsets, Consumer<ConsumerRecord<byte[], byte[]>> reader) {
         var ends = new HashMap<TopicPartition, Long>();
@@ -101,7 +101,7 @@ final class TopicMirror implements AutoCloseable {
             var records = from.poll(POLL);
             records.forEach(reader);
             refuseFailure();
-            // An empty answer may still have passed the end of a transaction.
+            // An empty poll may still have advanced past a transaction marker.
             leaveOut(left, records.isEmpty() ? left.keySet() : records.partitions());
             if (!records.isEmpty()) {
                 heard = System.nanoTime();
@@ -112,7 +112,7 @@ final class TopicMirror implements AutoCloseable {
         }
     }
 
-    /// Reads no further in those partitions that are at their end: clients may still write to them.
+    /// Pauses the partitions that have reached their end offset, because producers may still be appending to them.
     private void leaveOut(Map<TopicPartition, Long> left, Collection<TopicPartition> partitions) {
         var done = partitions.stream()
                 .filter(partition -> from.position(partition) >= left.getOrDefault(partition, 0L))
@@ -133,7 +133,7 @@ final class TopicMirror implements AutoCloseable {
         var partition = partition(message);
         long offset = message.offset();
         Long timestamp = message.timestamp() < 0 ? null : message.timestamp();
-        // A failure comes to the callback; waiting for each one would send them one by one.
+        // The callback records failures; waiting for each future would prevent batching.
         var _ = to.send(
                 new ProducerRecord<>(
                         message.topic(),
@@ -178,10 +178,10 @@ final class TopicMirror implements AutoCloseable {
         settings.put("isolation.level", "read_committed");
         settings.put("auto.offset.reset", "none");
         settings.put("allow.auto.create.topics", "false");
-        // Small enough for the runner's heap.
+        // The fetch size must fit the runner's small heap.
         settings.put("fetch.max.bytes", "8388608");
         settings.put("max.poll.records", RECORDS_IN_A_POLL);
-        // A request for the records behind the end holds up the partitions that come next.
+        // A fetch that waits at the end of a partition delays the next partitions.
         settings.put("fetch.max.wait.ms", 10);
         return settings;
     }
@@ -191,7 +191,7 @@ final class TopicMirror implements AutoCloseable {
         settings.put("acks", "all");
         settings.put("enable.idempotence", "true");
         settings.put("linger.ms", "20");
-        // Batches that were compressed must not outgrow the target's limit.
+        // Without compression, batches that were compressed in the source could exceed the target's size limit.
         settings.put("compression.type", "lz4");
         settings.put("buffer.memory", BUFFER_BYTES);
         settings.put("max.request.size", BUFFER_BYTES);
@@ -202,7 +202,7 @@ final class TopicMirror implements AutoCloseable {
     @Override
     public void close() {
         from.close();
-        // After a failure, the records that wait are of no use any more.
+        // Do not wait for buffered records: they only remain after a failure, and are useless then.
         to.close(Duration.ZERO);
     }
 }

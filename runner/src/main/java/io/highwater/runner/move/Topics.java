@@ -12,7 +12,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 
-/// The topics of one cluster, without those that belong to the cluster itself.
+/// Lists and describes the topics of a cluster. [#all] excludes internal topics.
 record Topics(Admin cluster) {
     Map<String, TopicDescription> all() throws ExecutionException, InterruptedException {
         return cluster.describeTopics(
@@ -21,7 +21,7 @@ record Topics(Admin cluster) {
                 .get();
     }
 
-    /// Those of the given names that exist.
+    /// Describes the topics with the given names, ignoring those that do not exist.
     Map<String, TopicDescription> named(Collection<String> wanted) throws ExecutionException, InterruptedException {
         return cluster.describeTopics(names().stream().filter(wanted::contains).toList())
                 .allTopicNames()
@@ -32,7 +32,7 @@ record Topics(Admin cluster) {
         return cluster.listTopics().names().get().stream().sorted().toList();
     }
 
-    /// Where partitions begin or end.
+    /// Returns the start or end offsets of the partitions.
     Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec which)
             throws ExecutionException, InterruptedException {
         return cluster

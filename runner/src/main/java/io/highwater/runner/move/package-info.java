@@ -1,4 +1,4 @@
-/// Taking a platform's events from one Kafka cluster to another.
+/// Copies a platform's events from one Kafka cluster to another.
 @NullMarked
 package io.highwater.runner.move;
 

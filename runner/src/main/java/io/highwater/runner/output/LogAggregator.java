@@ -22,14 +22,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Merges the processes' log files in the order of their times. `logs/platform.log` gets every line whole; the output
-/// gets those that matter to a watcher, in short.
+/// Merges the processes' log files by timestamp. `logs/platform.log` receives every line in full; standard output
+/// receives the important ones in the short form.
 ///
-/// Thread-safety: safe; lines are printed whole.
+/// Thread-safety: safe; lines are never interleaved.
 public final class LogAggregator implements AutoCloseable {
     private static final String RUNNER = "highwater";
     private static final long POLL_MS = 200;
-    /// Of each log. Then it goes on in an empty file, and the former one is kept beside it.
+    /// The size at which a log file is rotated. One previous file is kept.
     private static final long MOST_LOG_BYTES = 50L << 20;
 
     private final Clock clock;
@@ -47,7 +47,7 @@ public final class LogAggregator implements AutoCloseable {
     private long storyBytes;
     private boolean starting = true;
 
-    /// @param verbose whether the output gets the same as the file
+    /// @param verbose whether standard output also receives every line in full
     public LogAggregator(RunDirectory directory, boolean verbose) {
         this(directory, System.out, verbose, MOST_LOG_BYTES, Clock.system(ZoneId.systemDefault()));
     }
@@ -63,7 +63,7 @@ public final class LogAggregator implements AutoCloseable {
         directory.rotateLog("platform");
     }
 
-    /// Begins a new log file for a process that is about to start, and tells of it from now on.
+    /// Rotates the log of a process that is about to start, and begins tailing it.
     public synchronized void follow(String process) {
         directory.rotateLog(process);
         tails.put(process, new FileTailer(directory.log(process), new LineParser(process, clock)));
@@ -73,18 +73,18 @@ public final class LogAggregator implements AutoCloseable {
         follower.start();
     }
 
-    /// Until then the runner tells how the services are, and their own news is left out.
+    /// Ends the startup phase, during which the services' INFO lines without a correlation id are not printed.
     public synchronized void allStarted() {
         flush();
         starting = false;
     }
 
-    /// Lines of the runner's own.
+    /// Logs a message of the runner itself at INFO.
     public synchronized void say(String message) {
         message.lines().forEach(line -> add("INFO", line));
     }
 
-    /// The first line is the warning, and further ones explain it.
+    /// Logs the message's first line at WARN, and the remaining lines at INFO.
     public synchronized void warn(String message) {
         message.lines().limit(1).forEach(line -> add("WARN", line));
         message.lines().skip(1).forEach(line -> add("INFO", line));

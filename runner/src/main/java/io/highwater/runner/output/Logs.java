@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the interleaved log back.
+/// Prints the merged log for `./highwater logs`.
 public final class Logs {
     private static final long POLL_MS = 200;
 
@@ -34,19 +34,19 @@ public final class Logs {
     private final Layout layout = Layout.ofOutput(clock.getZone());
     private final Map<String, LineParser> parsers = new HashMap<>();
 
-    /// Prints every line whole.
+    /// Creates a reader that prints every line in full.
     public Logs(RunDirectory directory) {
         this(directory, true);
     }
 
-    /// @param verbose false prints lines in short, and the routine of the infrastructure only if it is asked for
+    /// @param verbose false prints the short form, and routine infrastructure lines only if a filter is given
     public Logs(RunDirectory directory, boolean verbose) {
         this.verbose = verbose;
         this.directory = directory;
     }
 
-    /// @param processes only these processes' lines; all when empty
-    /// @param text  only lines that contain it, also in their details; all when empty
+    /// @param processes the processes whose lines are printed; empty for all
+    /// @param text a string that the full line must contain; empty for all lines
     public int print(List<String> processes, String text, boolean follow) throws InterruptedException {
         processes.stream()
                 .filter(process -> !process.equals(ProcessLayout.HOST))
@@ -70,10 +70,10 @@ public final class Logs {
         }
     }
 
-    /// For a message about a failure.
+    /// Returns the last lines of a log file, for use in an error message.
     public static String lastLines(Path log, int count) {
         try {
-            // The system's messages need not be in UTF-8.
+            // Decode leniently: the operating system's messages may not be valid UTF-8.
             List<String> lines = Files.exists(log)
                     ? new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
                             .lines()
@@ -85,7 +85,7 @@ public final class Logs {
         }
     }
 
-    /// Returns at the end of the file; with `follow`, when a new file has taken its place.
+    /// Prints up to the end of the file or, with `follow`, until the file is rotated.
     private static void printFile(Path log, Consumer<String> printer, boolean follow)
             throws IOException, InterruptedException {
         try (BufferedReader reader = Files.newBufferedReader(log)) {
@@ -109,7 +109,7 @@ public final class Logs {
             return !Objects.equals(
                     Files.readAttributes(log, BasicFileAttributes.class).fileKey(), file);
         } catch (NoSuchFileException _) {
-            // The new one is about to be created.
+            // Rotation is in progress, and the new file does not exist yet.
             return false;
         }
     }

@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// What processes take of the machine's memory. Pages that several of them use are shared out among them, so that the
-/// shares add up to the whole. Only Linux tells.
+/// Measures memory as proportional set size (PSS), which divides shared pages among their processes so that the figures
+/// add up. Linux only.
 public final class Memory {
     private static final String PROPORTIONAL = "Pss:";
 
     private Memory() {}
 
-    /// In MiB, with all its children; 0 if the system does not tell.
+    /// Returns the memory of a process and its descendants in MiB, or 0 if it is unavailable.
     public static long of(ProcessHandle process) {
         return Stream.concat(Stream.of(process), process.descendants())
                         .mapToLong(one -> kibibytes(Path.of("/proc", String.valueOf(one.pid()), "smaps_rollup")))
@@ -27,7 +27,7 @@ public final class Memory {
                     .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                     .sum();
         } catch (IOException | UncheckedIOException e) {
-            // Another system, or the process has just ended.
+            // This is not Linux, or the process has just exited.
             return 0;
         }
     }

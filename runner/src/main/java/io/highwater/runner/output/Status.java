@@ -12,7 +12,7 @@ import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.List;
 
-/// How each process of the platform with these ports is.
+/// Reports the health and memory of each process for `./highwater status`.
 public final class Status {
     private static final String LINE = "%-34s %-8s %8s  %s%n";
 
@@ -20,7 +20,7 @@ public final class Status {
     private final RunDirectory directory;
 
     public Status(Installation installation, RunDirectory directory, Ports ports) {
-        // The console is first, because a person opens it.
+        // The console is listed first, because users open its URL.
         this.processes = new Processes(installation, ports)
                 .all(directory.layout()).stream()
                         .sorted(Comparator.comparing(
@@ -29,8 +29,8 @@ public final class Status {
         this.directory = directory;
     }
 
-    /// Prints one line a process, and one for each application inside a process. Returns 0 only if all are healthy,
-    /// apart from those that are left to the user, scaled to zero, or optional and did not start.
+    /// Prints one line per process and per hosted application. Returns 0 only if all are healthy, ignoring those
+    /// that are left out, scaled to zero, or optional and failed to start.
     public int print(PrintStream out) {
         boolean healthy = true;
         long all = 0;

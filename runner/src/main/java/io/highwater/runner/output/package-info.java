@@ -1,4 +1,4 @@
-/// What the runner prints: the merged log, and the status.
+/// The runner's output: the merged log and the status table.
 @NullMarked
 package io.highwater.runner.output;
 

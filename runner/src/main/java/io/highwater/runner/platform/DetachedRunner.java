@@ -16,14 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A runner in the background, as `up --detach` starts it.
+/// A background runner process, started by `up --detach`.
 record DetachedRunner(Installation installation, RunDirectory directory, Ports ports, ProcessLayout layout) {
     private static final long POLL_MS = 100;
     private static final int LINES_OF_A_FAILURE = 40;
 
-    /// Starts it and prints how its start goes. Returns when all processes are healthy.
+    /// Starts the runner and prints its startup progress. Returns when all processes are healthy.
     ///
-    /// @throws PlatformException if the start stands still for `timeout`, or the runner ends
+    /// @throws PlatformException if startup fails or makes no progress for `timeout`, or the runner exits
     void start(Duration timeout, PrintStream out) throws InterruptedException {
         var report = new StartReport(directory);
         report.clear();
@@ -86,7 +86,7 @@ record DetachedRunner(Installation installation, RunDirectory directory, Ports p
         try {
             return builder.redirectInput(
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
-                    // The story is in a file of its own.
+                    // The runner already writes its output to platform.log.
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(directory.log("runner").toFile())
                     .start();

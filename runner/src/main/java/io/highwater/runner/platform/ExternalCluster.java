@@ -6,11 +6,11 @@ import io.highwater.kafka.ClusterProbe;
 import io.highwater.runner.PlatformException;
 import java.util.Map;
 
-/// An external Kafka cluster, checked before anything is started on it.
+/// Checks an external Kafka cluster before the platform starts on it.
 public final class ExternalCluster {
     private ExternalCluster() {}
 
-    /// Throws when the platform cannot run on it, with what to do.
+    /// Throws if the platform cannot run on the cluster, with the remedy in the message.
     public static void refuseUnusable(String bootstrapServers, Map<String, String> environment) {
         try {
             new ClusterProbe(bootstrapServers, AccessSettings.ofEnvironment(environment))

@@ -43,7 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The whole platform on this machine: starts all processes in order, watches them, stops them in reverse.
+/// The whole platform on this machine: starts all processes in order, supervises them, and stops them in reverse.
 public final class Platform {
     private static final long POLL_MS = 250;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
@@ -55,7 +55,7 @@ public final class Platform {
     private final CountDownLatch stopRequested = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    /// Arranged as it ran last in the directory.
+    /// Uses the process layout of the directory's last run.
     public Platform(Installation installation, RunDirectory directory, Ports ports) {
         this(installation, directory, ports, directory.layout());
     }
@@ -69,14 +69,12 @@ public final class Platform {
 
     /// Runs until Ctrl-C or [#stopDetached]. Returns the exit code.
     ///
-    /// @param healthTimeout how long the start may stand still before that is reported
+    /// @param healthTimeout how long startup may make no progress before that is reported
     public int runInForeground(Duration healthTimeout) {
         return runInForeground(healthTimeout, false);
     }
 
-    /// As [#runInForeground(Duration)].
-    ///
-    /// @param verbose whether to print every line of the log whole
+    /// Like [#runInForeground(Duration)], but prints every log line in full if `verbose` is set.
     public int runInForeground(Duration healthTimeout, boolean verbose) {
         refuseIncomplete();
         refuseUnusableCluster();
@@ -96,9 +94,9 @@ public final class Platform {
         }
     }
 
-    /// Starts a runner in the background and returns 0 when all is healthy.
+    /// Starts a runner in the background and returns 0 when all processes are healthy.
     ///
-    /// @throws PlatformException if the start stands still for `healthTimeout`; what has started runs on
+    /// @throws PlatformException if startup makes no progress for `healthTimeout`; started processes keep running
     public int startDetached(Duration healthTimeout) throws InterruptedException {
         long begin = System.nanoTime();
         if (directory.runner().isPresent()) {
@@ -134,7 +132,7 @@ public final class Platform {
         return 0;
     }
 
-    /// kill -9 of the processes named; their runner starts them again.
+    /// Sends SIGKILL to the named processes, which the runner then restarts.
     public static int kill(RunDirectory directory, List<String> processes) {
         if (processes.isEmpty()) {
             throw new PlatformException("kill takes the names of processes; './highwater status' lists them");
@@ -220,7 +218,7 @@ public final class Platform {
         if (!added.taken().isEmpty()) {
             throw new PlatformException(String.join("\nhighwater: ", added.taken()));
         }
-        // The runner sees it there.
+        // The runner polls the ports file, and starts the new broker.
         directory.writePorts(more);
         HealthCheck health = new Processes(installation, more).broker(name).health();
         long begin = System.nanoTime();
@@ -257,7 +255,7 @@ public final class Platform {
         return (leftOut + (needsToken ? "requests need a token: TOKEN=$(./highwater token)\n" : "") + hints).strip();
     }
 
-    /// Until it is asked to stop. `scale` and `broker add` write what they want into the run directory.
+    /// Applies the changes that `scale` and `broker add` write to the run directory, until a stop is requested.
     private void followChanges(Supervisor supervisor) throws InterruptedException {
         record Wanted(ProcessLayout layout, Ports ports) {}
         var current = new Wanted(layout, ports);
@@ -267,7 +265,7 @@ public final class Platform {
             if (stored.equals(seen)) {
                 continue;
             }
-            // The ports of new instances are written first, and so are read last.
+            // Ports are written before the layout, so reading them last finds those of every new instance.
             var wanted = new Wanted(directory.layout(), directory.ports());
             seen = stored.equals(directory.layoutAndPortsAsStored()) ? stored : List.of();
             if (!wanted.equals(current)) {
@@ -277,7 +275,7 @@ public final class Platform {
         }
     }
 
-    /// Returns false if it was asked to stop.
+    /// Starts all processes. Returns false if a stop was requested meanwhile.
     private boolean startAll(Supervisor supervisor, Startup startup) throws InterruptedException {
         var plan = new Processes(installation, ports);
         SharedSettings.overrides().forEach(startup::say);
@@ -324,7 +322,7 @@ public final class Platform {
         return startup.startServices(supervisor.ofKind(ProcessSpec.Kind.SERVICE));
     }
 
-    /// Runs on Ctrl-C and SIGTERM: the JVM lives on until this returns.
+    /// The shutdown hook for Ctrl-C and SIGTERM; the JVM does not exit until it returns.
     private void requestStopAndWait() {
         stopRequested.countDown();
         try {
@@ -336,7 +334,7 @@ public final class Platform {
         }
     }
 
-    /// Processes whose runner was killed go on without it; a new run wants their ports and files.
+    /// Stops processes that outlived a killed runner, to free their ports and files. Returns their number.
     private int stopLeftOvers() {
         int count = 0;
         var names = new LinkedHashSet<String>();
@@ -387,7 +385,7 @@ public final class Platform {
         }
     }
 
-    /// Only one runner at a time may own a data directory.
+    /// Locks the data directory, which only one runner may own at a time.
     private FileLock lock() throws IOException {
         var file = new RandomAccessFile(
                 directory.folder("run").resolve("runner.lock").toFile(), "rw");

@@ -22,17 +22,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Changes the number of a service's instances in a running platform, whose runner starts and stops them.
+/// Changes a service's instance count in a running platform. The runner then starts or stops the instances.
 ///
-/// @param timeout for each instance to stop or to become healthy
+/// @param timeout how long each instance may take to stop or to become healthy
 public record Scaling(RunDirectory directory, Duration timeout, PrintStream out) {
     private static final long POLL_MS = 250;
 
-    /// Returns when the surplus instances have ended and the others are healthy. Those with the highest numbers go.
+    /// Returns when the surplus instances, those with the highest numbers, have exited and the others are healthy.
     ///
     /// @param count from 0 to [Instance#MOST]
-    /// @param ports by name; only those of new instances count
-    /// @throws PlatformException if that is impossible, and then nothing has changed; or if it takes too long
+    /// @param ports ports by instance name; only those of new instances are used
+    /// @throws PlatformException on a timeout, or if the request is invalid, in which case nothing has changed
     public void scale(String service, int count, Map<String, Integer> ports) throws InterruptedException {
         ProcessLayout before = request(service, count, ports);
         for (Instance instance : Instance.upTo(Instance.MOST, service).subList(count, Instance.MOST)) {
@@ -50,7 +50,7 @@ public record Scaling(RunDirectory directory, Duration timeout, PrintStream out)
         }
     }
 
-    /// Returns the former layout. Commands that run at the same time take turns.
+    /// Stores the new layout and returns the previous one. A file lock serializes concurrent commands.
     private ProcessLayout request(String service, int count, Map<String, Integer> given) {
         Path lock = directory.folder("run").resolve("scale.lock");
         try (var file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// The bundled brokers without the rest of the platform, for as long as they are read from.
+/// Runs the bundled brokers temporarily, without the rest of the platform, so that their data can be read.
 public final class StandaloneBrokers implements AutoCloseable {
     private static final long POLL_MS = 100;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
@@ -25,12 +25,12 @@ public final class StandaloneBrokers implements AutoCloseable {
         this.directory = directory;
     }
 
-    /// For a source without bundled brokers.
+    /// Returns an instance that runs no brokers, for a source cluster that need not be started.
     public static StandaloneBrokers none(RunDirectory directory) {
         return new StandaloneBrokers(directory);
     }
 
-    /// Returns when all answer.
+    /// Starts the brokers and returns when all are healthy.
     public static StandaloneBrokers start(
             Installation installation, RunDirectory directory, Ports ports, Duration timeout)
             throws InterruptedException {
@@ -59,7 +59,7 @@ public final class StandaloneBrokers implements AutoCloseable {
                         directory.log(process.name()).toFile()))
                 .start();
         children.put(process.name(), child);
-        // Should this runner be killed, the next 'up' finds the broker by its pid and stops it.
+        // If this runner is killed, the next 'up' finds the broker by its pid and stops it.
         directory.writePid(process.name(), child.pid());
     }
 

@@ -18,15 +18,15 @@ public final class DatabaseScript {
     private static final Pattern SUBJECT = Pattern.compile("(?i)\\b(ROLE|DATABASE)\\s+(\\w+)");
     private static final Pattern CREATED_DATABASE = Pattern.compile("(?is).*\\bCREATE DATABASE (\\w+).*");
 
-    /// The comment on the role `postgres` of a server on which the script has run to its end.
+    /// The comment set on the role `postgres` to mark that the script has completed.
     private static final String DONE = "init.sql has run";
 
     private DatabaseScript() {}
 
-    /// Runs the script unless it has run to its end; tells whether it ran. A statement that an interrupted run left
-    /// done is passed over.
+    /// Runs the script unless it has completed before, and returns whether it ran. Roles and databases that an
+    /// interrupted run has already created are skipped.
     ///
-    /// @param unused databases whose statements, and those of their roles, are left out
+    /// @param unused the databases to omit, together with their roles
     public static boolean runOnce(int port, Properties login, Path script, List<String> unused) {
         String url = "jdbc:postgresql://localhost:" + port + "/postgres";
         try (Connection connection = DriverManager.getConnection(url, login)) {
@@ -62,7 +62,7 @@ public final class DatabaseScript {
         }
     }
 
-    /// A server that 1.0.0 has set up has no comment, but it has the script's last database.
+    /// A server set up by version 1.0.0 lacks the role comment, and is recognised by the script's last database.
     private static boolean hasRun(Connection connection, List<String> statements) throws SQLException {
         var last = CREATED_DATABASE.matcher(String.join("\n", statements));
         try (var query = connection.prepareStatement("""
@@ -75,7 +75,7 @@ public final class DatabaseScript {
         }
     }
 
-    /// CREATE DATABASE cannot run together with other statements, so each goes alone.
+    /// Splits the script into single statements, because CREATE DATABASE cannot run in a multi-statement query.
     static List<String> statements(String script) {
         String code = script.lines().filter(line -> !line.startsWith("--")).collect(Collectors.joining("\n"));
         return Arrays.stream(code.split(";"))

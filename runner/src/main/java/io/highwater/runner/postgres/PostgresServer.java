@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/// A PostgreSQL server with logical replication in a directory of its own. It listens on loopback only, and
-/// trusts every connection until [#requirePasswords].
+/// A PostgreSQL server with logical replication, in its own directory. It listens on loopback only, and trusts every
+/// connection until [#requirePasswords] is called.
 public final class PostgresServer {
     private final LocalPostgres server;
     private final Path settings;
@@ -24,7 +24,7 @@ public final class PostgresServer {
         this.settings = settings;
     }
 
-    /// Unpacks the binaries and initialises the storage where that has not been done; returns the command to execute.
+    /// Unpacks the binaries and initialises the data directory if necessary, and returns the command line.
     public List<String> prepare() {
         try {
             return server.prepare(Map.of("config_file", settings.toString()));
@@ -34,7 +34,7 @@ public final class PostgresServer {
         }
     }
 
-    /// For the running server and all later starts. The roles must have their passwords.
+    /// Requires SCRAM authentication, immediately and for all later starts. The roles must already have passwords.
     public void requirePasswords(Properties login) {
         try (var connection = DriverManager.getConnection(
                         "jdbc:postgresql://localhost:" + server.port() + "/postgres", login);

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 
-/// Creates the database and the role of each service that has joined the list since the server was set up.
+/// Creates the database and role of each service that was added to the catalog after the server was set up.
 public final class ServiceDatabases {
     private ServiceDatabases() {}
 
-    /// As [#createMissing(Connection, boolean)], on a server of this machine.
+    /// Like [#createMissing(Connection, boolean)], for a server on `localhost`.
     public static List<String> createMissing(int port, Properties login, boolean isSecured) {
         try (var connection = DriverManager.getConnection("jdbc:postgresql://localhost:" + port + "/postgres", login)) {
             return createMissing(connection, isSecured);
@@ -22,10 +22,10 @@ public final class ServiceDatabases {
         }
     }
 
-    /// Returns the names of the new ones. A role without its database is left alone: that database waits for its
-    /// restore, and the service must not go on with an empty one.
+    /// Creates the missing databases and returns their names. A role without its database is skipped: that database
+    /// is awaiting a restore, and the service must not continue with an empty one.
     ///
-    /// @param isSecured whether a new role gets no password yet. Otherwise its name is its password
+    /// @param isSecured whether a new role is created without a password; otherwise its password is its name
     public static List<String> createMissing(Connection superuser, boolean isSecured) throws SQLException {
         var missing = new ArrayList<>(ServiceCatalog.current().databases());
         missing.removeAll(names(superuser, "SELECT rolname FROM pg_roles"));
@@ -36,7 +36,7 @@ public final class ServiceDatabases {
                 if (!existing.contains(database)) {
                     statement.execute("CREATE DATABASE " + name);
                 }
-                // Last and in one transaction, so that the next start completes one that was interrupted.
+                // The role is created last, in one transaction, so the next start completes an interrupted setup.
                 statement.execute("CREATE ROLE %1$s LOGIN PASSWORD %2$s; ALTER DATABASE %1$s OWNER TO %1$s"
                         .formatted(name, isSecured ? "NULL" : statement.enquoteLiteral(database)));
             }

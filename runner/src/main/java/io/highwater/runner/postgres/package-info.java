@@ -1,4 +1,4 @@
-/// PostgreSQL from its published binaries.
+/// Runs PostgreSQL from its published binaries.
 @NullMarked
 package io.highwater.runner.postgres;
 

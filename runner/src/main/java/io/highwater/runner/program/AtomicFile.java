@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 
-/// Writes a file so that it is whole or absent, whenever its writer is killed.
+/// Writes a file atomically: it is complete or absent, even if the writer is killed.
 final class AtomicFile {
     private AtomicFile() {}
 
@@ -16,7 +16,7 @@ final class AtomicFile {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /// Synchronized, because a file that is replaced gets a new date, and that voids a [ClassArchive].
+    /// Synchronized, because replacing a file changes its modification time, which invalidates a [ClassArchive].
     static synchronized void createUnlessThere(Path file, Content content) throws IOException {
         if (Files.exists(file)) {
             return;

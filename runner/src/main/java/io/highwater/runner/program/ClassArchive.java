@@ -15,11 +15,11 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The classes that a program takes from its libraries, parsed and verified (class data sharing). Every program
-/// with these libraries starts from it with half of the work, and all of them share its pages in memory.
+/// A class data sharing (CDS) archive of a program's library classes. It halves the startup work of every program with
+/// these libraries, and those programs share its memory pages.
 ///
-/// A run without the archive lists the classes that it loads, and [#write] makes the archive from that list. The name
-/// changes with the libraries, the JDK and its options. It does not change with the program's own classes.
+/// A training run lists the classes that it loads, and [#write] builds the archive from that list. The file name
+/// depends on the libraries, the JDK and its options, but not on the program's own classes.
 public final class ClassArchive {
     private static final String QUIET = "-Xlog:cds=off,aot=off";
 
@@ -29,9 +29,9 @@ public final class ClassArchive {
     private final String name;
     private final String version;
 
-    /// @param name    of the program, for the files
-    /// @param java    the JVM's executable
-    /// @param options a file with the options of the JVMs that use the archive
+    /// @param name the program's name, used in file names
+    /// @param java the JVM's executable
+    /// @param options the options file of the JVMs that use the archive
     public ClassArchive(String name, Program trainer, Path java, Path options, Path folder) throws IOException {
         this.trainer = trainer;
         this.java = List.of(java.toString(), "@" + options);
@@ -48,33 +48,33 @@ public final class ClassArchive {
         return Files.exists(file("jsa"));
     }
 
-    /// The JVM's arguments that run a program from this archive, which must exist.
+    /// Returns the JVM arguments that run a program from this archive, which must exist.
     ///
-    /// @param program one that [includes][Program#includes] the trainer's libraries
+    /// @param program a program that [includes][Program#includes] the trainer's libraries
     public List<String> running(Program program) {
         return List.of(
                 "-XX:SharedArchiveFile=" + file("jsa"),
-                // At a random address every process would have to change, and so to copy, all of its pages.
+                // Relocation to a random address would make every process modify, and so copy, all archive pages.
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:ArchiveRelocationMode=0",
                 QUIET,
-                // The JVM demands that the class path begins as the archive's did.
+                // The JVM requires the archive's class path to be a prefix of the runtime class path.
                 "-cp",
                 file("jar") + File.pathSeparator + program.classPath(),
                 program.mainClass());
     }
 
-    /// The JVM's arguments that run the trainer and list its classes.
+    /// Returns the JVM arguments that run the trainer and record the classes that it loads.
     public List<String> training(Path classList) {
         return Stream.concat(Stream.of("-XX:DumpLoadedClassList=" + classList), trainer.arguments().stream())
                 .toList();
     }
 
-    /// Takes 10 to 20 s of processor time, at a low priority.
+    /// Builds the archive, which takes 10 to 20 s of CPU time at low priority.
     ///
-    /// @param classList what [#training] has written so far; the last line may be incomplete
-    /// @param log       gets the JVM's output
-    /// @throws InterruptedException after it has ended the JVM; there is no archive then
+    /// @param classList the output of [#training] so far; the last line may be incomplete
+    /// @param log the file for the JVM's output
+    /// @throws InterruptedException after killing the JVM; no archive is written
     public void write(String classList, Path log) throws IOException, InterruptedException {
         removeOtherVersions();
         AtomicFile.createUnlessThere(file("jar"), out -> new JarOutputStream(out, librariesAlone()).close());
@@ -83,7 +83,7 @@ public final class ClassArchive {
         try {
             Files.writeString(classes, classList.substring(0, classList.lastIndexOf('\n') + 1));
             dump(classes, half, log);
-            // The JVM trusts an archive's content, also after a loss of power.
+            // Sync before the rename: the JVM does not verify an archive's content, even after a power loss.
             try (var channel = FileChannel.open(half, StandardOpenOption.READ)) {
                 channel.force(true);
             }
@@ -99,7 +99,7 @@ public final class ClassArchive {
         command.addAll(java);
         command.addAll(List.of(
                 "-Xshare:dump",
-                // Otherwise it only interprets, to be reproducible.
+                // By default a dump runs interpreted only, to be reproducible.
                 "-Xmixed",
                 "-Xmx256m",
                 QUIET,

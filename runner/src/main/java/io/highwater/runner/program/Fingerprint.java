@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/// Eight hexadecimal digits for a file's name, which change with what the file was made from.
+/// A checksum of a file's inputs, as eight hexadecimal digits for use in its name.
 final class Fingerprint {
     private Fingerprint() {}
 

@@ -12,21 +12,21 @@ import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// An application in a plain jar, whose manifest names its libraries.
+/// An application in a plain jar, whose manifest lists its libraries.
 ///
-/// @param hosted the jars of applications that it runs; its libraries are theirs
+/// @param hosted the jars of the applications that it hosts; `libraries` then contains their libraries
 public record Program(Path jar, String mainClass, List<Path> libraries, List<Path> hosted) {
     public Program {
         libraries = List.copyOf(libraries);
         hosted = List.copyOf(hosted);
     }
 
-    /// One that runs alone.
+    /// Creates a program that hosts no applications.
     public Program(Path jar, String mainClass, List<Path> libraries) {
         this(jar, mainClass, libraries, List.of());
     }
 
-    /// One that runs other programs on a common class path.
+    /// Returns a program that hosts other programs on a shared class path.
     public static Program hosting(Path jar, String mainClass, List<Program> programs) {
         return new Program(
                 jar,
@@ -38,7 +38,7 @@ public record Program(Path jar, String mainClass, List<Path> libraries, List<Pat
                 programs.stream().map(Program::jar).toList());
     }
 
-    /// The JVM's arguments that run it without a [ClassArchive].
+    /// Returns the JVM arguments that run the program without a [ClassArchive].
     public List<String> arguments() {
         return hosted.isEmpty() ? List.of("-jar", jar.toString()) : List.of("-cp", classPath(), mainClass);
     }
@@ -63,8 +63,8 @@ public record Program(Path jar, String mainClass, List<Path> libraries, List<Pat
         }
     }
 
-    /// The file names of its libraries that come after another version of themselves on a class path. Libraries of
-    /// one name may be unrelated, as those of Jackson 2 and 3 are, so they must also have a class in common.
+    /// Returns the file names of this program's libraries that another version shadows on the class path. The two
+    /// must share a class, because libraries of the same name may be unrelated, as in Jackson 2 and 3.
     public List<String> librariesHiddenIn(List<Path> classPath) throws IOException {
         List<String> own = libraries.stream().map(Program::nameOf).toList();
         var foreign = classPath.stream()

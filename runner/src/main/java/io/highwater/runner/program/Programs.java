@@ -14,18 +14,18 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
-/// Spring Boot jars, taken apart into one folder: each application in a plain jar, and each library once in `lib`. The
-/// JVM can archive only classes of a plain class path.
+/// Unpacks Spring Boot jars into one folder: each application as a plain jar, and each library once in `lib`. The JVM
+/// can archive only classes from a plain class path.
 ///
-/// Names follow from the content, because the build gives all jars one and the same date. So a rebuilt jar is unpacked
-/// anew, and two programs have the same library only if it is the same file.
+/// File names contain a content checksum, because the build gives all jars the same timestamp. A rebuilt jar is thus
+/// unpacked again, and two programs share a library only if its content is identical.
 ///
-/// Thread-safety: safe, also beside other processes.
+/// Thread-safety: safe, also across processes.
 public record Programs(Path folder) {
     private static final String CLASSES = "BOOT-INF/classes/";
     private static final String LIBRARIES = "BOOT-INF/lib/";
 
-    /// Unpacks a jar unless that has been done. In an archive of the platform it is plain already.
+    /// Unpacks a jar if necessary. The jars in a distribution archive are already plain.
     public Program of(Path jar) throws IOException {
         try (var packed = new JarFile(jar.toFile())) {
             if (packed.getEntry(CLASSES) == null) {
@@ -46,7 +46,7 @@ public record Programs(Path folder) {
         }
     }
 
-    /// Deletes what earlier builds have left. A process that still runs from such a file keeps it.
+    /// Deletes the jars of earlier builds. A process that still has one open is unaffected.
     public void keepOnly(List<Program> programs) throws IOException {
         if (programs.stream().noneMatch(program -> program.jar().startsWith(folder))) {
             return;
@@ -68,15 +68,14 @@ public record Programs(Path folder) {
         return entry.getName().startsWith(LIBRARIES) && !entry.isDirectory();
     }
 
-    /// Names and checksums are in the jar's directory, so this costs next to nothing.
+    /// Uses only the jar's central directory, which has the names and checksums, so no entry is read.
     private static String fingerprint(Stream<JarEntry> entries) {
         return Fingerprint.of(entries.map(entry -> entry.getName() + " " + entry.getCrc() + " " + entry.getSize()));
     }
 
     private static void writeApplication(JarFile packed, List<String> classPath, OutputStream out) throws IOException {
         try (var jar = new JarOutputStream(out, manifest(packed.getManifest(), classPath))) {
-            // A service with a META-INF of its own has that folder twice: among its classes, and at the packed jar's
-            // top.
+            // A service with its own META-INF has that folder twice: in BOOT-INF/classes and at the jar's root.
             var written = new HashSet<>(List.of(JarFile.MANIFEST_NAME));
             for (JarEntry entry :
                     packed.stream().filter(Programs::isOfTheApplication).toList()) {
@@ -89,8 +88,8 @@ public record Programs(Path folder) {
         }
     }
 
-    /// Not Spring Boot's loader, which has nothing to load here, nor its indexes. Folders are entries of their own,
-    /// and Spring's search for components needs them.
+    /// Excludes Spring Boot's loader and index files, which a plain jar does not need. Includes directory entries,
+    /// because Spring's component scan needs them.
     private static boolean isOfTheApplication(JarEntry entry) {
         String name = entry.getName();
         return (name.startsWith(CLASSES) && !name.equals(CLASSES)) || name.startsWith("META-INF/");

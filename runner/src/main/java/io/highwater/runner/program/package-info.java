@@ -1,5 +1,4 @@
-/// How a service gets from its built jar to a JVM that starts quickly: `Programs` unpacks the jars, `ClassArchive`
-/// keeps the parsed classes of their libraries.
+/// Speeds up service startup: `Programs` unpacks the jars, and `ClassArchive` stores their parsed library classes.
 @NullMarked
 package io.highwater.runner.program;
 

@@ -23,8 +23,8 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// Moves partitions to a new broker while the cluster works on: with a limit to the bytes a second, as
-/// `kafka-reassign-partitions --throttle` sets it, which is taken away at the end.
+/// Reassigns partitions to a new broker while the cluster is in use. Replication is throttled as with
+/// `kafka-reassign-partitions --throttle`, and the throttle is removed at the end.
 public final class PartitionReassigner implements AutoCloseable {
     private static final String LEADER_RATE = "leader.replication.throttled.rate";
     private static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
@@ -37,14 +37,14 @@ public final class PartitionReassigner implements AutoCloseable {
     private final long bytesPerSecond;
     private final Consumer<String> report;
 
-    /// @param megabytes that may move each second
+    /// @param megabytes the replication throttle, in MB per second
     public PartitionReassigner(Map<String, Object> client, int megabytes, Consumer<String> report) {
         this.admin = Admin.create(client);
         this.bytesPerSecond = megabytes * MEGABYTE;
         this.report = report;
     }
 
-    /// Returns when everything has moved. What was begun goes on in the cluster if this is interrupted.
+    /// Blocks until the reassignment is complete. After an interrupt, the cluster continues it.
     public void moveTo(int broker) throws InterruptedException {
         try {
             Map<TopicPartition, List<Integer>> replicas = replicas();
@@ -97,7 +97,7 @@ public final class PartitionReassigner implements AutoCloseable {
         return replicas;
     }
 
-    /// The size of one replica of each partition.
+    /// Returns the total size of the partitions, counting the largest replica of each.
     private long bytes(Collection<Integer> brokers, Set<TopicPartition> partitions)
             throws ExecutionException, InterruptedException {
         var largest = new HashMap<TopicPartition, Long>();
@@ -141,9 +141,9 @@ public final class PartitionReassigner implements AutoCloseable {
         }
     }
 
-    // ---- the limit
+    // ---- throttling
 
-    /// Only what moves is slowed down: the old replicas as sources, the new ones as copies.
+    /// Throttles only the moving partitions: their old replicas as leaders, and the new ones as followers.
     private void throttle(
             Map<TopicPartition, List<Integer>> replicas,
             Collection<Integer> brokers,

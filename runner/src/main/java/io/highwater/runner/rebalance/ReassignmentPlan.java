@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
-/// Which replicas move to a new broker: as many as it takes until it has its share of replicas, and of first ones,
-/// which lead. Each comes from the broker that has the most. Nothing else moves.
+/// Selects just enough replicas to give a new broker its share of replicas and of preferred leaders. Each is taken from
+/// the broker that has the most. No other replica moves.
 final class ReassignmentPlan {
     private final int newcomer;
     private final Map<TopicPartition, List<Integer>> replicas;
@@ -22,10 +22,10 @@ final class ReassignmentPlan {
         this.replicas = new LinkedHashMap<>(replicas);
     }
 
-    /// The new replicas of each partition that changes.
+    /// Returns the new replica list of each partition that changes.
     ///
-    /// @param replicas all partitions as they are, the preferred leader first
-    /// @param brokers  all brokers, the new one too
+    /// @param replicas the current replicas of all partitions, with the preferred leader first
+    /// @param brokers all brokers, including the new one
     static Map<TopicPartition, List<Integer>> plan(
             Map<TopicPartition, List<Integer>> replicas, Collection<Integer> brokers, int newcomer) {
         var plan = new ReassignmentPlan(replicas, newcomer);
@@ -39,14 +39,14 @@ final class ReassignmentPlan {
         return plan.moves;
     }
 
-    /// How many replicas a broker has, or how many of them come first.
+    /// Counts a broker's replicas or, with `leads`, the partitions whose preferred leader it is.
     private long count(int broker, boolean leads) {
         return replicas.values().stream()
                 .filter(ids -> leads ? ids.getFirst() == broker : ids.contains(broker))
                 .count();
     }
 
-    /// Moves one replica from the broker with the most of its kind.
+    /// Moves one leader or follower replica from the broker with the most. Returns false if none can move.
     private boolean move(boolean leads) {
         Optional<Integer> giver = replicas.values().stream()
                 .flatMap(List::stream)
@@ -64,8 +64,8 @@ final class ReassignmentPlan {
         return giver.isPresent();
     }
 
-    /// A partition of which the broker can give its replica away. One of a topic from which nothing was taken yet comes
-    /// first: the newcomer gets something of everything.
+    /// Picks a partition whose replica the broker can hand over. Prefers the topics with the fewest moves so far,
+    /// so that the new broker gets a part of every topic.
     private Optional<TopicPartition> candidate(int broker, boolean leads) {
         var taken = new HashMap<String, Integer>();
         moves.keySet().forEach(partition -> taken.merge(partition.topic(), 1, Integer::sum));

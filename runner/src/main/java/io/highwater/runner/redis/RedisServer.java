@@ -8,7 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import redis.embedded.core.ExecutableProvider;
 
-/// A Redis server in a directory of its own, on loopback only. It is a cache: nothing is lost with its data.
+/// A Redis server in its own directory, on loopback only. It is only a cache, so its data may be lost.
 public final class RedisServer {
     private final Path directory;
     private final Path settings;
@@ -21,7 +21,7 @@ public final class RedisServer {
         this.port = port;
     }
 
-    /// Unpacks the program where that has not been done; returns the command to execute.
+    /// Unpacks the executable if necessary, and returns the command line.
     public List<String> prepare() {
         Path program = directory.resolve("redis-server");
         if (!Files.exists(program)) {

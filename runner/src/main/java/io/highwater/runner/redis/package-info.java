@@ -1,4 +1,4 @@
-/// Redis from its published binaries.
+/// Runs Redis from its published binaries.
 @NullMarked
 package io.highwater.runner.redis;
 

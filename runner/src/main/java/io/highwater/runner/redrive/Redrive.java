@@ -20,9 +20,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// Writes dead letters back to the topic they come from, once each, for services that are mended. A service that has
-/// handled one before recognizes it by its id. The topic [#AUDIT] records what was written back, when, by which
-/// operator and why.
+/// Republishes dead letters to their original topic, once each, after a service is fixed. Services deduplicate those
+/// already processed by id. The topic [#AUDIT] records what was redriven, when, by whom and why.
 public final class Redrive {
     static final String AUDIT = DeadLetterTopics.AUDIT;
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -31,22 +30,22 @@ public final class Redrive {
     private final Map<String, Object> cluster;
     private final PrintStream out;
 
-    /// @param cluster client properties
+    /// @param cluster the Kafka client properties
     public Redrive(Map<String, Object> cluster, PrintStream out) {
         this.cluster = Map.copyOf(cluster);
         this.out = out;
     }
 
-    /// Which dead letters to write back, and how.
+    /// The selection and options of a redrive.
     ///
-    /// @param topic     that they come from
-    /// @param text      only those that mention it; "" for all
-    /// @param perSecond at most so many
-    /// @param dryRun    only says what would be done
-    /// @param reason    for the audit
+    /// @param topic the original topic of the dead letters
+    /// @param text a string that a dead letter must contain; empty for all
+    /// @param perSecond the maximum number of records per second
+    /// @param dryRun whether the records are only printed
+    /// @param reason the reason stored in the audit topic
     public record Request(String topic, String text, int perSecond, boolean dryRun, String reason) {}
 
-    /// Returns 0 when every letter that was meant is on its way, or was before.
+    /// Returns 0 if every selected dead letter is redriven, or was before; 1 if one has reached the redrive limit.
     public int run(Request request) throws InterruptedException {
         try {
             return redrive(request);
@@ -84,7 +83,7 @@ public final class Redrive {
         return left == 0 ? 0 : 1;
     }
 
-    /// Retention cannot do this: a letter whose note has expired would wait again.
+    /// Deletes old audit records. Retention cannot, as an expired one would make its dead letter pending again.
     void trim(Instant before) throws InterruptedException {
         try (var admin = Admin.create(cluster);
                 var consumer = scanner()) {

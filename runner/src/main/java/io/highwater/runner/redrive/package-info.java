@@ -1,4 +1,4 @@
-/// Dead letters of the services' own listeners: shown, and written back to where they came from.
+/// Lists the dead letters of the services' listeners, and republishes them to their original topics.
 @NullMarked
 package io.highwater.runner.redrive;
 

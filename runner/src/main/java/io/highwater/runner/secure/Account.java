@@ -17,9 +17,8 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// What one process may do. Its name is also that of its Kafka user and of its consumer group.
-/// It may write the dead letters of the topics that it reads. It may create the topics of its outbox, and only the
-/// relay may write them.
+/// The permissions of one process, whose name is also that of its Kafka user and consumer group. It may write the dead
+/// letters of its input topics. It may create its outbox topics, but only the relay may write to them.
 record Account(ServiceDefinition service) {
     static List<Account> all() {
         return ServiceCatalog.current().services().stream().map(Account::new).toList();
@@ -33,12 +32,12 @@ record Account(ServiceDefinition service) {
         return service.name();
     }
 
-    /// Its user in PostgreSQL; empty for a process without one.
+    /// Returns the process's PostgreSQL role, or an empty string if it has none.
     String role() {
         return isRelay() ? "relay" : service.database();
     }
 
-    /// Whether it streams outboxes.
+    /// Returns whether the process streams outboxes, as the relay and the Connect worker do.
     boolean isRelay() {
         return List.of(Ports.RELAY, Ports.CONNECT).contains(process());
     }
@@ -80,7 +79,7 @@ record Account(ServiceDefinition service) {
         return acls;
     }
 
-    /// It sees everything, and writes its audit and the topics to which dead letters go back.
+    /// The console may read everything, and write to its audit topics and to the target topics of redrives.
     private List<AclBinding> ofConsole() {
         var acls = new ArrayList<>(onTopic("*", AclOperation.READ, AclOperation.DESCRIBE_CONFIGS));
         var groups = new ResourcePattern(ResourceType.GROUP, "*", PatternType.LITERAL);

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A certificate authority for this platform alone, and the brokers' certificate. The JDK's `keytool` makes both.
+/// Creates a certificate authority for this platform, and the brokers' certificate, with the JDK's `keytool`.
 ///
-/// @param furtherHosts names of the brokers beside those on this machine and in docker compose
+/// @param furtherHosts broker host names in addition to those for `localhost` and Docker Compose
 record Certificates(Secrets secrets, List<String> furtherHosts) {
-    /// What clients trust.
+    /// The CA certificate that clients trust.
     static final String AUTHORITY = "authority.pem";
-    /// The brokers' key and chain.
+    /// The brokers' private key and certificate chain.
     static final String BROKER = "broker/broker.pem";
 
     static final String STORE = "authority.p12";
@@ -37,8 +37,8 @@ record Certificates(Secrets secrets, List<String> furtherHosts) {
         this(secrets, List.of());
     }
 
-    /// Issues the certificate when it is missing, in its last year, or lacks a host. One of another issuer is left
-    /// alone.
+    /// Issues the brokers' certificate if it is missing, expires within a year, or lacks a host name. A certificate
+    /// from another issuer is never replaced.
     void ensure() throws InterruptedException {
         try {
             if (!secrets.has(BROKER) || isDue()) {
@@ -92,7 +92,7 @@ record Certificates(Secrets secrets, List<String> furtherHosts) {
         Path store = secrets.folder().resolve(STORE);
         var keytool = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                // Compiling with C2 would take more than half of its processor time.
+                // C2 compilation would take more than half of keytool's CPU time.
                 "-J-XX:TieredStopAtLevel=1",
                 "-genkeypair",
                 "-keystore",

@@ -47,7 +47,7 @@ public final class KubernetesApi {
         return account.read("namespace").strip();
     }
 
-    /// Its values by key; none if there is no such Secret.
+    /// Returns the Secret's values by key, or an empty map if it does not exist.
     Map<String, byte[]> read(String secret) throws InterruptedException {
         HttpResponse<String> response = send(secret, request(secret));
         var values = new HashMap<String, byte[]>();
@@ -57,7 +57,7 @@ public final class KubernetesApi {
         return values;
     }
 
-    /// By server-side apply, which creates or changes. Unlike a `POST`, a role can limit it to certain names.
+    /// Creates or updates a Secret by server-side apply, which RBAC can restrict to given names, unlike a `POST`.
     void write(String secret, Map<String, byte[]> values) throws InterruptedException {
         String object = json.writeValueAsString(
                 Map.of("apiVersion", "v1", "kind", "Secret", "metadata", Map.of("name", secret), "data", values));

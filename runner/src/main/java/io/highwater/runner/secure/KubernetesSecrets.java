@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Keeps a folder of [Secrets] in Kubernetes. The Secret `keys` has what cannot be made again. From it, each process
-/// gets a Secret with its own name and with no more than it needs.
+/// Stores a [Secrets] folder in Kubernetes. The Secret `keys` holds the files that cannot be regenerated. Each process
+/// gets a Secret of its own name, derived from `keys`, with only the files that it needs.
 public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
     private static final String KEYS = "keys";
     private static final List<String> KEPT =
             List.of(Secrets.PASSWORDS, Tokens.KEY, Certificates.STORE, Certificates.AUTHORITY, Certificates.BROKER);
 
-    /// Fills the folder and the Secrets. Repeating it changes no key and no password.
+    /// Populates the folder and the Secrets. Repeated calls change no key and no password.
     ///
     /// @param isBundled whether the brokers and PostgreSQL are the platform's own
-    /// @throws PlatformException if the platform has lost its keys, or Kubernetes refuses
+    /// @throws PlatformException if the platform's keys are lost, or Kubernetes rejects a request
     public void ensure(boolean isBundled) throws InterruptedException {
         Map<String, byte[]> kept = api.read(KEYS);
         restore(kept);
@@ -31,7 +31,7 @@ public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
         }
         new ProcessSettings(secrets, isBundled ? List.of("CONTAINERS") : List.of()).write(true);
 
-        // First, so that no process starts with a password that is not kept.
+        // The keys are stored first, so that no process starts with a password that could be lost.
         publish(KEYS, KEPT);
         publish(Ports.REDIS, List.of(ProcessSettings.REDIS));
         if (isBundled) {
@@ -54,12 +54,12 @@ public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
         }
     }
 
-    /// Every platform has a Secret for Redis, and it is the first after `keys`.
+    /// Checks the Redis Secret, which every platform has and which is written right after `keys`.
     private boolean hasStartedBefore() throws InterruptedException {
         return !api.read(Ports.REDIS).isEmpty();
     }
 
-    /// A new key for tokens is allowed: removing it is the way to void all tokens.
+    /// Throws if keys of an existing platform are missing, except the token key: deleting that revokes all tokens.
     private void refuseNewKeys(Map<String, byte[]> kept) {
         for (String file : List.of(Secrets.PASSWORDS, Certificates.AUTHORITY)) {
             if (!kept.containsKey(file)) {
@@ -69,7 +69,7 @@ public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
         if (!kept.containsKey(Certificates.STORE) && secrets.has(Certificates.STORE)) {
             throw lost(Certificates.STORE);
         }
-        // Only the user can issue a certificate again that came from the user's own authority.
+        // A certificate from the user's own authority cannot be reissued here.
         if (!kept.containsKey(key(Certificates.BROKER))
                 && !Arrays.equals(kept.get(Certificates.AUTHORITY), secrets.bytes(Certificates.AUTHORITY))) {
             throw lost(key(Certificates.BROKER));

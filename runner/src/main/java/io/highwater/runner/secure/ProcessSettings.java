@@ -11,24 +11,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Writes the file with which each process starts, so that no secret is in a command line. Each start writes them anew.
+/// Writes each process's security configuration file at every start, so that no secret appears in a command line.
 ///
 /// @param listeners the names of the bundled brokers' listeners; empty when the platform uses another cluster
 public record ProcessSettings(Secrets secrets, List<String> listeners) {
     public static final String BROKER = "broker/broker.properties";
     public static final String REDIS = "redis/password.conf";
 
-    /// For `--command-config` of Apache Kafka's tools.
+    /// The super user's client properties, for `--command-config` of Apache Kafka's tools.
     static final String ADMIN = "admin.properties";
 
     private static final String JWT = "spring.security.oauth2.resourceserver.jwt.";
 
-    /// The file of a service.
+    /// Returns the path of a service's file within the secrets folder.
     public static String of(String process) {
         return process + "/application.properties";
     }
 
-    /// @param isExposed whether other machines reach the services, which then need tokens even without `--secure`
+    /// @param isExposed whether other machines can reach the services, which then always require tokens
     public void write(boolean isExposed) throws InterruptedException {
         if (secrets.isSecured()) {
             secrets.generatePasswords();
@@ -93,7 +93,7 @@ public record ProcessSettings(Secrets secrets, List<String> listeners) {
                 secrets.read(Certificates.AUTHORITY)));
     }
 
-    /// The super user logs in by PLAIN, because a cluster that ran without logins has no SCRAM user to begin with.
+    /// The super user authenticates with PLAIN, because a previously unsecured cluster has no SCRAM user yet.
     private Map<String, String> broker() {
         var settings = new HashMap<String, String>();
         settings.put(

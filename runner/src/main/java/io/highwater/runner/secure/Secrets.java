@@ -22,16 +22,16 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/// The folder with the keys and passwords of a platform. Only its owner can read it. Each process has a folder in it
-/// with what that process needs, so that a container sees no more.
+/// The folder with a platform's keys and passwords, readable only by its owner. Each process has a subfolder with just
+/// its own secrets, so that a container sees no others.
 public record Secrets(Path folder) {
-    /// The brokers' super user, for the nodes themselves and for the runner's commands.
+    /// The Kafka super user, used by the brokers themselves and by the runner's commands.
     static final String ADMIN = "admin";
 
     static final String PASSWORDS = "passwords.properties";
     private static final int PASSWORD_BYTES = 24;
 
-    /// Whether the platform was ever started with `--secure`. It stays secured from then on.
+    /// Returns whether the platform was ever started with `--secure`. It stays secured from then on.
     public boolean isSecured() {
         return has(PASSWORDS);
     }
@@ -51,24 +51,24 @@ public record Secrets(Path folder) {
         write(PASSWORDS, passwords);
     }
 
-    /// Empty on a platform that is not secured.
+    /// Returns the named password, or an empty string if it is unknown or the platform is not secured.
     public String password(String name) {
         return isSecured() ? properties(PASSWORDS).getOrDefault(name, "") : "";
     }
 
-    /// How the super user logs in to PostgreSQL.
+    /// Returns the JDBC credentials of the PostgreSQL superuser.
     public Properties postgresLogin() {
         var login = new Properties();
         login.putAll(Map.of("user", "postgres", "password", password("postgres.postgres")));
         return login;
     }
 
-    /// The client properties of the brokers' super user; none on a platform that is not secured.
+    /// Returns the Kafka super user's client properties, or an empty map if the platform is not secured.
     public Map<String, String> kafkaLogin() {
         return has(ProcessSettings.ADMIN) ? properties(ProcessSettings.ADMIN) : Map.of();
     }
 
-    /// A file, if it has been written.
+    /// Returns the path of the named file, if it exists.
     public Optional<Path> file(String name) {
         return Optional.of(folder.resolve(name)).filter(Files::exists);
     }
@@ -102,7 +102,7 @@ public record Secrets(Path folder) {
         }
     }
 
-    /// In ASCII with escapes, which Spring, Kafka's tools and the broker all read the same way.
+    /// Writes the properties as ASCII with escapes, which Spring, Kafka's tools and the broker all read alike.
     void write(String name, Map<String, String> settings) {
         var properties = new Properties();
         properties.putAll(settings);
@@ -115,7 +115,7 @@ public record Secrets(Path folder) {
         write(name, bytes.toByteArray());
     }
 
-    /// The file has the mode 600 from its first byte on, and a reader sees the old or the new content.
+    /// Replaces the file atomically. It has mode 600 from its creation.
     void write(String name, byte[] content) {
         Path file = folder.resolve(name);
         try {

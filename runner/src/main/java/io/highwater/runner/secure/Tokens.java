@@ -29,18 +29,18 @@ public record Tokens(Secrets secrets) {
     static final String KEY = "tokens.key";
     private static final Duration FOR_A_COMMAND = Duration.ofDays(2);
 
-    /// Whether the services of this platform ask for tokens.
+    /// Returns whether this platform's services require tokens.
     public boolean areNeeded() {
         return Account.all().stream().anyMatch(account -> secrets.has(ProcessSettings.of(account.process())));
     }
 
-    /// What the runner's commands send: `HIGHWATER_TOKEN`, else a token of an operator where one is needed.
+    /// Returns the token for the runner's commands: `HIGHWATER_TOKEN`, else an operator token if one is required.
     public Optional<String> ofRunner() {
         return given().or(
                         () -> areNeeded() ? Optional.of(issue("runner", "operator", FOR_A_COMMAND)) : Optional.empty());
     }
 
-    /// `HIGHWATER_TOKEN`, for a platform with another issuer or on another machine.
+    /// Returns `HIGHWATER_TOKEN`, which is set for a platform with another issuer or on another machine.
     public static Optional<String> given() {
         return Optional.ofNullable(System.getenv("HIGHWATER_TOKEN"))
                 .map(String::strip)
@@ -70,7 +70,7 @@ public record Tokens(Secrets secrets) {
         }
     }
 
-    /// In PEM. Generates the pair if there is none.
+    /// Returns the public key in PEM format, generating the key pair if there is none.
     String publicKey() {
         try {
             if (!secrets.has(KEY)) {

@@ -16,18 +16,18 @@ import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.KafkaException;
 import org.postgresql.PGConnection;
 
-/// Creates the users and ACLs of the processes in the running servers. Repeating it changes only what has changed.
+/// Creates the processes' users and ACLs in the running servers. All operations are idempotent.
 public record Users(Secrets secrets) {
     private static final int ITERATIONS = 4_096;
     private static final String WRONG_PASSWORD = "28P01";
 
-    /// ACLs that an operator has added stay.
+    /// Creates the SCRAM users and ACLs. ACLs that an operator has added are kept.
     public void inKafka(String bootstrapServers) throws InterruptedException {
         var client = new HashMap<String, Object>(secrets.kafkaLogin());
         client.put("bootstrap.servers", bootstrapServers);
         var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, ITERATIONS);
         try (var admin = Admin.create(client)) {
-            // First, so that a service that is already waiting never logs in without its rights.
+            // ACLs come first, so that a service that is already retrying never logs in without its permissions.
             admin.createAcls(Account.all().stream()
                             .flatMap(account -> account.acls().stream())
                             .toList())
@@ -45,11 +45,11 @@ public record Users(Secrets secrets) {
         }
     }
 
-    /// Creates the databases of new services, gives every role its password, and closes each database to all but its
-    /// owner and the relay.
+    /// Creates the databases of new services, sets every role's password, and restricts each database to its owner
+    /// and the relay.
     ///
-    /// @param address       `host:port`
-    /// @param firstPassword that of the super user before the platform was secured
+    /// @param address `host:port`
+    /// @param firstPassword the superuser's password from before the platform was secured
     public void inPostgres(String address, String firstPassword) {
         try (var connection = connect("jdbc:postgresql://" + address + "/postgres", firstPassword);
                 var statement = connection.createStatement()) {

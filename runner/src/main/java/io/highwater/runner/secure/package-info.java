@@ -1,4 +1,4 @@
-/// What `--secure` adds: generated secrets, the settings that use them, and the users and ACLs in the servers.
+/// Implements `--secure`: generated secrets, the settings that use them, and the users and ACLs in the servers.
 @NullMarked
 package io.highwater.runner.secure;
 

@@ -1,6 +1,6 @@
 package io.highwater.runner.shop;
 
-/// The names by which the demo and the shop's other commands call its services.
+/// The names of the shop's services, as used by the demo and the other shop commands.
 public final class ShopServices {
     public static final String ORDER = "order-service";
     public static final String INVENTORY = "inventory-service";

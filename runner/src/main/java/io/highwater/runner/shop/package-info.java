@@ -1,4 +1,4 @@
-/// What the runner does for the shop alone. No package outside this one refers to it.
+/// The runner's shop-specific code. No other package refers to it.
 @NullMarked
 package io.highwater.runner.shop;
 

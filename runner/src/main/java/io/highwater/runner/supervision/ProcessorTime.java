@@ -8,17 +8,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The processor time that processes have used.
+/// Measures the CPU time of processes.
 public final class ProcessorTime {
-    /// Minutes, seconds and hundredths, as `ps` of macOS prints them.
+    /// Minutes, seconds and hundredths, as `ps` prints them on macOS.
     private static final Pattern TIME = Pattern.compile("(\\d+):(\\d\\d)[.,](\\d\\d)");
 
     private ProcessorTime() {}
 
-    /// With all its children; zero if the system does not tell.
+    /// Returns the CPU time of a process and its descendants, or zero if it is unavailable.
     public static Duration of(ProcessHandle process) {
         var all = Stream.concat(Stream.of(process), process.descendants()).toList();
-        // There the JDK knows the time of no process but its own.
+        // On macOS, the JDK reports CPU time only for its own process.
         if (System.getProperty("os.name").startsWith("Mac")) {
             return askPs(all);
         }

@@ -8,8 +8,8 @@ import java.io.IOException;
 public final class Signals {
     private Signals() {}
 
-    /// Asks it to end in good order. PostgreSQL takes the usual SIGTERM as "stop when the last client has left" and
-    /// refuses new clients. With services that keep their connections, it would never stop.
+    /// Requests a graceful shutdown. PostgreSQL gets SIGINT: after SIGTERM it rejects new clients and waits for the
+    /// existing ones, and so would never stop while services keep their connections.
     public static void askToEnd(String process, ProcessHandle handle) {
         if (process.equals(Ports.POSTGRES)) {
             send("INT", handle);
@@ -18,10 +18,10 @@ public final class Signals {
         }
     }
 
-    /// @param name without its `SIG`: `STOP`
+    /// @param name the signal name without `SIG`, such as `STOP`
     public static void send(String name, ProcessHandle handle) {
         try {
-            // The shell's own kill: a minimal system has no program of that name.
+            // Use the shell builtin: a minimal system has no kill executable.
             new ProcessBuilder("sh", "-c", "kill -s \"$1\" \"$2\"", "sh", name, String.valueOf(handle.pid()))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -25,28 +25,27 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Starts processes as [StartupProgress] says, and tells how far they are. If the start stands still, it says
-/// why and goes on waiting. It ends with a [PlatformException] if a process fails again and again, unless that one is
-/// optional.
+/// Starts processes as [StartupProgress] schedules them, and reports their progress. If startup stalls, it reports why
+/// and keeps waiting. It throws a [PlatformException] if a process that is not optional fails repeatedly.
 ///
 /// Thread-safety: none.
 public final class Startup {
     private static final long POLL_MS = 200;
     private static final Duration MEASURE_EVERY = Duration.ofSeconds(2);
-    /// The longest silence.
+    /// The maximum interval between progress messages.
     private static final Duration TELL_EVERY = Duration.ofSeconds(15);
 
     private static final int LINES_OF_A_SICK_PROCESS = 15;
     private static final int COMPLAINT_WIDTH = 160;
     private static final int LINES_OF_A_CAUSE = 3;
     private static final int CAUSE_WIDTH = 400;
-    /// What the relay logs of a service that has never run. With tokens, its health has no details.
+    /// The relay's log message for a service that has never run. With tokens, its health endpoint shows no details.
     private static final String MISSING_TABLE = "does not exist in database %s;";
 
-    /// More than the relay logs while it starts.
+    /// The number of log lines to search, which is more than the relay logs during startup.
     private static final int LINES_OF_A_START = 200;
 
-    /// One more than cores, because each process also waits for the database and the brokers.
+    /// One more than the number of cores, because each process also waits for the database and the brokers.
     private static final int SERVICES_AT_ONCE = Runtime.getRuntime().availableProcessors() + 1;
 
     private final long beginNs = System.nanoTime();
@@ -60,7 +59,7 @@ public final class Startup {
     private final Duration timeout;
     private List<String> acceptedComplaints = List.of();
 
-    /// @param timeout how long the start may stand still before that is reported
+    /// @param timeout how long startup may make no progress before that is reported
     public Startup(
             RunDirectory directory,
             LogAggregator logAggregator,
@@ -74,19 +73,19 @@ public final class Startup {
         this.timeout = timeout;
     }
 
-    /// All at once, because the brokers need each other. Returns whether all are healthy, false if asked to stop.
+    /// Starts all at once, as the brokers need each other. Returns true when healthy, false on a stop request.
     public boolean startInfrastructure(List<SupervisedProcess> processes) throws InterruptedException {
         say("starting " + processes.stream().map(SupervisedProcess::name).collect(Collectors.joining(", ")));
         return start(processes, processes.size());
     }
 
-    /// In the order of the list. Returns whether all are healthy, false if asked to stop.
+    /// Starts the services in list order. Returns true once they are healthy, false on a stop request.
     public boolean startServices(List<SupervisedProcess> processes) throws InterruptedException {
         say("starting %s services".formatted(parts(processes).size()));
         return start(processes, SERVICES_AT_ONCE);
     }
 
-    /// For a platform without some of its services: the relay may wait for their tables.
+    /// Lets the relay count as started while it waits for the tables of services that are left out.
     public void acceptMissingTables(Set<String> leftOut) {
         acceptedComplaints = ServiceCatalog.current().databaseOwners().stream()
                 .filter(owner -> leftOut.contains(owner.name()))
@@ -107,7 +106,7 @@ public final class Startup {
         telling.restart();
     }
 
-    /// Since the start began.
+    /// Returns the formatted time since startup began.
     public String elapsed() {
         return String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - beginNs) / 1e9);
     }
@@ -151,7 +150,7 @@ public final class Startup {
         if (process.isPreparing()) {
             progress.preparing(process.name(), now());
         } else {
-            // Many applications that wait take as much processor time as one that starts slowly.
+            // Average per application: many idle ones use as much CPU as one that is starting slowly.
             Duration ofOne =
                     process.processorTime().dividedBy(process.spec().parts().size());
             progress.measured(process.name(), ofOne, process.restarts(), now());
@@ -181,12 +180,12 @@ public final class Startup {
                 progress.remove(process.name());
             }
         } else if (process.lastEnd().isPresent() && failed.add(process.name())) {
-            // For `up --detach`. The log has this already.
+            // Report the failure to `up --detach`; the log already has it.
             report.add(process.name() + " " + cause(process));
         }
     }
 
-    /// Only while the process is down, because its next attempt may succeed.
+    /// Aborts startup after repeated failures, but only while the process is down: a running attempt may succeed.
     private void giveUpIfHopeless(SupervisedProcess process, StartupProgress progress) {
         if (progress.cannotStart(process.name(), process.failures(), now()) && process.isDown()) {
             Path log = directory.log(process.name());
@@ -203,7 +202,7 @@ public final class Startup {
         }
     }
 
-    /// In one line.
+    /// Summarizes the process's failure and its last log lines in one line.
     private String cause(SupervisedProcess process) {
         String state = process.lastEnd().orElseGet(process.spec().health()::complaint);
         String output = Logs.lastLines(directory.log(process.name()), LINES_OF_A_CAUSE)
@@ -215,7 +214,7 @@ public final class Startup {
         return output.isEmpty() ? state : state + ": " + shortened(output, CAUSE_WIDTH);
     }
 
-    /// Only when all others are healthy, and so have created their tables.
+    /// Accepts a waiting relay only when all other services are healthy, and so have created their tables.
     private void acceptWaitingRelay(List<SupervisedProcess> processes) {
         var rest = processes.stream()
                 .flatMap(process -> starting(process).stream())

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The start of some processes: decides which is next, and whether the start still gets on. Pure: times are arguments,
-/// in nanoseconds of one clock.
+/// Tracks the startup of a group of processes: selects the next to start, and detects a stall. Pure: times are
+/// arguments, in nanoseconds of one clock.
 ///
 /// ```
 /// QUEUED → WORKING ⇄ IDLE
@@ -15,18 +15,18 @@ import java.util.Map;
 ///              HEALTHY
 /// ```
 ///
-/// Only a few processes work at a time. More would finish no sooner, and starve each other until their clients time
-/// out. A process that is idle waits for something, or fails again and again, and makes room for the next.
+/// Only a few processes work at a time. More would finish no sooner, and would compete for CPU until their clients time
+/// out. An idle process is waiting for something or failing repeatedly, and frees its slot for the next.
 final class StartupProgress {
-    /// A JVM that starts takes all the processor time it gets; one that waits takes about a hundredth of a core.
+    /// A process is working above 1/25 of a core. A starting JVM uses all it gets, an idle one about 1/100.
     private static final int WORKING_SHARE = 25;
 
-    /// Ten times what a start takes. A process that has used more is in a loop.
+    /// Ten times the CPU time of a normal start. A process that exceeds it is assumed to be looping.
     private static final Duration MOST_WORK = Duration.ofMinutes(3);
 
     private static final int MOST_RESTARTS = 2;
 
-    /// For so long a process may fail at once, such as while its predecessor still has its port.
+    /// How long repeated failures are tolerated, such as while a predecessor still holds the port.
     private static final Duration RETRY_TIME = Duration.ofSeconds(10);
 
     private final Map<String, Start> starts = new LinkedHashMap<>();
@@ -44,8 +44,8 @@ final class StartupProgress {
 
     private record Start(State state, Duration processorTime, long sinceNs) {}
 
-    /// @param processes    in the order in which they are to start
-    /// @param timeout how long no process may work or become healthy
+    /// @param processes the process names in startup order
+    /// @param timeout how long startup may continue without any process working or becoming healthy
     StartupProgress(List<String> processes, int atOnce, Duration timeout, long nowNs) {
         processes.forEach(process -> starts.put(process, new Start(State.QUEUED, Duration.ZERO, nowNs)));
         this.atOnce = atOnce;
@@ -53,7 +53,7 @@ final class StartupProgress {
         this.progressNs = nowNs;
     }
 
-    /// The processes that the caller must start now.
+    /// Returns the processes that the caller must start now, and marks them as working.
     List<String> takeDue(long nowNs) {
         List<String> due = processes(State.QUEUED).stream()
                 .limit(Math.max(0, atOnce - processes(State.WORKING).size()))
@@ -62,14 +62,14 @@ final class StartupProgress {
         return due;
     }
 
-    /// The runner itself works for a process that it has not launched yet.
+    /// Counts the runner's preparation of a process that is not launched yet as progress.
     void preparing(String process, long nowNs) {
         advance(process, new Start(State.WORKING, Duration.ZERO, nowNs));
     }
 
-    /// To be told every few seconds of each process that has started and is not healthy.
+    /// Records a CPU sample. Call it every few seconds for each process that has started and is not yet healthy.
     ///
-    /// @param processorTime since its last launch; zero while it is down
+    /// @param processorTime the CPU time since the last launch; zero while the process is down
     void measured(String process, Duration processorTime, int restarts, long nowNs) {
         Start before = starts.getOrDefault(process, new Start(State.IDLE, Duration.ZERO, nowNs));
         boolean works = restarts <= MOST_RESTARTS
@@ -82,7 +82,7 @@ final class StartupProgress {
         }
     }
 
-    /// An application inside a process has become healthy.
+    /// Records progress, such as a hosted application becoming healthy.
     void advanced(long nowNs) {
         progressNs = nowNs;
     }
@@ -91,9 +91,9 @@ final class StartupProgress {
         advance(process, new Start(State.HEALTHY, Duration.ZERO, nowNs));
     }
 
-    /// To be asked as long as a process is not healthy. Whether it has failed again, and for too long.
+    /// Returns whether the process has failed repeatedly for too long. Poll it until the process is healthy.
     ///
-    /// @param failures how often it has ended by its own fault
+    /// @param failures how often the process has failed, not counting kills
     boolean cannotStart(String process, int failures, long nowNs) {
         if (failures == 0) {
             return false;
@@ -102,7 +102,7 @@ final class StartupProgress {
         return failures > 1 && failingNs >= Math.min(RETRY_TIME.toNanos(), timeout.toNanos());
     }
 
-    /// The start no longer waits for it.
+    /// Stops waiting for the process.
     void remove(String process) {
         starts.remove(process);
     }

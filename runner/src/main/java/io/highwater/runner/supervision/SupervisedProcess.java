@@ -18,22 +18,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// One process and the thread that watches it: starts it, and starts it again with growing pauses when it ends by
-/// itself.
+/// A process and its watcher thread, which starts it and restarts it with exponential back-off when it exits.
 ///
-/// Thread-safety: [#start] and [#stop] are called by one owner; all else by any thread.
+/// Thread-safety: [#start] and [#stop] are called by one owner; all other methods by any thread.
 final class SupervisedProcess {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
 
-    /// A process that lived this long has recovered: its next end starts with the first pause again.
+    /// The uptime after which a process counts as recovered, and its back-off is reset.
     private static final Duration STEADY = Duration.ofSeconds(30);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(45);
 
     private static final String KILLED = "was killed by signal ";
 
-    /// SIGINT, SIGKILL and SIGTERM.
+    /// Exits by SIGINT, SIGKILL and SIGTERM, which do not count as failures.
     private static final List<String> BY_OTHERS = List.of(KILLED + 2, KILLED + 9, KILLED + 15);
 
     private final ProcessSpec spec;
@@ -61,7 +60,7 @@ final class SupervisedProcess {
         return spec.name();
     }
 
-    /// Whether the runner still unpacks or initialises what the first launch needs.
+    /// Returns whether the runner is still unpacking or initialising files for the first launch.
     boolean isPreparing() {
         return current.get() == null && restarts.get() == 0;
     }
@@ -71,18 +70,18 @@ final class SupervisedProcess {
         return running == null || !running.isAlive();
     }
 
-    /// With that of its children; zero while it is down.
+    /// Returns the CPU time of the process and its descendants, or zero while it is down.
     Duration processorTime() {
         Process running = current.get();
         return running == null || !running.isAlive() ? Duration.ZERO : ProcessorTime.of(running.toHandle());
     }
 
-    /// How it ended last, such as "ended with exit code 1"; empty if it has not.
+    /// Describes the last exit, such as "ended with exit code 1"; empty if there was none.
     Optional<String> lastEnd() {
         return Optional.ofNullable(lastEnd);
     }
 
-    /// An optional process is started again only after this.
+    /// Enables restarts of an optional process, which is not restarted until it has been healthy.
     void markHealthy() {
         mayRestart.countDown();
     }
@@ -91,7 +90,7 @@ final class SupervisedProcess {
         return restarts.get();
     }
 
-    /// How often it could not be started, or has ended by itself.
+    /// Returns how often the process has failed to launch or has exited without being killed.
     int failures() {
         return failures.get();
     }
@@ -103,7 +102,7 @@ final class SupervisedProcess {
         watcher = Thread.ofPlatform().name("watch-" + spec.name()).start(this::watch);
     }
 
-    /// Asks it to end, waits, and kills it if it does not listen.
+    /// Requests a graceful shutdown, and kills the process if it does not exit in time.
     void stop() {
         stopping.countDown();
         mayRestart.countDown();
@@ -148,7 +147,7 @@ final class SupervisedProcess {
         }
     }
 
-    /// Returns false if it is stopped instead.
+    /// Waits until the process may be restarted. Returns false if it is being stopped.
     private boolean awaitRestartPermission() {
         try {
             if (spec.kind() == ProcessSpec.Kind.OPTIONAL) {
@@ -161,7 +160,7 @@ final class SupervisedProcess {
         }
     }
 
-    /// Returns whether it was held.
+    /// Waits while the process has a hold file, and returns whether it had one.
     private boolean waitWhileHeld(String end) {
         var holds = new ProcessControlFiles(directory);
         var until = holds.heldUntil(spec.name());
@@ -177,7 +176,7 @@ final class SupervisedProcess {
         return true;
     }
 
-    /// Runs the program to its end and says how it ended.
+    /// Runs the process until it exits, and returns a description of the exit.
     private String runOnce() {
         try {
             Process started = launch(spec.command().prepare());
@@ -192,7 +191,7 @@ final class SupervisedProcess {
         } catch (IOException | PlatformException e) {
             return notStarted(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
-            // Of a library. If it ended this thread, the start would wait for ever.
+            // A library may throw this. If it ended the watcher thread, startup would wait forever.
             return notStarted(e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -200,7 +199,7 @@ final class SupervisedProcess {
         }
     }
 
-    /// Without its file the process would outlive `down`, and the next attempt would start a second one.
+    /// Stops the process if the write fails: without a pid file it would outlive `down`, and be started twice.
     private void writePid(Process started) {
         try {
             directory.writePid(spec.name(), started.pid());
@@ -210,7 +209,7 @@ final class SupervisedProcess {
         }
     }
 
-    /// The cause goes where the program's own complaint would be.
+    /// Appends the cause of a failed launch to the process's log, where its own error would appear.
     private String notStarted(String cause) {
         try {
             Files.writeString(directory.log(spec.name()), cause + "\n", StandardOpenOption.APPEND);
@@ -224,10 +223,10 @@ final class SupervisedProcess {
         var builder = new ProcessBuilder(command)
                 .directory(directory.folder("run").toFile())
                 .redirectErrorStream(true)
-                // To a file, not a pipe: a runner that dies does not take its processes' output, and so them, with it.
+                // A pipe would break when the runner dies, and could take the process down with it.
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.log(spec.name()).toFile()));
-        // An empty variable would hide what the process's own file says.
+        // Empty variables are removed, because they would override the process's own configuration file.
         spec.environment()
                 .forEach(
                         (name, value) -> builder.environment().compute(name, (_, _) -> value.isEmpty() ? null : value));

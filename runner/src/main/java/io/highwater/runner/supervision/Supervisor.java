@@ -7,7 +7,7 @@ import io.highwater.runner.output.LogAggregator;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The processes that a runner keeps alive.
+/// Manages the processes that a runner keeps running.
 ///
 /// Thread-safety: none.
 public final class Supervisor {
@@ -15,7 +15,7 @@ public final class Supervisor {
     private final RunDirectory directory;
     private final LogAggregator logAggregator;
 
-    /// @param initial the caller starts these, in an order of its own
+    /// @param initial the initial processes, which the caller starts in its own order
     public Supervisor(List<ProcessSpec> initial, RunDirectory directory, LogAggregator logAggregator) {
         this.directory = directory;
         this.logAggregator = logAggregator;
@@ -28,7 +28,7 @@ public final class Supervisor {
                 .toList();
     }
 
-    /// Stops the processes that are no longer wanted, and starts the new ones. The others stay as they were started.
+    /// Stops the processes that are not in `wanted`, and starts the new ones. The others keep their configuration.
     public void changeTo(List<ProcessSpec> wanted) {
         var names = wanted.stream().map(ProcessSpec::name).toList();
         var surplus = processes.stream()
@@ -49,7 +49,7 @@ public final class Supervisor {
         }
     }
 
-    /// Services first, all at once; then what they stand on.
+    /// Stops all services in parallel, and then the infrastructure.
     public void stopAll() {
         logAggregator.say("stopping");
         stopTogether(ofKind(ProcessSpec.Kind.SERVICE));

@@ -1,4 +1,4 @@
-/// Starts processes in order, restarts those that end, and stops them.
+/// Starts processes in order, restarts those that exit, and stops them.
 @NullMarked
 package io.highwater.runner.supervision;
 

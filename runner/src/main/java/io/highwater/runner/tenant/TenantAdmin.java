@@ -35,8 +35,8 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
-/// Manages tenants through the settings in `docs/broker/tenants.md`. The broker checks every change. Methods block, and
-/// throw a [PlatformException] that says what to do.
+/// Manages tenants through the settings in `docs/broker/tenants.md`. The broker validates every change. Methods block,
+/// and throw a [PlatformException] that states the remedy.
 public final class TenantAdmin implements AutoCloseable {
     private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
     private static final Pattern PREFIX_KEY = Pattern.compile("highwater\\.tenant\\.([^.]+)\\.prefix");
@@ -51,10 +51,10 @@ public final class TenantAdmin implements AutoCloseable {
     private final Map<String, Object> client;
     private final Admin admin;
 
-    /// How much a tenant has stored.
+    /// The number of a tenant's topics and partitions.
     public record Size(int topics, int partitions) {}
 
-    /// @param client properties of a super user
+    /// @param client the client properties of a super user
     public TenantAdmin(Map<String, Object> client) {
         this.client = new HashMap<>(client);
         this.client.put("request.timeout.ms", TIMEOUT_MS);
@@ -66,7 +66,7 @@ public final class TenantAdmin implements AutoCloseable {
         }
     }
 
-    /// Sorted by name.
+    /// Returns the tenants, sorted by name.
     public List<TenantDescription> list() throws InterruptedException {
         Map<String, String> settings = settings();
         return settings.keySet().stream()
@@ -85,7 +85,7 @@ public final class TenantAdmin implements AutoCloseable {
                         "there is no tenant '%s'; './highwater tenant list' shows them".formatted(name)));
     }
 
-    /// Those whose tenant was deleted or has removed them.
+    /// Returns the users that are locked because their tenant was deleted or has removed them.
     public List<String> lockedUsers() throws InterruptedException {
         return usersThatAre(settings(), LOCKED);
     }
@@ -97,7 +97,7 @@ public final class TenantAdmin implements AutoCloseable {
                 .toList();
         int partitions = 0;
         for (var topic : admin.describeTopics(names).topicNameValues().values()) {
-            // The tenant may have deleted it meanwhile.
+            // The tenant may have deleted the topic since it was listed.
             partitions += get(topic.toCompletionStage()
                     .toCompletableFuture()
                     .thenApply(found -> found.partitions().size())
@@ -129,7 +129,7 @@ public final class TenantAdmin implements AutoCloseable {
         alter(values(name, changes));
     }
 
-    /// With its topics and ACLs. The broker takes several requests for a large tenant.
+    /// Deletes a tenant with its topics and ACLs. The broker needs several requests for a large tenant.
     public void delete(TenantDescription tenant) throws InterruptedException {
         while (find(tenant.name())
                 .filter(now -> now.prefix().equals(tenant.prefix()))
@@ -139,11 +139,11 @@ public final class TenantAdmin implements AutoCloseable {
         }
     }
 
-    /// Deletes the share groups of a deleted tenant, which unlike its other groups never expire. Waits for the
-    /// sessions of their members to end.
+    /// Deletes the share groups of a deleted tenant, which unlike its other groups never expire. Waits for their
+    /// members' sessions to time out.
     ///
-    /// @param onWait runs once, if there are members
-    /// @return the stored names of those that are left
+    /// @param onWait called once, if a group has members
+    /// @return the stored names of the groups that still have members
     public List<String> deleteShareGroups(TenantDescription tenant, Runnable onWait) throws InterruptedException {
         long deadlineNs = System.nanoTime() + SESSIONS_END.toNanos();
         List<String> left = deleteEmptyShareGroups(tenant);
@@ -169,7 +169,7 @@ public final class TenantAdmin implements AutoCloseable {
         return byEmptiness.getOrDefault(false, List.of());
     }
 
-    /// Makes a locked user a user of the whole cluster again.
+    /// Unlocks a locked user, which becomes a user outside the tenants.
     public void release(String user) throws InterruptedException {
         if (!lockedUsers().contains(user)) {
             throw new PlatformException(
@@ -178,7 +178,7 @@ public final class TenantAdmin implements AutoCloseable {
         alter(Map.of(USER_KEY + user, ""));
     }
 
-    /// Gives a user a random password for SCRAM-SHA-512, and returns it.
+    /// Sets a random SCRAM-SHA-512 password for the user, and returns it.
     public String resetPassword(String user) throws InterruptedException {
         var bytes = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(bytes);
@@ -194,7 +194,7 @@ public final class TenantAdmin implements AutoCloseable {
         admin.close(Duration.ZERO);
     }
 
-    /// Other brokers would store the settings and isolate nothing. They also accept an invalid one.
+    /// Probes with an invalid value. Brokers without tenant support accept any setting, but isolate nothing.
     private void requireSupport() throws InterruptedException {
         try {
             admin.incrementalAlterConfigs(
@@ -237,7 +237,7 @@ public final class TenantAdmin implements AutoCloseable {
                 .toList();
     }
 
-    /// Sorted, and without the common start of their keys.
+    /// Returns the settings whose keys have the prefix, sorted and with the prefix removed.
     private static Map<String, String> under(Map<String, String> settings, String start) {
         var found = new TreeMap<String, String>();
         settings.forEach((key, value) -> {
@@ -290,7 +290,7 @@ public final class TenantAdmin implements AutoCloseable {
         }
     }
 
-    /// Failures of authentication and authorization are subclasses.
+    /// Compares the exact class, because authentication and authorization exceptions are subclasses.
     private static boolean isInvalidSetting(@Nullable Throwable cause) {
         return cause != null && cause.getClass() == InvalidConfigurationException.class;
     }

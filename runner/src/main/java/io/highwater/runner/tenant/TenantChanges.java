@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// What to change about a tenant, all or nothing.
+/// A set of changes to a tenant, applied atomically.
 ///
-/// @param admins     users that may do everything within it
-/// @param users      users that may do what its ACLs allow
-/// @param removed    users that are locked from now on
-/// @param properties by the end of their key; the empty value removes one
+/// @param admins the users to add with all permissions within the tenant
+/// @param users the users to add with the permissions of the tenant's ACLs
+/// @param removed the users to remove, which are then locked
+/// @param properties the settings by key suffix; an empty value removes a setting
 public record TenantChanges(
         List<String> admins, List<String> users, List<String> removed, Map<String, String> properties) {
     /// @throws PlatformException when a user is named twice

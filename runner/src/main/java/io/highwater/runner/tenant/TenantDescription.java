@@ -5,9 +5,9 @@ import java.util.Map;
 
 /// A tenant as the cluster's settings define it.
 ///
-/// @param prefix     of its stored names
-/// @param isDeleting whether its deletion was broken off
-/// @param limits     by the end of their key, such as `max.partitions`
+/// @param prefix the prefix of the tenant's stored resource names
+/// @param isDeleting whether its deletion was interrupted
+/// @param limits the limits by key suffix, such as `max.partitions`
 public record TenantDescription(
         String name,
         String prefix,

@@ -5,16 +5,16 @@ import io.highwater.catalog.ServiceDefinition;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// One of the processes that run a service. The first has the name of the service, the next ones `NAME-2` and so on.
+/// One of the processes that run a service. The first has the service's name; the others are `NAME-2` and so on.
 ///
 /// @param number from 1 to [#MOST]
 public record Instance(String service, int number) {
-    /// The ports of so many stay below those of a platform with `--port-offset 1000`.
+    /// The maximum instance count, which keeps their ports below those of a platform with `--port-offset 1000`.
     public static final int MOST = 10;
 
     private static final int PORT_DISTANCE = 100;
 
-    /// Those that can have several instances, in the order of their start.
+    /// Returns the services that can have several instances, in startup order.
     public static List<String> scalableServices() {
         return ServiceCatalog.current().withoutExternal().applications().stream()
                 .map(ServiceDefinition::name)
@@ -22,7 +22,7 @@ public record Instance(String service, int number) {
                 .toList();
     }
 
-    /// Any other process, such as `broker-2`, is the first instance of itself.
+    /// Parses a process name. A name that is no service instance, such as `broker-2`, is its own first instance.
     public static Instance named(String process) {
         return scalableServices().stream()
                 .filter(process::startsWith)
@@ -46,7 +46,7 @@ public record Instance(String service, int number) {
         return number == 1;
     }
 
-    /// Whether it keeps its state in PostgreSQL.
+    /// Returns whether the service has a PostgreSQL database.
     public boolean hasDatabase() {
         return ServiceCatalog.current()
                 .find(service)
@@ -54,7 +54,7 @@ public record Instance(String service, int number) {
                 .isPresent();
     }
 
-    /// The name of what each instance has for itself, such as a folder.
+    /// Derives the name of a per-instance resource such as a folder: `name` for the first instance, else `name-N`.
     public String numbered(String name) {
         return isFirst() ? name : name + "-" + number;
     }

@@ -7,33 +7,33 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceLoader;
 
-/// What the runner does for particular services, beyond what `services.yml` can say. An extension is a service
-/// provider in the runner's jar. It is asked with any list, and looks there for its services itself.
+/// Adds service-specific behaviour that `services.yml` cannot express. Extensions are service providers in the runner's
+/// jar. They are called for every service catalog, and must check it for their services themselves.
 public interface PlatformExtension {
     List<PlatformExtension> ALL = ServiceLoader.load(PlatformExtension.class).stream()
             .map(ServiceLoader.Provider::get)
             .toList();
 
-    /// Classes of further commands for `./highwater`.
+    /// Returns the classes of additional `./highwater` commands.
     List<Class<?>> commands();
 
-    /// The names by which the extension or the console know a service. A project's service must not have one.
+    /// Returns the service names with a special meaning to the extension or console, which projects must avoid.
     List<String> reservedNames();
 
-    /// Variables for the process of an instance.
+    /// Returns additional environment variables for an instance's process.
     Map<String, String> environment(Instance instance, Path dataDirectory);
 
-    /// Databases of `init.sql` that no service of the list needs, and that are not created.
+    /// Returns the databases in `init.sql` that no service in the catalog needs. They are not created.
     List<String> unusedDatabases();
 
-    /// Runs when PostgreSQL has its databases, before the services start. Returns what it has done, for the log.
+    /// Runs after database creation and before the services start. Returns a log message if it did anything.
     Optional<String> prepareDatabases(Ports ports, Properties superuser);
 
-    /// The topics that `up --tiered` keeps for ever.
+    /// Returns the topics that `up --tiered` retains forever.
     List<String> tieredTopics();
 
-    /// A request to try when the platform has started.
+    /// Returns a sample request to print after startup.
     ///
-    /// @param curlOptions that every request needs, each after a space
+    /// @param curlOptions the `curl` options that every request needs, each preceded by a space
     Optional<String> sampleRequest(Ports ports, String curlOptions);
 }

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Which process listens on which port of this machine's loopback address.
+/// The port of each process on this machine's loopback address.
 ///
-/// @param bootstrapServers an external Kafka cluster to use, or "" for the bundled broker
+/// @param bootstrapServers the address of an external Kafka cluster, or an empty string for the bundled brokers
 public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     public static final String POSTGRES = "postgres";
     public static final String REDIS = "redis";
@@ -23,24 +23,23 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
     public static final String CONSOLE = ServiceCatalog.CONSOLE;
     public static final String RELAY = ServiceCatalog.RELAY;
 
-    /// Runs only if it has a port.
+    /// The Kafka Connect worker, which runs only if it has a port.
     public static final String CONNECT = ServiceCatalog.CONNECT;
 
-    /// A cluster in which one may die at any time.
+    /// The default cluster size, which tolerates the loss of one broker.
     public static final int USUAL_BROKERS = 3;
 
-    /// Of a new platform. A project has one, as in its compose file.
+    /// Returns the broker count of a new platform. A project has one broker, as in its Compose file.
     public static int defaultBrokers() {
         return Project.current().isPresent() ? 1 : USUAL_BROKERS;
     }
 
-    /// The usual ports, moved by an offset, except for those that are given.
+    /// Returns the default ports plus an offset, overridden by the given ports.
     public static Ports of(int offset, Map<String, Integer> given) {
         return of(offset, given, USUAL_BROKERS);
     }
 
-    /// As above with another number of brokers. A single one is called `broker`, several are `broker-1`, `broker-2` and
-    /// so on.
+    /// Like [#of(int, Map)], with a broker count. A single broker is `broker`; several are `broker-1` and so on.
     public static Ports of(int offset, Map<String, Integer> given, int brokers) {
         Map<String, Integer> usual = usual(brokers);
         given.keySet().stream()
@@ -59,7 +58,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return new Ports(ports, "");
     }
 
-    /// The same with a Connect worker: on its usual port moved by an offset, unless it has one.
+    /// Returns a copy with a Connect worker, on its default port plus the offset unless it already has one.
     public Ports withConnect(int offset) {
         if (!ServiceCatalog.current().has(CONNECT)) {
             throw new PlatformException(
@@ -70,14 +69,14 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return new Ports(ports, bootstrapServers);
     }
 
-    /// Without the ports of these processes.
+    /// Returns a copy without the ports of the named processes.
     public Ports without(Set<String> names) {
         var ports = new LinkedHashMap<>(byName);
         ports.keySet().removeAll(names);
         return new Ports(ports, bootstrapServers);
     }
 
-    /// The same with these ports, too.
+    /// Returns a copy with the given ports added or replaced.
     public Ports with(Map<String, Integer> given) {
         var ports = new LinkedHashMap<>(byName);
         ports.putAll(given);
@@ -88,7 +87,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return byName.containsKey(CONNECT);
     }
 
-    /// The names of the bundled brokers, the first one's first.
+    /// Returns the names of the bundled brokers, ordered by node id.
     public List<String> brokers() {
         return byName.containsKey(BROKER)
                 ? List.of(BROKER)
@@ -97,7 +96,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
                         .toList();
     }
 
-    /// The same with one more broker. Its ports follow those of the last one.
+    /// Returns a copy with one more broker, whose ports follow those of the last one.
     public Ports withAnotherBroker() {
         List<String> brokers = brokers();
         var ports = new LinkedHashMap<>(byName);
@@ -107,7 +106,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return new Ports(ports, bootstrapServers);
     }
 
-    /// Those of an earlier run, without the services that have left the list since.
+    /// Restores the ports of an earlier run, omitting services that have been removed from the catalog.
     public static Ports remembered(Map<String, Integer> stored) {
         int brokers = Math.max(1, new Ports(stored, "").brokers().size());
         Set<String> known = usual(brokers).keySet();
@@ -116,7 +115,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return of(0, ports, brokers);
     }
 
-    /// Whether a name is that of a broker, or of one of its ports.
+    /// Returns whether the name is that of a broker or of its HTTP port.
     public static boolean isBroker(String name) {
         return name.matches(BROKER + "(-\\d+)?(-http)?");
     }
@@ -125,12 +124,12 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return BROKER + "-" + node;
     }
 
-    /// The name of a broker's port for health and metrics.
+    /// Returns the name of a broker's HTTP port, which serves health and metrics.
     public static String http(String broker) {
         return broker + "-http";
     }
 
-    /// The same ports, with the processes talking to another cluster; the bundled broker is left out then.
+    /// Returns a copy that uses an external cluster instead of the bundled brokers, unless `servers` is empty.
     public Ports withBootstrapServers(String servers) {
         return new Ports(byName, servers);
     }
@@ -139,14 +138,14 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return bootstrapServers.isEmpty();
     }
 
-    /// Where the processes find their cluster.
+    /// Returns the addresses of the bundled brokers, or of the external cluster.
     public String effectiveBootstrapServers() {
         return isBrokerBundled()
                 ? brokers().stream().map(broker -> "localhost:" + of(broker)).collect(Collectors.joining(","))
                 : bootstrapServers;
     }
 
-    /// An [Instance] that was given no port has its usual one.
+    /// Returns a process's port. An [Instance] without an explicit port gets one derived from its service's.
     public int of(String name) {
         var instance = Instance.named(name);
         Integer port = byName.get(instance.service());
@@ -157,7 +156,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return byName.getOrDefault(name, instance.usualPort(port));
     }
 
-    /// One sentence for each port that another process holds, with what to do; empty when all are free.
+    /// Returns an error message with a remedy for each required port that is already in use.
     public List<String> taken() {
         var taken = new ArrayList<String>();
         byName.forEach((name, port) -> {
@@ -170,7 +169,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return taken;
     }
 
-    /// The same for instances that are to start beside the other processes.
+    /// Like [#taken], for additional instances, whose ports must also differ from those of the other processes.
     public List<String> takenOf(List<Instance> instances) {
         return instances.stream()
                 .map(Instance::name)
@@ -182,7 +181,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
                 .toList();
     }
 
-    /// Whether something listens on the port of a process.
+    /// Returns whether the process's port is already bound.
     public boolean isInUse(String name) {
         return !isFree(of(name));
     }
@@ -208,7 +207,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
                 .forEach(service -> usual.put(service.name(), settings.port(service.name())));
         for (int node = 1; node <= brokers; node++) {
             String name = brokers == 1 ? BROKER : broker(node);
-            // Those that the settings do not know follow the last one that they do.
+            // Brokers without a configured port continue from the last configured one.
             int known = Math.min(node, USUAL_BROKERS);
             String setting = known == 1 ? BROKER : broker(known);
             usual.put(name, settings.port(setting) + node - known);

@@ -10,20 +10,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Which applications the runner starts, and in how many JVMs.
+/// Specifies which applications the runner starts, and in how many JVMs.
 ///
-/// @param light whether they share one process, [#HOST]
-/// @param without those that the user starts, such as in an IDE
-/// @param scale how many instances a service has, unless one. `light` and `without` are about the first; the others are
-///     always processes of their own
+/// @param light whether the applications share one process, [#HOST]
+/// @param without the applications that the user starts, such as in an IDE
+/// @param scale the instance count by service; one by default. `light` and `without` apply only to the first instance;
+///     the others are always separate processes
 public record ProcessLayout(boolean light, Set<String> without, Map<String, Integer> scale) {
     /// The name of the process that the applications share.
     public static final String HOST = "applications";
 
-    /// Every application as a process of its own.
+    /// The default layout: one process per application.
     public static final ProcessLayout USUAL = new ProcessLayout(false, Set.of());
 
-    /// @throws PlatformException if `without` names anything but an application, or `scale` is impossible
+    /// @throws PlatformException if `without` names anything but an application, or `scale` is invalid
     public ProcessLayout {
         without = Set.copyOf(without);
         for (String name : without) {
@@ -54,65 +54,65 @@ public record ProcessLayout(boolean light, Set<String> without, Map<String, Inte
         }
     }
 
-    /// With one instance of each.
+    /// Creates a layout with one instance per service.
     public ProcessLayout(boolean light, Set<String> without) {
         this(light, without, Map.of());
     }
 
-    /// The names of all, in the order of their start.
+    /// Returns the names of all applications, in startup order.
     public static List<String> applications() {
         return ServiceCatalog.current().applications().stream()
                 .map(ServiceDefinition::name)
                 .toList();
     }
 
-    /// Whether the user starts an application: it is in [#without], or external.
+    /// Returns whether the user starts the application, because it is in [#without] or is external.
     public boolean isLeftOut(String application) {
         return without.contains(application)
                 || ServiceCatalog.current().get(application).external();
     }
 
-    /// The same with so many instances of one service.
+    /// Returns a copy with the given instance count for one service.
     public ProcessLayout scaled(String service, int count) {
         var counts = new HashMap<>(scale);
         counts.put(service, count);
         return new ProcessLayout(light, without, counts);
     }
 
-    /// Wherever they run.
+    /// Returns all instances of a service, including one that is hosted or started by the user.
     public List<Instance> instancesOf(String service) {
         return Instance.upTo(scale.getOrDefault(service, 1), service);
     }
 
-    /// Those after the first of each service.
+    /// Returns all instances except the first of each service.
     public List<Instance> furtherInstances() {
         return Instance.scalableServices().stream()
                 .flatMap(service -> instancesOf(service).stream().skip(1))
                 .toList();
     }
 
-    /// The applications that the runner does not start, because they are left out or scaled to zero.
+    /// Returns the applications that the runner does not start, because they are left out or scaled to zero.
     public Set<String> absent() {
         return applications().stream()
                 .filter(name -> isLeftOut(name) || instancesOf(name).isEmpty())
                 .collect(Collectors.toSet());
     }
 
-    /// The applications in [#HOST], in the order of their start; none unless [#light].
+    /// Returns the applications in [#HOST] in startup order; empty unless [#light].
     public List<String> hosted() {
-        // The console is first: the others wait for a database that only the console may be able to start.
+        // The console starts first: the others wait for a database that only the console may be able to start.
         return applications().stream()
                 .filter(name -> light && !isLeftOut(name))
                 .sorted(Comparator.comparing(name -> !name.equals(Ports.CONSOLE)))
                 .toList();
     }
 
-    /// The process in which an application runs. Any other name stays as it is.
+    /// Returns [#HOST] for a hosted application, and any other name unchanged.
     public String processOf(String name) {
         return hosted().contains(name) ? HOST : name;
     }
 
-    /// For a command that ends [#HOST].
+    /// Returns the note, printed by commands that kill [#HOST], that its applications exit together.
     public String hostNote() {
         return "'%s' is one process with %s; they end together".formatted(HOST, String.join(", ", hosted()));
     }

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 
-/// What the runner and the compose file both have to know. It is said in the checkout's `.env`, which docker
-/// compose reads by itself and the build puts into the runner's jar. As with docker compose, the environment wins.
-/// The port and the heap of a service are those of `services.yml`, unless one of the two has a variable for them.
-/// In a [Project], its list and its own `.env` come before the packed file.
+/// The settings shared by the runner and the Compose file. They are defined in the checkout's `.env`, which Compose
+/// reads directly and the build packs into the runner's jar. As in Compose, environment variables take precedence. A
+/// service's port and heap come from `services.yml`, unless `.env` or the environment overrides them. In a [Project],
+/// its own catalog and `.env` override the packed file.
 ///
-/// @param byName the settings by the names of environment variables
+/// @param byName the settings by environment variable name
 public record SharedSettings(Map<String, String> byName) {
     private static final String FILE = "/.env";
     private static final String COMPILER = "HIGHWATER_COMPILER";
@@ -28,7 +28,7 @@ public record SharedSettings(Map<String, String> byName) {
         byName = Map.copyOf(byName);
     }
 
-    /// The file's settings, each replaced by the variable of its name in `environment` where there is one.
+    /// Reads the settings, overriding each with the variable of the same name in `environment`.
     public static SharedSettings read(Map<String, String> environment) {
         var file = new Properties();
         file.putAll(ofCatalog());
@@ -47,7 +47,7 @@ public record SharedSettings(Map<String, String> byName) {
         return new SharedSettings(settings);
     }
 
-    /// A sentence for each value of `services.yml` that a line of `.env` hides.
+    /// Returns a message for each value in `services.yml` that `.env` overrides.
     public static List<String> overrides() {
         var file = read(Map.of());
         return ofCatalog().entrySet().stream()
@@ -76,12 +76,12 @@ public record SharedSettings(Map<String, String> byName) {
                 return port;
             }
         } catch (NumberFormatException e) {
-            // Answered below, together with numbers that are no ports.
+            // Rejected below, like a number out of range.
         }
         throw new PlatformException("%s is '%s' but must be a port from 1 to 65535".formatted(variable, text));
     }
 
-    /// The largest heap of a process, as the JVM's `-Xmx` takes it.
+    /// Returns a process's maximum heap size, in the format of `-Xmx`.
     public String heap(String process) {
         String variable = variable("HIGHWATER_HEAP_", process);
         String size = value(variable);
@@ -91,7 +91,7 @@ public record SharedSettings(Map<String, String> byName) {
         return size;
     }
 
-    /// Whether the services also get C2, which pays off when they run for long.
+    /// Returns whether the C2 compiler is enabled, which benefits long-running services.
     public boolean compilesFully() {
         String choice = value(COMPILER);
         return switch (choice) {
@@ -101,8 +101,8 @@ public record SharedSettings(Map<String, String> byName) {
         };
     }
 
-    /// Where the pages of services and brokers are reachable. The runner itself asks for them at this machine's
-    /// loopback address, which has to be among them.
+    /// Returns the bind address of the services' and brokers' HTTP endpoints. It must include loopback, on which
+    /// the runner calls them.
     public String listenAddress() {
         String text = value(LISTEN_ADDRESS);
         try {
@@ -111,7 +111,7 @@ public record SharedSettings(Map<String, String> byName) {
                 return text;
             }
         } catch (IllegalArgumentException _) {
-            // Answered below, together with addresses of single interfaces.
+            // Rejected below, like the address of a single interface.
         }
         throw new PlatformException(
                 "%s is '%s' but must be 127.0.0.1, for this machine only, or 0.0.0.0, for every network it is in"
@@ -126,7 +126,7 @@ public record SharedSettings(Map<String, String> byName) {
         return value;
     }
 
-    /// `HIGHWATER_PORT_` and `gift-cards` give `HIGHWATER_PORT_GIFT_CARDS`.
+    /// Builds a variable name: `HIGHWATER_PORT_` and `gift-cards` give `HIGHWATER_PORT_GIFT_CARDS`.
     public static String variable(String prefix, String process) {
         return prefix + process.toUpperCase(Locale.ROOT).replace('-', '_');
     }

@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
-/// Versions from the root POM of the build that has made this runner. An archive has no POM to read them from.
+/// The versions in the root POM, recorded at build time because a distribution archive has no POM.
 public final class Versions {
-    /// By the names of the POM's properties.
+    /// The versions by POM property name.
     public static final Map<String, String> ALL = read();
 
     public static final String HIGHWATER = Objects.requireNonNull(ALL.get("revision"));

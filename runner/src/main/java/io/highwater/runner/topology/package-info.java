@@ -1,4 +1,4 @@
-/// Which processes a platform has: their names, instances, ports and heaps.
+/// Describes a platform's processes: their names, instances, ports and heap sizes.
 @NullMarked
 package io.highwater.runner.topology;
 

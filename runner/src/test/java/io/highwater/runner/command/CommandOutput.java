@@ -9,7 +9,7 @@ import java.io.PrintStream;
 final class CommandOutput {
     private CommandOutput() {}
 
-    /// The exit code and the output of a call.
+    /// Runs the command line, and returns its exit code followed by its output.
     static String highwater(String... arguments) {
         var output = new ByteArrayOutputStream();
         var usualOutput = System.out;

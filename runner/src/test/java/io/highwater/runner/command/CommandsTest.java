@@ -21,7 +21,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 class CommandsTest {
-    /// Each command with all options that are its own.
+    /// One command line per command, with its specific options.
     private static final List<String> COMPLETE = List.of(
             "up --detach --brokers 1 --bootstrap-servers kafka:9092 --no-class-archives --health-timeout 480",
             "down",
@@ -37,7 +37,7 @@ class CommandsTest {
             "move --to kafka:9092 --to-config file --dry-run --no-class-archives --health-timeout 480",
             "copy --from old:9092 --from-config file --to new:9092 --to-config file --dry-run");
 
-    /// Which platform is meant: for every command.
+    /// The options that select a platform, which every command accepts.
     private static final String PLATFORM = "--data dir --port-offset 1000 --port redis=26379 --port broker-1=19092";
 
     @ParameterizedTest
@@ -89,7 +89,7 @@ class CommandsTest {
         assertThat(options(call)).isEqualTo(options(usual));
     }
 
-    /// As the container of the demo calls it.
+    /// The demo container passes `--url` before every command.
     @Test
     void theServicesUrlMayStandInFrontOfEveryCommand() {
         assertThat(options("--url http://{service}:8080 check")).containsOnlyKeys("--url");
@@ -129,7 +129,7 @@ class CommandsTest {
         assertThat(run("help broker add")).isEqualTo(run("broker add --help"));
     }
 
-    /// The options of a call by their long names, with their values.
+    /// Parses a command line, and returns its option values by long name.
     private static Map<String, Object> options(String call) {
         CommandLine line = Commands.line();
         ParseResult result = line.parseArgs(Commands.commandFirst(line, call.split(" ")));
@@ -146,7 +146,7 @@ class CommandsTest {
         return Stream.of(call.split(" ")).filter(word -> word.startsWith("--")).collect(Collectors.toSet());
     }
 
-    /// The exit code and the output. Only for calls that start nothing.
+    /// Returns the exit code and output of a command line, which must not start any process.
     private static String run(String call) {
         var output = new StringWriter();
         CommandLine line = Commands.line().setOut(new PrintWriter(output)).setErr(new PrintWriter(output));

@@ -17,7 +17,7 @@ class ProcessExitTest {
     void aProcessThatNobodyReapsHasEnded() throws IOException {
         Process parent = new ProcessBuilder("sh", "-c", "sleep 600 & exec sleep 600").start();
         try {
-            // The shell would reap it.
+            // Wait for the exec, because until then the shell would reap the child.
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> Files.readString(Path.of("/proc/" + parent.pid(), "comm"))
                             .equals("sleep\n"));

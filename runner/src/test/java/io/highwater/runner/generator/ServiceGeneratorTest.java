@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// On a copy of the checkout's files. The names here are none that a user would have added to it.
+/// Runs the generator on a copy of the checkout's files, with service names that a user is unlikely to have added.
 class ServiceGeneratorTest {
     private static final Path SOURCES = Path.of("..").toAbsolutePath().normalize();
     private static final String NAME = "trial-cards";

@@ -31,7 +31,7 @@ final class ApiServer implements AutoCloseable {
         this.directory = directory;
     }
 
-    /// Skips the test where a program is missing, except on the gate.
+    /// Starts the servers. Skips the test if a program is missing, except in CI.
     void start() throws IOException, GeneralSecurityException {
         Assumptions.assumeTrue(
                 System.getenv("CI") != null
@@ -52,7 +52,7 @@ final class ApiServer implements AutoCloseable {
                 "--advertise-address=127.0.0.1",
                 "--endpoint-reconciler-type=none",
                 "--secure-port=" + port,
-                // The default has room for the Services of only 18 platforms.
+                // The default range fits the Services of only 18 platforms.
                 "--service-cluster-ip-range=198.18.0.0/16",
                 "--cert-dir=.",
                 "--token-auth-file=tokens.csv",
@@ -60,7 +60,7 @@ final class ApiServer implements AutoCloseable {
                 "--service-account-issuer=" + address(),
                 "--service-account-key-file=accounts.key",
                 "--service-account-signing-key-file=accounts.key",
-                // It would wait for a controller to create the account `default`.
+                // This plugin would wait for a controller to create the service account `default`.
                 "--disable-admission-plugins=ServiceAccount");
         await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofMillis(500))
@@ -73,7 +73,7 @@ final class ApiServer implements AutoCloseable {
         return URI.create("https://127.0.0.1:" + port);
     }
 
-    /// The files that a pod of this service account would have.
+    /// Returns a folder with the files that Kubernetes would mount into a pod of this service account.
     Path accountFolder(String namespace, String account) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory(directory, account);
         Files.writeString(folder.resolve("namespace"), namespace);

@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The manifests, and the runner's work on Secrets, against a real API server. Each test has its own namespace.
+/// Tests the manifests and the runner's Secret handling against a real API server. Each test has its own namespace.
 @Tag("full")
 class KubernetesIT {
     private static final Path MANIFESTS =
@@ -233,7 +233,7 @@ class KubernetesIT {
         server.kubectl("apply", "--kustomize", folder.toString());
     }
 
-    /// The level is enforced on pods. For their workloads it only warns.
+    /// Creates the pods directly: the Pod Security level is enforced on pods, but only warns for workloads.
     private String admit(String namespace, Map<String, JsonNode> pods) throws Exception {
         var objects = pods.entrySet().stream().map(pod -> object("Pod", pod.getKey(), "spec", pod.getValue()));
         return create(namespace, objects.toList());
@@ -249,13 +249,13 @@ class KubernetesIT {
         return Map.of("apiVersion", "v1", "kind", kind, "metadata", Map.of("name", name), field, content);
     }
 
-    /// As a new pod of the runner does: with its service account, and an empty folder.
+    /// Creates the Secrets as a new runner pod does: with its service account and an empty folder.
     private void secure(String namespace, boolean isBundled) throws Exception {
         var api = new KubernetesApi(server.address(), server.accountFolder(namespace, "runner"));
         new KubernetesSecrets(new Secrets(Files.createTempDirectory(folder, "secrets")), api).ensure(isBundled);
     }
 
-    /// The pod of each workload, as its controller would make it.
+    /// Returns each workload's pod spec, as its controller would create it.
     private static Map<String, JsonNode> pods(String namespace) throws Exception {
         var pods = new TreeMap<String, JsonNode>();
         for (JsonNode workload : server.list(namespace, WORKLOADS)) {
@@ -272,7 +272,7 @@ class KubernetesIT {
         return pods;
     }
 
-    /// What pods refer to in vain: a Secret, or `secret/key`.
+    /// Returns the missing Secrets and keys (`secret/key`) that pods refer to.
     private static Set<String> missingSecrets(String namespace) throws Exception {
         var missing = new TreeSet<String>();
         for (JsonNode pod : pods(namespace).values()) {

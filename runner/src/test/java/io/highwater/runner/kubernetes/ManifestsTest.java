@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/// The manifests repeat settings of docker compose, because kustomize reads no file outside its folder.
+/// Compares the manifests with the Compose settings, which they duplicate as kustomize reads only its own folder.
 class ManifestsTest {
     private static final Path CHECKOUT = Path.of("").toAbsolutePath().getParent();
     private static final Path INFRASTRUCTURE = CHECKOUT.resolve("infrastructure");
@@ -26,14 +26,14 @@ class ManifestsTest {
     private static final JsonNode COMPOSE =
             new DeploymentFiles(CHECKOUT).document("docker-compose.yml").path("services");
 
-    /// Published ports, and the profile `observability`.
+    /// The variables for published ports and for the profile `observability`.
     private static final List<String> ONLY_IN_COMPOSE = List.of(
             "HIGHWATER_PUBLISHED_ADDRESS",
             "HIGHWATER_CONSOLE_GREETING",
             "HIGHWATER_ZIPKIN_HOST",
             "HIGHWATER_ZIPKIN_PAGE");
 
-    /// The platform's own programs that compose starts without a profile.
+    /// Returns Highwater's own programs that Compose starts without a profile.
     static Stream<String> services() {
         return COMPOSE.propertyStream()
                 .filter(service -> !service.getValue().path("image").asString().matches("highwater/(postgres|redis)"))
@@ -59,7 +59,7 @@ class ManifestsTest {
             told.put(parts[0], parts[1]);
         }
         told.putAll(environment(container("services/" + service + ".yaml")));
-        // Where compose has one name for all instances.
+        // Compose has one host name for all instances of a service.
         told.replaceAll((_, value) ->
                 value.replace("-pods:", ":").replace("broker-1:9092,broker-2:9092,broker-3:9092", "broker:9092"));
 
@@ -109,7 +109,7 @@ class ManifestsTest {
     void theBrokersLackOnlyTheListenerForTheMachine() throws IOException {
         var expected = new TreeMap<>(PropertiesFile.read(INFRASTRUCTURE.resolve("docker/broker.properties")));
         expected.replaceAll((_, value) -> value.replaceAll(",MACHINE:.*", ""));
-        // It comes with the Secret.
+        // In Kubernetes, the broker's Secret supplies this setting.
         expected.remove("listener.security.protocol.map");
 
         assertThat(PropertiesFile.read(BASE.resolve("broker/broker.properties")))
@@ -136,7 +136,7 @@ class ManifestsTest {
         return read(script).lines().filter(line -> !line.startsWith("--"));
     }
 
-    /// Without the variables that Kubernetes fills in.
+    /// Returns a container's literal variables, without those that Kubernetes fills in.
     private static Map<String, String> environment(JsonNode container) {
         var values = new TreeMap<String, String>();
         for (JsonNode variable : container.path("env")) {
@@ -148,7 +148,7 @@ class ManifestsTest {
         return values;
     }
 
-    /// As compose writes it.
+    /// Returns a container's memory limit in Compose's notation.
     private static String limit(JsonNode container) {
         return container.at("/resources/limits/memory").asString().replace("Mi", "m");
     }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// From the bundled broker to Apache Kafka.
+/// Tests a copy from the bundled broker to Apache Kafka.
 @Tag("full")
 class ClusterCopyIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 1);

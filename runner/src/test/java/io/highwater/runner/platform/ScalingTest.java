@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What `scale` asks of the runner. No runner follows here, so each accepted request ends in a time-out.
+/// Tests the changes that `scale` requests. No runner applies them, so each accepted request times out.
 class ScalingTest {
     private final RunDirectory directory;
     private final Scaling scaling;

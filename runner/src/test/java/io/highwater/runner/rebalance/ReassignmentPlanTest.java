@@ -53,7 +53,7 @@ class ReassignmentPlanTest {
         assertThat(ReassignmentPlan.plan(settled, BROKERS, 4)).isEmpty();
     }
 
-    /// On three brokers, led in turn.
+    /// Creates partitions on three brokers, with leaders assigned round-robin.
     private static Map<TopicPartition, List<Integer>> partitions(int count) {
         var partitions = new HashMap<TopicPartition, List<Integer>>();
         for (int number = 0; number < count; number++) {

@@ -87,7 +87,7 @@ class RedriveIT {
                 .doesNotContain("out of patience");
     }
 
-    /// Goes on with the three letters above, of which the first is settled.
+    /// Continues with the three dead letters of the previous test, of which the first has been redriven.
     @Test
     @Order(2)
     void oldNotesGoWithTheirLettersAndNeverBeforeThem() throws Exception {
@@ -136,7 +136,7 @@ class RedriveIT {
         return Map.of("bootstrap.servers", broker.bootstrapServers());
     }
 
-    /// As a service's listener does.
+    /// Writes a dead letter as a service's listener would.
     private static void bury(String id, String cause, String redrives) throws Exception {
         try (var producer = new KafkaProducer<>(cluster(), new ByteArraySerializer(), new ByteArraySerializer())) {
             var message = new ProducerRecord<>("orders-dlt", "alice".getBytes(UTF_8), id.getBytes(UTF_8));

@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Injects faults into the processes while orders arrive at a steady rate, and then checks the platform's guarantees.
-/// For a platform of this machine that gets no other orders.
+/// Injects faults into the processes while placing orders at a steady rate, and then checks the platform's guarantees.
+/// Requires a local platform that receives no other orders.
 public final class ChaosExperiment {
     private final RunDirectory directory;
     private final PrintStream out;
@@ -25,8 +25,8 @@ public final class ChaosExperiment {
     private final int perSecond;
     private final Duration duration;
 
-    /// @param seed      decides what happens to which process, and when
-    /// @param perSecond orders a second
+    /// @param seed determines which fault hits which process, and when
+    /// @param perSecond orders per second
     public ChaosExperiment(RunDirectory directory, PrintStream out, long seed, int perSecond, Duration duration) {
         this.directory = directory;
         this.out = out;
@@ -35,9 +35,9 @@ public final class ChaosExperiment {
         this.duration = duration;
     }
 
-    /// Returns 0 only if every promise was kept.
+    /// Runs the experiment, and returns 0 only if every invariant holds.
     public int run() throws InterruptedException {
-        // The console keeps no promise, and is where one watches this.
+        // The console is spared: no invariant depends on it, and users watch the experiment in it.
         var processes = directory.processes().stream()
                 .filter(process -> !process.equals(Ports.CONSOLE))
                 .toList();

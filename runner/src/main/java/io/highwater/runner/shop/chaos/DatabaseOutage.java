@@ -17,15 +17,15 @@ import java.util.function.BooleanSupplier;
 record DatabaseOutage(RunDirectory directory) {
     private static final long POLL_MS = 200;
 
-    /// For each step. Orders wait meanwhile, and their sagas give up after some minutes.
+    /// The timeout of each step. Orders are blocked meanwhile, and their sagas time out after a few minutes.
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /// What a service logs when it misses its database.
+    /// The message that a service logs while its database is unreachable.
     private static final String WAITING = "waiting for jdbc:";
 
-    /// Lets PostgreSQL start again when the new process has missed it.
+    /// Stops PostgreSQL, restarts the process, and lets PostgreSQL start once the new process is waiting for it.
     ///
-    /// @return false if the process did not get so far in time
+    /// @return false if the process did not reach that point in time
     boolean restart(String process, ProcessHandle handle) throws InterruptedException {
         var holds = new ProcessControlFiles(directory);
         var onCtrlC = new Thread(() -> holds.release(Ports.POSTGRES));

@@ -7,12 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/// The deadlines in the timeline of one saga. One that fires twice shows as the same attempt again, or as the next
-/// attempt, which is overdue as soon as it was sent.
+/// The deadlines that fired in one saga's timeline. A deadline that fires twice appears as a repeated attempt, or as a
+/// next attempt that is overdue as soon as it is sent.
 ///
-/// @param repeated the steps where that happened
+/// @param repeated the steps whose deadline fired twice
 record Deadlines(int fired, List<String> repeated) {
-    /// By default a step waits ten seconds or more.
+    /// A lower bound for the time between two timeouts. Default step timeouts are ten seconds or more.
     private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(1);
 
     static Deadlines of(JsonNode saga) {
@@ -22,7 +22,7 @@ record Deadlines(int fired, List<String> repeated) {
         for (var entry : saga.path("timeline")) {
             var step = entry.path("step").asString("");
             switch (entry.path("what").asString()) {
-                // The compensation counts its attempts anew.
+                // A compensation restarts the attempt count.
                 case "COMMAND_SENT" -> overdue.remove(step);
                 case "ANSWER_OVERDUE" -> {
                     fired++;

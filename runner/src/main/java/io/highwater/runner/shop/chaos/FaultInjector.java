@@ -15,13 +15,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Injects the faults of a [FaultSchedule] into a running platform. The platform's runner starts again what ends.
+/// Injects the faults of a [FaultSchedule] into a running platform, whose runner restarts the processes that exit.
 ///
-/// Thread-safety: one thread disturbs.
+/// Thread-safety: only one thread may inject faults.
 final class FaultInjector {
     private static final long POLL_MS = 100;
 
-    /// Longer than the runner's longest pause before a restart.
+    /// How long to wait for a process that is down; longer than the runner's maximum restart back-off.
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final RunDirectory directory;
@@ -38,7 +38,7 @@ final class FaultInjector {
         this.report = report;
     }
 
-    /// Returns at the end, with everything running or on its way to it.
+    /// Injects faults for the given duration. On return, every process is running or restarting.
     void inject(Instant begin, Duration duration) throws InterruptedException {
         var origin = begin;
         try {
@@ -46,7 +46,7 @@ final class FaultInjector {
                 sleepUntil(origin.plus(next.at()));
                 inject(next);
                 if (next.kind() == Kind.OUTAGE) {
-                    // What became due while the service started must not come all at once.
+                    // Shift the schedule, so that the faults due during the outage do not all fire at once.
                     origin = Instant.now().minus(next.at());
                 }
             }
@@ -60,12 +60,12 @@ final class FaultInjector {
         }
     }
 
-    /// For any thread.
+    /// Returns whether injection has ended. May be called from any thread.
     boolean isDone() {
         return isDone;
     }
 
-    /// How often each fault hit each process.
+    /// Returns the number of injected faults, by process and kind.
     Map<String, Map<Kind, Integer>> done() {
         return done;
     }
@@ -77,7 +77,7 @@ final class FaultInjector {
         }
     }
 
-    /// A process that is down at the moment is waited for, so that a seed does the same on a slow machine.
+    /// Waits for a process that is down, so that a seed produces the same faults on a slow machine.
     private void inject(ProcessFault fault) throws InterruptedException {
         var end = Instant.now().plus(TIMEOUT);
         var handle = directory.handle(fault.process());
@@ -103,7 +103,7 @@ final class FaultInjector {
         }
     }
 
-    /// PostgreSQL consists of several processes; all of them stand still.
+    /// Suspends the process and its descendants, because PostgreSQL consists of several processes.
     private void pause(ProcessHandle handle, Duration pause) {
         var all = Stream.concat(Stream.of(handle), handle.descendants()).toList();
         all.forEach(each -> Signals.send("STOP", each));

@@ -9,12 +9,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 
-/// What happens to which process, and when, from one seed. A round begins with an outage of a service's database.
-/// Then every process is killed once, and some are restarted or paused. Pure.
+/// Derives a sequence of faults from a seed. Each round begins with a database outage for one service; then every
+/// process is killed once, and some are restarted or paused. Pure: no I/O and no clock.
 final class FaultSchedule {
     private static final Duration USUAL_INTERVAL = Duration.ofSeconds(9);
 
-    /// Intervals after each round and each outage, in which the last processes come back.
+    /// The number of fault-free intervals after each round and each outage, in which processes recover.
     private static final int REST = 2;
 
     private static final int LEAST_PAUSE_MS = 1_000;
@@ -26,8 +26,8 @@ final class FaultSchedule {
     private final Deque<Target> round = new ArrayDeque<>();
     private int interval = -REST;
 
-    /// @param withDatabase the services among which an outage hits one; none for no outages
-    /// @param duration of all faults: the first round is over before
+    /// @param withDatabase the services that an outage may hit; empty for no outages
+    /// @param duration the length of the experiment, into which the first round must fit
     FaultSchedule(List<String> processes, List<String> withDatabase, long seed, Duration duration) {
         this.processes = List.copyOf(processes);
         this.withDatabase = List.copyOf(withDatabase);
@@ -39,12 +39,12 @@ final class FaultSchedule {
 
     private record Target(String process, Kind kind) {}
 
-    /// How many faults follow the outage: for every four kills a restart and a pause.
+    /// Returns the fault count after the outage: a kill per process, and a restart and a pause per four kills.
     private static int roundOf(int processes) {
         return processes + 2 * Math.ceilDiv(processes, 4);
     }
 
-    /// Each has a random moment in an interval of its own.
+    /// Returns the next fault, at a random time within its own interval.
     ProcessFault next() {
         if (round.isEmpty()) {
             fillRound();
@@ -74,7 +74,7 @@ final class FaultSchedule {
         round.addAll(targets);
     }
 
-    /// At the usual interval the longer ones cost a consumer its partitions, whose session lasts 10 s.
+    /// Picks a pause length. At the default interval, longer ones exceed a consumer's session timeout of 10 s.
     private Duration pause() {
         return Duration.ofMillis(random.nextInt(LEAST_PAUSE_MS, LEAST_PAUSE_MS + 2 * intervalMs + 1));
     }

@@ -17,13 +17,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/// Checks the platform's guarantees against what it did with a number of orders.
+/// Checks the platform's guarantees against the outcome of a set of orders.
 public final class InvariantChecker {
     private static final Duration TIMEOUT = Duration.ofMinutes(6);
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Set<String> FINAL_STATES = Set.of("SHIPPED", "REJECTED");
 
-    /// Nothing was decided for minutes: the shop has too many orders, or its processes were down too long.
+    /// The accepted outcome of a saga that timed out, because of overload or a long outage.
     private static final String GIVEN_UP = "REJECTED TIMED_OUT";
 
     private static final Set<String> SKUS = Set.of("book", "lamp", "unicorn");
@@ -37,14 +37,14 @@ public final class InvariantChecker {
     private final Map<String, List<JsonNode>> deliveries = new LinkedHashMap<>();
     private final Map<String, Deadlines> deadlines = new LinkedHashMap<>();
 
-    /// @param cluster client properties for the platform's Kafka cluster
+    /// @param cluster the Kafka client properties
     public InvariantChecker(ShopClient shop, Map<String, Object> cluster) {
         this.shop = shop;
         this.topics = new TopicReader(cluster);
         this.comparison = new Comparison(shop.addresses(), cluster, _ -> {});
     }
 
-    /// Before the first order is placed. Waits for earlier orders, which would change the stock.
+    /// Waits for earlier orders to finish, and records the initial stock. Call it before placing the first order.
     public void open() throws InterruptedException {
         var calm =
                 eventually("earlier orders end", () -> shop.hasMovingSagas() ? List.of("sagas still run") : behind());
@@ -57,10 +57,10 @@ public final class InvariantChecker {
         }
     }
 
-    /// @param complaints what speaks against it; empty when it was kept
+    /// @param complaints the violations found; empty if the invariant holds
     public record Verdict(String promise, List<String> complaints) {}
 
-    /// Waits for each to come true.
+    /// Checks each invariant, retrying until it holds or times out.
     public List<Verdict> check(List<Placed> orders, List<String> users) throws InterruptedException {
         return List.of(
                 eventually("every accepted order came to a clean end", () -> unfinished(orders)),
@@ -71,7 +71,7 @@ public final class InvariantChecker {
                 eventually("every consumer has caught up with its backlog", this::behind));
     }
 
-    /// How many orders ended how: `{REJECTED CREDIT_EXCEEDED=5, SHIPPED=90}`.
+    /// Returns the order count per outcome, such as `{REJECTED CREDIT_EXCEEDED=5, SHIPPED=90}`.
     String ends() {
         return ended.values().stream()
                 .collect(Collectors.groupingBy(InvariantChecker::end, TreeMap::new, Collectors.counting()))
@@ -82,7 +82,7 @@ public final class InvariantChecker {
         return (order.path("status").asString() + " " + order.path("reason").asString("")).strip();
     }
 
-    /// Deliveries of which the platform itself says that they may have arrived twice: a provider's answer was lost.
+    /// Counts the deliveries that the platform has flagged as possible duplicates after a lost provider response.
     long possibleDuplicates() {
         return deliveries.values().stream()
                 .flatMap(List::stream)
@@ -112,7 +112,7 @@ public final class InvariantChecker {
     private static List<String> complaints(Check check) throws InterruptedException {
         try {
             return check.complaints();
-        } catch (PlatformException e) { // a process is still starting again
+        } catch (PlatformException e) { // a process is still restarting
             return List.of(String.valueOf(e.getMessage()));
         }
     }
@@ -148,7 +148,7 @@ public final class InvariantChecker {
         return shortened(complaints);
     }
 
-    /// Each event of the order was sent exactly once on every channel that any of them took.
+    /// Returns whether each event of the order was sent exactly once on every channel used for the order.
     private static boolean isTold(JsonNode order, List<JsonNode> deliveries) {
         var events = order.path("status").asString().equals("SHIPPED")
                 ? Set.of("OrderPlaced", "OrderConfirmed", "OrderShipped")
@@ -182,7 +182,7 @@ public final class InvariantChecker {
                 .toString();
     }
 
-    /// By the rules of `reconcile`. Only this run knows what it has ordered, so only here an order too many shows.
+    /// Applies the rules of `reconcile`, and detects duplicate orders by comparing stock with those placed.
     private List<String> unbalanced(List<Placed> orders, List<String> users) throws InterruptedException {
         var complaints = new ArrayList<String>();
         var own = new HashSet<>(users);

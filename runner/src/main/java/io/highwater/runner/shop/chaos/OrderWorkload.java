@@ -17,17 +17,17 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Customers of this run only, who order at a steady rate. Each asks under the same idempotency key until there is an
-/// answer, however long the shop is down.
+/// Places orders at a steady rate, for customers created for this run. Each request is retried with the same
+/// idempotency key, for up to ten minutes.
 public final class OrderWorkload {
     private static final int COUNT = 12;
     private static final long LIMIT_CENTS = 1_000_000_000;
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /// What is ordered in turn; there is no unicorn.
+    /// The items, ordered round-robin. The unicorn is always out of stock.
     private static final List<String> SKUS = List.of("book", "lamp", "book", "lamp", "book", "unicorn", "lamp");
 
-    /// So many pieces in turn.
+    /// Order quantities cycle from 1 to this value.
     private static final int MOST_PIECES = 3;
 
     private final ShopClient shop;
@@ -35,7 +35,7 @@ public final class OrderWorkload {
     private final Queue<Placed> placed = new ConcurrentLinkedQueue<>();
     private final Retry retry = new Retry(TIMEOUT);
 
-    /// @param run makes the names different from those of other runs
+    /// @param run an id that makes the customer names unique to this run
     public OrderWorkload(ShopClient shop, String run) {
         this.shop = shop;
         this.names = IntStream.range(0, COUNT)
@@ -43,12 +43,12 @@ public final class OrderWorkload {
                 .toList();
     }
 
-    /// An order that was answered 201.
+    /// An order that was accepted with status 201.
     ///
-    /// @param end how it must end: its status and the reason
+    /// @param end the expected final status, with the reason for a rejection
     public record Placed(String orderId, String userId, String sku, int quantity, String end) {}
 
-    /// The last one has no credit; the first gets SMS, which fail twice before they go out.
+    /// Creates the customers. The last has no credit; the first receives SMS, each of which fails twice.
     public void moveIn(String run) throws InterruptedException {
         for (var name : names) {
             shop.setCredit(name, name.equals(names.getLast()) ? 0 : LIMIT_CENTS);
@@ -59,12 +59,12 @@ public final class OrderWorkload {
         shop.failSmsAtFirst(number, 2);
     }
 
-    /// Returns when every order is accepted.
+    /// Places orders until `end`, and returns when all have been accepted.
     public void orderUntil(Instant end, int perSecond) throws InterruptedException {
         orderWhile(due -> due.isBefore(end), perSecond);
     }
 
-    /// The same, as long as the time of the next order is wanted.
+    /// Like [#orderUntil], but continues while `wanted` accepts the due time of the next order.
     void orderWhile(Predicate<Instant> wanted, int perSecond) throws InterruptedException {
         var begin = Instant.now();
         var orders = new ArrayList<Future<?>>();
@@ -95,7 +95,7 @@ public final class OrderWorkload {
         }
     }
 
-    /// The one whose SMS fail orders seldom: each of his messages waits for the one before it.
+    /// Picks an order's customer. The one with failing SMS orders less often, as each message blocks the next.
     private String customer(int order) {
         var turn = order % COUNT;
         return names.get(turn == 0 && order / COUNT % 4 != 0 ? 1 : turn);
@@ -109,7 +109,7 @@ public final class OrderWorkload {
         return List.copyOf(placed);
     }
 
-    /// Requests that got no answer, or 503, and were made again.
+    /// Returns the number of requests that were retried after no response or a 503.
     int askedAgain() {
         return retry.unanswered();
     }

@@ -4,15 +4,15 @@ import java.time.Duration;
 
 /// A fault that is injected into a process.
 ///
-/// @param at    since the first order
-/// @param pause how long the process stands still; nothing unless [Kind#PAUSE]
+/// @param at the time since the first order
+/// @param pause how long the process is suspended; zero unless the kind is [Kind#PAUSE]
 record ProcessFault(Duration at, String process, Kind kind, Duration pause) {
     enum Kind {
-        /// kill -9.
+        /// A SIGKILL.
         KILL,
-        /// An orderly stop; started again at once.
+        /// A graceful shutdown, followed by an immediate restart.
         RESTART,
-        /// Stands still as if its machine were frozen: neither answers nor hangs up.
+        /// A SIGSTOP, like a frozen machine: the process neither responds nor closes its connections.
         PAUSE,
         /// A service is restarted while its database is down.
         OUTAGE

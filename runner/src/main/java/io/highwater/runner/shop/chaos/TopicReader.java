@@ -22,18 +22,17 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/// The platform's topics, read to check the result of a run.
+/// Reads the platform's topics and consumer lag to check the result of a run.
 final class TopicReader {
 
     private final Map<String, Object> cluster;
 
-    /// @param cluster client properties
+    /// @param cluster the Kafka client properties
     TopicReader(Map<String, Object> cluster) {
         this.cluster = cluster;
     }
 
-    /// Ids of the order events of these users, each user's in the order of the log; one that is there twice counts
-    /// where it was first.
+    /// Returns the ids of each user's order events in log order, keeping only the first of any duplicates.
     Map<String, List<String>> ordersEvents(List<String> users) {
         var events = new LinkedHashMap<String, Set<String>>();
         users.forEach(user -> events.put(user, new LinkedHashSet<>()));
@@ -63,8 +62,8 @@ final class TopicReader {
         return ordered;
     }
 
-    /// Records that groups have yet to handle, by group; only those that have some. A connector of Kafka Connect
-    /// counts only while it runs: its group stays behind when the platform is started without `--connect`.
+    /// Returns the lag of each group that has any. Empty Kafka Connect groups are ignored, because they remain when
+    /// the platform is restarted without `--connect`.
     Map<String, Long> backlogs() throws InterruptedException {
         try (var admin = Admin.create(cluster);
                 var backlog = new Backlog(admin, cluster)) {

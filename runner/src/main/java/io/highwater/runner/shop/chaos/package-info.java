@@ -1,5 +1,5 @@
-/// Orders at a steady rate while processes of the platform are killed, restarted and paused at random; and at the end
-/// the proof that no order was affected.
+/// The chaos test: places orders at a steady rate while processes are killed, restarted and paused at random, and then
+/// verifies that every order was processed correctly.
 @NullMarked
 package io.highwater.runner.shop.chaos;
 

@@ -62,7 +62,7 @@ final class ReconcileCommand extends ShopCommand {
 
     private Map<String, Object> cluster() {
         var directory = highwater().directory();
-        // With another platform's log, a repair would book that platform's orders here.
+        // Reading another platform's topics would make a repair apply that platform's orders to this one.
         if (url.isGiven(highwater()) && KafkaClusterOptions.of(bootstrapServers).isEmpty()) {
             throw new PlatformException("with --url, name the same platform's cluster by --bootstrap-servers");
         }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/// The option of the commands that use only the platform's REST endpoints.
+/// The `--url` option of the commands that call the platform's REST endpoints.
 final class ServicesUrlOption {
     @Option(
             names = "--url",
@@ -27,14 +27,14 @@ final class ServicesUrlOption {
     }
 
     Addresses addresses(Highwater highwater) {
-        // The token of this data directory is not for other machines. Containers have names without a domain.
+        // This data directory's token must not be sent to other machines. Container host names have no domain.
         boolean isOwn = !isGiven(highwater)
                 || url(highwater).matches("http://(\\{service}|localhost|127\\.0\\.0\\.1)(:\\d+)?/*");
         return (isGiven(highwater) ? at(url(highwater)) : Addresses.local(highwater.ports()))
                 .with(isOwn ? new Tokens(highwater.directory().secrets()).ofRunner() : Tokens.given());
     }
 
-    /// Names a service that orders need and that was left out of the running platform, before any order waits for it.
+    /// Fails fast if a service that orders need was left out of the running platform and is unavailable.
     void requireJoined(Highwater highwater) {
         var directory = highwater.directory();
         if (!isGiven(highwater) && directory.runner().isPresent()) {
@@ -46,11 +46,10 @@ final class ServicesUrlOption {
         return url.isEmpty() ? highwater.url() : url;
     }
 
-    /// Services that this process did not start.
+    /// Resolves service addresses from a `--url` value.
     ///
-    /// With `{service}` in it, the URL is a pattern for all (`http://{service}:8080` among containers).
-    /// Otherwise it is the address of order-service; the others are on the same host, as far from its port
-    /// as they usually are.
+    /// A URL that contains `{service}` is a pattern for all services (`http://{service}:8080` between containers).
+    /// Any other URL is that of order-service; the others are on the same host, with the same port offset.
     static Addresses at(String url) {
         String root = url.replaceAll("/+$", "");
         URI uri = parse(root.replace("{service}", ShopServices.ORDER), url);
@@ -69,7 +68,7 @@ final class ServicesUrlOption {
                 return uri;
             }
         } catch (IllegalArgumentException e) {
-            // Answered below, together with addresses of other kinds.
+            // Rejected below, like a URL with another scheme.
         }
         throw new PlatformException(
                 "--url takes an address such as http://localhost:8081 or http://{service}:8080 but got '%s'"

@@ -11,7 +11,7 @@ public abstract class ShopCommand extends PlatformCommand {
 
     ShopCommand() {}
 
-    /// By default, those that an order passes.
+    /// Returns the services involved in processing an order.
     @Override
     protected List<String> requiredServices() {
         return List.of(

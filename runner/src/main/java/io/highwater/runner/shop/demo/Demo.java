@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 
-/// Places the demo's orders one after the other, prints each one's way, and judges it.
+/// Places the demo's orders one at a time, prints the progress of each, and verifies its outcome.
 public final class Demo {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final long POLL_MS = 100;
     private static final Set<String> FINAL_STATES = Set.of("SHIPPED", "REJECTED");
 
     private final ShopClient shop;
-    /// On a busy machine a single answer may be late, or a service may find no connection to its database.
+    /// On a busy machine, a request may time out, or a service may fail to get a database connection.
     private final Retry retry = new Retry(TIMEOUT);
     private final PrintStream out;
     private final SecureRandom random = new SecureRandom();
@@ -32,7 +32,7 @@ public final class Demo {
         this.out = out;
     }
 
-    /// Returns 0 only if every order went as announced.
+    /// Runs all scenarios, and returns 0 only if every order has its expected outcome.
     public int run() throws InterruptedException {
         int failures = 0;
         for (int i = 0; i < DemoScenario.ALL.size(); i++) {
@@ -52,7 +52,7 @@ public final class Demo {
 
     private void follow(DemoScenario scenario) throws InterruptedException {
         String traceId = newTraceId();
-        // Without patience: this tells at once when there is no platform.
+        // This request is not retried, so that the demo fails fast if no platform is running.
         int availableBefore = shop.stock(scenario.sku()).path("available").asInt();
         var watch = new Stopwatch();
         UUID key = UUID.randomUUID();
@@ -138,7 +138,7 @@ public final class Demo {
                         : "its notifications are %s".formatted(deliveries));
     }
 
-    /// The final event was sent on every channel that the user chose, and nothing else is under way.
+    /// Returns whether the final event was notified, every delivery is sent, and retries occurred as expected.
     private static boolean isDelivered(DemoScenario scenario, List<JsonNode> deliveries) {
         String event = scenario.status().equals("SHIPPED") ? "OrderShipped" : "OrderRejected";
         boolean announced =
@@ -177,7 +177,7 @@ public final class Demo {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /// Time since the order was placed.
+    /// Measures the time since the order was placed.
     private static final class Stopwatch {
         private final long begin = System.nanoTime();
 

@@ -1,6 +1,6 @@
 package io.highwater.runner.shop.demo;
 
-/// An order did not go as announced. The message says what was expected and what happened.
+/// Thrown when an order has an unexpected outcome. The message states the expected and the actual result.
 public final class DemoException extends RuntimeException {
     public DemoException(String message) {
         super(message);

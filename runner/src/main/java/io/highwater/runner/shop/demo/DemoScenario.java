@@ -2,13 +2,13 @@ package io.highwater.runner.shop.demo;
 
 import java.util.List;
 
-/// One order of the demo and how it must go.
+/// One order of the demo, with its expected outcome.
 ///
-/// @param status      its final state
-/// @param reason      why it is rejected, or an empty text
-/// @param sagaPasses  what its saga's timeline must show
-/// @param smsIsRetried whether its SMS must fail at first and be delivered later
-/// @param comesBack    whether the customer returns it once it is shipped
+/// @param status the order's final status
+/// @param reason the rejection reason, or an empty string
+/// @param sagaPasses the entries that the saga's timeline must contain
+/// @param smsIsRetried whether the SMS must fail at first and be delivered later
+/// @param comesBack whether the customer returns the order after it is shipped
 record DemoScenario(
         String title,
         String userId,

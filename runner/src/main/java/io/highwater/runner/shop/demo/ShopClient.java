@@ -17,11 +17,10 @@ import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The services' REST endpoints, as customers and operators use them.
+/// A client for the services' customer and operator REST endpoints.
 public final class ShopClient {
     static {
-        // Seconds. Services close a connection that idled for five, and a request that meets that moment gets no
-        // answer.
+        // In seconds. Services close idle connections after five, and a request racing with that close fails.
         System.setProperty("jdk.httpclient.keepalive.timeout", "3");
     }
 
@@ -38,9 +37,9 @@ public final class ShopClient {
         return addresses;
     }
 
-    /// Returns the order's id.
+    /// Places an order and returns its id.
     ///
-    /// @throws PlatformException when there is no answer, or 503: then the same key may be used again
+    /// @throws PlatformException on no response or a 503; the request may then be retried with the same key
     public String placeOrder(String userId, String sku, int quantity, UUID idempotencyKey) throws InterruptedException {
         return placeOrder(userId, sku, quantity, idempotencyKey.toString().replace("-", ""), idempotencyKey);
     }
@@ -57,12 +56,12 @@ public final class ShopClient {
         put(ShopServices.INVENTORY, "/stock/" + sku, Map.of("onHand", onHand));
     }
 
-    /// Where the user wants to hear from the shop, by channel.
+    /// Sets the user's notification preferences, by channel.
     public void choose(String userId, Map<String, ?> channels) throws InterruptedException {
         put(ShopServices.NOTIFICATION, "/users/%s/preferences".formatted(userId), Map.of("channels", channels));
     }
 
-    /// Lets the SMS stand-in fail for the first attempts of each message to this number.
+    /// Makes the simulated SMS provider fail the first attempts of each message to this number.
     public void failSmsAtFirst(String number, int attempts) throws InterruptedException {
         put(
                 ShopServices.NOTIFICATION,
@@ -70,8 +69,8 @@ public final class ShopClient {
                 Map.of("recipient", number, "failFirstAttempts", attempts));
     }
 
-    /// Places an order under a trace of our own choosing, so that it can be followed through the logs. Without an
-    /// answer, the request may be repeated with the same key: the order is placed once.
+    /// Places an order under the given trace id, so that it can be followed through the logs. Retries with the same
+    /// idempotency key create only one order.
     String placeOrder(String userId, String sku, int quantity, String traceId, UUID idempotencyKey)
             throws InterruptedException {
         String body = """
@@ -89,21 +88,21 @@ public final class ShopClient {
         return get(ShopServices.ORDER, "/orders/" + orderId);
     }
 
-    /// The customer returns a shipped order.
+    /// Requests the return of a shipped order.
     public JsonNode sendBack(String orderId) throws InterruptedException {
         var request = HttpRequest.newBuilder(uri(ShopServices.ORDER, "/orders/%s/return".formatted(orderId)))
                 .POST(BodyPublishers.noBody());
         return send(request, 202);
     }
 
-    /// The customer cancels an order; whether it was early enough shows in its end.
+    /// Requests the cancellation of an order. The order's final status shows whether it was in time.
     public void cancel(String orderId) throws InterruptedException {
         var request = HttpRequest.newBuilder(uri(ShopServices.ORDER, "/orders/%s/cancel".formatted(orderId)))
                 .POST(BodyPublishers.noBody());
         send(request, 202, 409);
     }
 
-    /// What was set aside for an order, and what became of it.
+    /// Returns an order's stock reservation, with its state.
     public JsonNode reservation(String orderId) throws InterruptedException {
         return get(ShopServices.INVENTORY, "/reservations/" + orderId);
     }
@@ -112,7 +111,7 @@ public final class ShopClient {
         return get(ShopServices.INVENTORY, "/stock/" + sku);
     }
 
-    /// The saga of an order with its timeline, or an empty object while there is none.
+    /// Returns an order's saga with its timeline, or an empty object if there is none yet.
     public JsonNode saga(String orderId) throws InterruptedException {
         List<JsonNode> found = items(get(ShopServices.SAGA, "/sagas?orderId=" + orderId));
         return found.isEmpty()
@@ -126,18 +125,18 @@ public final class ShopClient {
         return items(get(ShopServices.NOTIFICATION, "/notifications?orderId=" + orderId));
     }
 
-    /// Whether a saga still runs or compensates.
+    /// Returns whether any saga is running or compensating.
     public boolean hasMovingSagas() throws InterruptedException {
         return !items(get(ShopServices.SAGA, "/sagas?state=RUNNING,COMPENSATING&limit=1"))
                 .isEmpty();
     }
 
-    /// @param path below `/insights` of order-insights
+    /// @param path the path relative to `/insights` of order-insights
     public JsonNode insights(String path) throws InterruptedException {
         return get(ShopServices.INSIGHTS, "/insights" + path);
     }
 
-    /// Returns the number of the generation that is being built.
+    /// Starts a rebuild of the read model, and returns the number of the generation being built.
     public int rebuildInsights(boolean evenIfTruncated) throws InterruptedException {
         var request = HttpRequest.newBuilder(uri(ShopServices.INSIGHTS, "/insights/rebuild?force=" + evenIfTruncated))
                 .POST(BodyPublishers.noBody());

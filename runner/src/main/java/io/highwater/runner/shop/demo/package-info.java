@@ -1,4 +1,4 @@
-/// Orders that show each way through the platform, placed over REST and judged.
+/// The demo: places an order over REST for each path through the platform, and verifies the outcome.
 @NullMarked
 package io.highwater.runner.shop.demo;
 

@@ -5,12 +5,12 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Properties;
 
-/// The replication slot through which the Connect worker copies the outbox of the orders. While nothing reads it,
-/// PostgreSQL keeps all of its write-ahead log.
+/// The replication slot through which the Connect worker streams the outbox of order-service. While the slot has no
+/// reader, PostgreSQL retains its write-ahead log.
 final class ConnectSlot {
     private ConnectSlot() {}
 
-    /// Returns whether there was an unused one.
+    /// Drops the slot if it is inactive, and returns whether it was dropped.
     static boolean drop(int port, Properties login) {
         try (var connection = DriverManager.getConnection("jdbc:postgresql://localhost:" + port + "/postgres", login);
                 var statement = connection.createStatement();

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/// The shop's commands, and its part in a start.
+/// Contributes the shop's commands and startup steps to the runner.
 public final class ShopExtension implements PlatformExtension {
     @Override
     public List<Class<?>> commands() {

@@ -1,4 +1,4 @@
-/// Joins the shop to the runner, which finds it as a service provider.
+/// Plugs the shop into the runner, which discovers it through `ServiceLoader`.
 @NullMarked
 package io.highwater.runner.shop.extension;
 

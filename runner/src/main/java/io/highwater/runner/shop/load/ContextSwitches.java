@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// How often the threads of a process and its children have left a processor. Only Linux tells, and only of threads
-/// that still run.
+/// The context switch counts of the live threads of a process and its descendants. Linux only.
 ///
-/// @param byThread empty where the system does not tell
+/// @param byThread the counts by `/proc` path; empty on other systems
 record ContextSwitches(Map<Path, Long> byThread) {
     static final ContextSwitches UNKNOWN = new ContextSwitches(Map.of());
 
@@ -35,18 +34,18 @@ record ContextSwitches(Map<Path, Long> byThread) {
     private static List<Path> threadsOf(ProcessHandle process) {
         try (var threads = Files.list(Path.of("/proc", String.valueOf(process.pid()), "task"))) {
             return threads.toList();
-        } catch (IOException | UncheckedIOException _) { // another system, or the process has just ended
+        } catch (IOException | UncheckedIOException _) { // not Linux, or the process has just exited
             return List.of();
         }
     }
 
-    /// Voluntary and not.
+    /// Returns the sum of a thread's voluntary and involuntary context switches.
     private static long count(Path thread) {
         try (var lines = Files.lines(thread.resolve("status"), ISO_8859_1)) {
             return lines.filter(line -> line.contains("voluntary_ctxt_switches:"))
                     .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                     .sum();
-        } catch (IOException | UncheckedIOException _) { // it has just ended
+        } catch (IOException | UncheckedIOException _) { // the thread has just exited
             return 0;
         }
     }

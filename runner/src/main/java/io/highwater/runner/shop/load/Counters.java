@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// What a process has counted since its start, from its page of metrics.
+/// A process's counters since its start, read from its metrics endpoint.
 ///
-/// @param roundTrips    of a service to PostgreSQL
-/// @param transactions  of a service in PostgreSQL
-/// @param catalogChecks of the relay; each is a round trip and a read-only transaction
-/// @param requests      that a broker has answered, by API
+/// @param roundTrips a service's round trips to PostgreSQL
+/// @param transactions a service's database transactions
+/// @param catalogChecks the relay's catalog queries; each is a round trip and a read-only transaction
+/// @param requests the requests that a broker has served, by API
 record Counters(long roundTrips, long transactions, long catalogChecks, Map<String, Long> requests) {
     static final Counters NONE = new Counters(0, 0, 0, Map.of());
 
@@ -26,7 +26,7 @@ record Counters(long roundTrips, long transactions, long catalogChecks, Map<Stri
     private static final Pattern API = Pattern.compile("\\bapi=\"(\\w+)\"");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /// Empty when the process does not answer; [#NONE] for one that counts nothing of this.
+    /// Reads the counters. Returns empty if the process does not respond, and [#NONE] if it has no such metrics.
     static Optional<Counters> of(String process, Ports ports, HttpClient http) {
         var instance = Instance.named(process);
         if (instance.hasDatabase() || instance.service().equals(Ports.RELAY)) {
@@ -43,7 +43,7 @@ record Counters(long roundTrips, long transactions, long catalogChecks, Map<Stri
         try {
             var page = http.send(request.build(), BodyHandlers.ofString());
             return page.statusCode() == 200 ? Optional.of(parse(page.body())) : Optional.empty();
-        } catch (IOException _) { // The report names the process.
+        } catch (IOException _) { // The report lists the processes without metrics.
             return Optional.empty();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -51,7 +51,7 @@ record Counters(long roundTrips, long transactions, long catalogChecks, Map<Stri
         }
     }
 
-    /// @param page in Prometheus' format
+    /// @param page metrics in the Prometheus text format
     static Counters parse(String page) {
         var roundTrips = 0L;
         var transactions = 0L;
@@ -78,7 +78,7 @@ record Counters(long roundTrips, long transactions, long catalogChecks, Map<Stri
         return (long) Double.parseDouble(text);
     }
 
-    /// What was counted since an earlier look.
+    /// Returns the increase since an earlier sample.
     Counters since(Counters before) {
         var added = new TreeMap<String, Long>();
         requests.forEach((api, now) -> added.put(api, growth(before.requests.getOrDefault(api, 0L), now)));
@@ -89,7 +89,7 @@ record Counters(long roundTrips, long transactions, long catalogChecks, Map<Stri
                 added);
     }
 
-    /// Less than before: the process was started again.
+    /// Returns a counter's increase. A lower value means that a restart has reset the counter.
     static long growth(long then, long now) {
         return now < then ? now : now - then;
     }

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The report of what an order takes, in counts. Unlike times, they say the same on any machine that keeps up. They
-/// include what the processes do meanwhile without orders.
+/// Reports operation counts per order. Unlike timings, they are the same on any machine that sustains the rate. They
+/// include the processes' background activity.
 ///
-/// @param orders how many were placed between the two looks
+/// @param orders the number of orders placed between the two samples
 record Counts(ResourceUsage before, ResourceUsage after, int orders) {
     void print(PrintStream out) {
         var roundTrips = new TreeMap<String, Long>();
@@ -42,14 +42,14 @@ record Counts(ResourceUsage before, ResourceUsage after, int orders) {
         }
     }
 
-    /// Nothing for what is not counted here: another system, or another cluster.
+    /// Prints nothing if the count is unavailable, as on another operating system or with an external cluster.
     private void print(String what, Map<String, Long> shares, PrintStream out) {
         var total = shares.values().stream().mapToLong(Long::longValue).sum();
         if (total == 0) {
             return;
         }
         var largestFirst = shares.entrySet().stream()
-                .filter(share -> share.getValue() * 20 >= orders) // not 0.0
+                .filter(share -> share.getValue() * 20 >= orders) // omit shares that round to 0.0
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .map(share -> share.getKey() + " " + forAnOrder(share.getValue()))
                 .collect(Collectors.joining(", "));

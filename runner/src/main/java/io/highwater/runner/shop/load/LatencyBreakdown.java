@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 
-/// Where the time of one order went, from when it was due to the news that it is shipped.
+/// One order's latency by stage, from its due time until its shipping notification was sent.
 ///
-/// @param stages how long each took, in their order; together they are the whole way
+/// @param stages the duration of each stage, in order; they add up to the total latency
 record LatencyBreakdown(Map<String, Duration> stages) {
     private static final String LAST_STEP = "ship-order";
 
-    /// As the services tell it.
+    /// Computes the stages from the timestamps that the services report.
     static LatencyBreakdown of(Instant due, JsonNode order, JsonNode saga, List<JsonNode> deliveries) {
         var ends = new LinkedHashMap<String, Instant>();
         ends.put("order stored", time(order, "placedAt"));
@@ -24,11 +24,11 @@ record LatencyBreakdown(Map<String, Duration> stages) {
                 case "STARTED" -> ends.putIfAbsent("saga begun", time(entry, "at"));
                 case "STEP_SUCCEEDED" -> ends.putIfAbsent(entry.path("step").asString(), time(entry, "at"));
                 default -> {
-                    // Not a stage's end.
+                    // Other entries do not end a stage.
                 }
             }
         }
-        // The customer is told of it without the saga, which hears of it at the same time.
+        // The notification follows the shipment event directly, in parallel with the saga's last reply.
         ends.put(LAST_STEP, shippedAt(order));
         var news = firstNews(deliveries, "OrderShipped");
         ends.put("notification stored", time(news, "createdAt"));
@@ -36,7 +36,7 @@ record LatencyBreakdown(Map<String, Duration> stages) {
         return new LatencyBreakdown(between(due, ends));
     }
 
-    /// The delivery of an event that went out first.
+    /// Returns the earliest sent delivery of an event.
     static JsonNode firstNews(List<JsonNode> deliveries, String event) {
         return deliveries.stream()
                 .filter(delivery -> delivery.path("type").asString("").startsWith(event))

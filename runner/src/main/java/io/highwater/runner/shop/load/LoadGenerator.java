@@ -9,25 +9,25 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Places orders at a steady rate, for many customers in turn. Open loop: an order is due at its time whether or not
-/// earlier ones were answered, and its latency counts from then, so a platform that cannot keep up shows it.
+/// Places orders at a steady rate, rotating through many customers. The load is open-loop: an order is due regardless
+/// of earlier responses, and its latency counts from its due time, so that overload shows in the results.
 final class LoadGenerator {
     private static final int CUSTOMERS = 500;
     static final List<String> SKUS = List.of("book", "lamp");
 
-    /// Further orders wait here. Thousands of open requests would time out, and fill the runner's heap.
+    /// The limit on concurrent requests. Thousands would time out, and fill the runner's heap.
     private static final int CONNECTIONS = 32;
 
     private final RetryingShopClient shop;
 
-    /// Customers are new in each run, so no customer runs out of credit.
+    /// An id that gives each run new customers, so that none runs out of credit.
     private final String run = Long.toString(Instant.now().getEpochSecond(), Character.MAX_RADIX);
 
     LoadGenerator(RetryingShopClient shop) {
         this.shop = shop;
     }
 
-    /// Returns the accepted orders, when all are answered.
+    /// Places the orders, waits for all responses, and returns the accepted orders.
     List<PlacedOrder> place(int perSecond, Duration duration) throws InterruptedException {
         var begin = Instant.now();
         var orders = new ArrayList<Future<Optional<PlacedOrder>>>();

@@ -13,8 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Measures the latency of orders and the resources that they take: at a given rate, or at a low one, a busy one and
-/// the highest that the platform sustains.
+/// Measures order latency and resource usage at a given rate, or at a low, a high and the maximum sustainable rate.
 public final class LoadTest {
     private static final int LOW = 20;
     private static final int BUSY = 100;
@@ -29,9 +28,9 @@ public final class LoadTest {
     private final boolean audit;
     private final Collection<PlacedOrder> shipped = new LinkedHashSet<>();
 
-    /// @param platform whose processes are looked at; empty for one that this runner did not start
-    /// @param duration of the orders at one rate
-    /// @param audit    whether to check that what left the shelves is what was ordered
+    /// @param platform the platform whose processes are measured; empty if this runner did not start it
+    /// @param duration how long orders are placed at each rate
+    /// @param audit whether to check that the shipped stock equals the ordered quantities
     public LoadTest(
             Addresses addresses, Optional<RunDirectory> platform, PrintStream out, Duration duration, boolean audit) {
         this.client = new ShopClient(addresses);
@@ -43,10 +42,10 @@ public final class LoadTest {
         this.audit = audit;
     }
 
-    /// Returns 0 only if every accepted order was shipped and notified; the highest rate is only found
-    /// by going beyond it.
+    /// Returns 0 only if every accepted order was shipped and notified. The search for the maximum rate must
+    /// overload the platform, and so tolerates rejected orders.
     ///
-    /// @param rate orders a second; 0 for several rates up to the highest
+    /// @param rate orders per second; 0 to search for the maximum rate
     public int run(int rate) throws InterruptedException {
         try {
             var stock = new StockAudit(client, LoadGenerator.SKUS);

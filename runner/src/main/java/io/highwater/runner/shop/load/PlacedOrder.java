@@ -5,6 +5,6 @@ import java.time.Instant;
 
 /// An order that was accepted.
 ///
-/// @param due      when it was to be placed
-/// @param toAnswer from then to the answer
+/// @param due the time at which the order was scheduled to be placed
+/// @param toAnswer the time from `due` to the response
 record PlacedOrder(String orderId, String sku, Instant due, Duration toAnswer) {}

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What each process of a platform on this machine has taken so far.
+/// A sample of the cumulative resource usage of each process of a local platform.
 ///
-/// @param byProcess empty for a platform that this runner did not start
+/// @param byProcess the usage by process name; empty for a platform that this runner did not start
 record ResourceUsage(Map<String, Share> byProcess) {
-    /// A process with its children.
+    /// The usage of a process and its descendants.
     ///
-    /// @param cpu      since they started
-    /// @param memoryMb 0 where the system does not tell
-    /// @param counters empty when it did not answer
+    /// @param cpu the CPU time since they started
+    /// @param memoryMb the memory in MiB; 0 if unavailable
+    /// @param counters the metrics; empty if the process did not respond
     record Share(Duration cpu, long memoryMb, ContextSwitches switches, Optional<Counters> counters) {
-        /// An application that shares its process, or that the user has started, has only counters.
+        /// Returns a share with only counters, for an application in the shared JVM or started by the user.
         static Share counted(Optional<Counters> counters) {
             return new Share(Duration.ZERO, 0, ContextSwitches.UNKNOWN, counters);
         }
@@ -61,11 +61,11 @@ record ResourceUsage(Map<String, Share> byProcess) {
         return new Share(ProcessorTime.of(handle), Memory.of(handle), ContextSwitches.of(handle), counters);
     }
 
-    /// Time on a processor since an earlier look.
+    /// Returns a process's CPU time since an earlier sample.
     Duration cpuSince(ResourceUsage before, String process) {
         var now = of(process).cpu();
         var then = before.of(process).cpu();
-        // Less than before: it was started again.
+        // A lower value means that the process was restarted.
         return now.compareTo(then) < 0 ? now : now.minus(then);
     }
 }

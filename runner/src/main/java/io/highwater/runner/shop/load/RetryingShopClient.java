@@ -10,10 +10,10 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import tools.jackson.databind.JsonNode;
 
-/// A client of the shop that repeats a request until the answer is not "try again", because a service may be down for a
-/// while. An order is placed once however often it is asked for.
+/// A shop client that retries requests while a service is temporarily unavailable. Retries reuse the idempotency key,
+/// so an order is placed only once.
 final class RetryingShopClient {
-    /// For one question, of hundreds that may be waiting while a service starts on a busy machine.
+    /// The retry timeout per request. Hundreds may be waiting while a service starts on a busy machine.
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final ShopClient shop;
@@ -23,7 +23,7 @@ final class RetryingShopClient {
         this.shop = shop;
     }
 
-    /// Returns the order's id; empty if admission control refuses it. To repeat that would offer more than the rate.
+    /// Returns the order's id, or empty if admission control rejects it. Retrying would exceed the target rate.
     Optional<String> placeOrder(String userId, String sku) throws InterruptedException {
         var key = UUID.randomUUID();
         var asked = new AtomicBoolean();
@@ -32,7 +32,7 @@ final class RetryingShopClient {
             try {
                 return Optional.of(shop.placeOrder(userId, sku, 1, key));
             } catch (OverloadException e) {
-                if (isRepeated) { // The request without an answer may still be stored.
+                if (isRepeated) { // An earlier attempt without a response may still be stored.
                     throw e;
                 }
                 return Optional.empty();
@@ -52,7 +52,7 @@ final class RetryingShopClient {
         return retry.ask(() -> shop.deliveries(orderId));
     }
 
-    /// Requests that got no answer, or 503, and were made again.
+    /// Returns the number of requests that were retried after no response or a 503.
     int askedAgain() {
         return retry.unanswered();
     }

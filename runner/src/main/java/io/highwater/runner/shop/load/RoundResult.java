@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
-/// What became of orders that came at one rate.
+/// The result of a load test round at one rate.
 ///
-/// @param rate    orders a second
-/// @param refused how many admission control did not take
-/// @param rejected those of `placed` that the shop gave up: they took too long
-/// @param late    how many had to wait for earlier ones when the last one was placed
-/// @param shipped orders a second, from the first one's begin to the last one's end
-/// @param times   how long each order took, by what was waited for
-/// @param stages  the last of these in stages, for a sample of the orders
-/// @param before  what the platform's processes had taken when the first one was placed
-/// @param after   and when the last one was shipped
+/// @param rate the offered rate, in orders per second
+/// @param refused the number of orders that admission control rejected
+/// @param rejected the orders in `placed` that the shop rejected after a timeout
+/// @param late the number of orders still backlogged when the last one was placed
+/// @param shipped the throughput in orders per second, from the first due time to the last shipment
+/// @param times the latencies of all orders, by milestone
+/// @param stages the end-to-end latencies by stage, for a sample of the orders
+/// @param before the resource usage before the first order was placed
+/// @param after the resource usage after the last order had finished
 record RoundResult(
         int rate,
         List<PlacedOrder> placed,
@@ -32,21 +32,20 @@ record RoundResult(
         Map<String, List<Duration>> stages,
         ResourceUsage before,
         ResourceUsage after) {
-    /// An order that takes longer is waiting for other orders.
+    /// An order that takes longer than this counts as backlogged.
     private static final Duration USUAL = Duration.ofSeconds(2);
 
-    /// For the last order: a machine that is slow, or whose services were just killed, has most of the others before
-    /// it.
+    /// How long to wait for an order to finish. On a slow machine or after a kill, the last is behind most others.
     private static final Duration TIMEOUT = Duration.ofMinutes(6);
 
     private static final long POLL_MS = 250;
     private static final String SHIPPED = "OrderShipped";
     private static final String REJECTED = "OrderRejected";
 
-    /// Each costs three questions more.
+    /// The maximum number of orders broken down into stages; each needs three more requests.
     private static final int SAMPLE = 400;
 
-    /// Places the orders and follows each to the news of its end.
+    /// Places the orders, and waits for the final notification of each.
     static RoundResult of(
             int rate,
             Duration duration,
@@ -94,7 +93,7 @@ record RoundResult(
         return new RoundResult(rate, placed, refused, rejected, late, perSecond, times, stages, before, after);
     }
 
-    /// Whether the platform could go on like this for ever.
+    /// Returns whether the platform could sustain this rate indefinitely.
     boolean isSustained() {
         return refused == 0 && rejected.isEmpty() && late <= placed.size() / 100;
     }
@@ -112,7 +111,7 @@ record RoundResult(
         return LatencyBreakdown.time(LatencyBreakdown.firstNews(deliveries, event), "sentAt");
     }
 
-    /// Every delivery of an order, when all are sent.
+    /// Waits until the order has a final notification and all its deliveries are sent, and returns them.
     private static List<JsonNode> awaitNews(RetryingShopClient shop, PlacedOrder order) throws InterruptedException {
         var giveUpAt = Instant.now().plus(TIMEOUT);
         while (Instant.now().isBefore(giveUpAt)) {

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Counts what leaves the shelves between two moments: an order that was lost left nothing, one that was carried out
-/// twice left twice. Correct only while there are no other orders.
+/// Compares shipped stock with ordered quantities, to detect lost and duplicated orders. Valid only while no other
+/// client places orders.
 final class StockAudit {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long POLL_MS = 500;
@@ -19,7 +19,7 @@ final class StockAudit {
     private final Retry retry = new Retry(TIMEOUT);
     private final Map<String, Integer> shippedBefore = new HashMap<>();
 
-    /// Counts what has left by now. Fails at once when there is no platform.
+    /// Records the quantities shipped so far. Fails fast if no platform is running.
     StockAudit(ShopClient shop, List<String> skus) throws InterruptedException {
         this.shop = shop;
         for (String sku : skus) {
@@ -27,7 +27,7 @@ final class StockAudit {
         }
     }
 
-    /// Waits until all that was ordered has left; throws when it does not, or when more did.
+    /// Waits until exactly the ordered quantities have been shipped, and throws if they differ after the timeout.
     void expect(Map<String, Integer> ordered, PrintStream out) throws InterruptedException {
         long begin = System.nanoTime();
         Map<String, Integer> left = left();

@@ -1,4 +1,4 @@
-/// How fast the platform is: orders at a steady rate, followed to their end.
+/// The load test: places orders at a steady rate, and measures each until it has finished.
 @NullMarked
 package io.highwater.runner.shop.load;
 

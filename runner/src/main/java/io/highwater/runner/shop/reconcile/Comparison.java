@@ -21,28 +21,28 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Compares all ledgers with the log and with each other, while the platform runs. It changes nothing. Not thread-safe.
+/// Compares all ledgers with the log and with each other, while the platform runs. Read-only and not thread-safe.
 public final class Comparison {
     private static final int SUSPECTS_AT_ONCE = 200;
 
-    /// An order changes about so often from its start to its end. One that still changes then is under way.
+    /// Roughly the number of changes in an order's lifetime. An order that is still changing counts as in progress.
     private static final int MAX_READS = 12;
 
-    /// For a reply that has come before its saga was visible. It is parked until the orchestrator's next scan.
+    /// A grace period for a reply that arrived before its saga, and is parked until the orchestrator's next scan.
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
     private final LedgerClient ledgers;
     private final LogReader log;
     private final ProgressLines progress;
 
-    /// @param cluster client properties
+    /// @param cluster the Kafka client properties
     public Comparison(Addresses services, Map<String, Object> cluster, Consumer<String> progressLines) {
         this.ledgers = new LedgerClient(services);
         this.progress = new ProgressLines(progressLines);
         this.log = new LogReader(cluster, progress);
     }
 
-    /// Returns the number of orders.
+    /// Runs the comparison and returns the number of orders checked.
     ///
     /// @param stalledAfter how long an unfinished order may make no progress
     /// @throws PlatformException when a service or the cluster is down
@@ -61,7 +61,7 @@ public final class Comparison {
         }
     }
 
-    /// Returns since when each keeps its entries.
+    /// Adds all ledger entries to the file, and returns each ledger's `keptSince` time.
     private Map<LedgerType<?, ?>, Instant> readLedgersInto(EvidenceFile file) throws InterruptedException {
         var keptSince = new HashMap<LedgerType<?, ?>, Instant>();
         for (var kind : Subject.Kind.values()) {
@@ -111,8 +111,8 @@ public final class Comparison {
                 .anyMatch(entry -> entry instanceof SagaEntry saga && !saga.hasEnded());
     }
 
-    /// The ledgers of an order are read one after the other. Two equal readings show that all entries were so at one
-    /// moment. A customer or an item has only one.
+    /// Rereads the suspects and reports their findings. An order's ledgers are read sequentially, so only two equal
+    /// readings prove a consistent snapshot. A customer or an item has only one ledger.
     private void confirm(List<Evidence> suspects, Rules rules, BiConsumer<Subject, Finding> findings)
             throws InterruptedException {
         var left = suspects;

@@ -34,10 +34,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Joins records and entries by their subject, with an external sort: memory does not grow with their number.
-/// First everything is added, then sorted, then read. Not thread-safe.
+/// Joins log records and ledger entries by subject with an external sort, in constant memory. Callers first add
+/// everything, then sort, then read. Not thread-safe.
 ///
-/// A line has the subject's kind and key, a number that keeps the order of arrival, the source, and the JSON.
+/// Each line has the subject's kind and key, a sequence number for the insertion order, the source, and the JSON.
 final class EvidenceFile implements AutoCloseable {
     private static final long SORT_BYTES = 16L << 20;
     private static final String RECORD = "record";
@@ -91,7 +91,7 @@ final class EvidenceFile implements AutoCloseable {
         next = readLine();
     }
 
-    /// That of the next subject. A message that was sent again counts where it was first.
+    /// Returns the next subject's evidence. Of duplicate messages, only the first is kept.
     Optional<Evidence> next() {
         if (next == null) {
             return Optional.empty();

@@ -26,10 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
-/// The services' routes below `/ledgers`. All of them may be called twice, so a request without an answer is repeated
-/// for a while. Then a [PlatformException] names the service.
+/// A client for the services' `/ledgers` endpoints. All are idempotent, so a request without a response is retried for
+/// a few seconds before a [PlatformException] names the service.
 final class LedgerClient {
-    /// Longer than the services wait for their database.
+    /// The request timeout, which is longer than the services' database timeout.
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private final HttpClient http = HttpClient.newBuilder()
@@ -43,7 +43,7 @@ final class LedgerClient {
         this.addresses = addresses;
     }
 
-    /// Throws unless every service that an order passes answers, and has its database.
+    /// Throws unless every service that processes orders responds and can reach its database.
     void requireServices() throws InterruptedException {
         var complaints = new ArrayList<String>();
         for (var service : List.of(
@@ -54,7 +54,7 @@ final class LedgerClient {
                 ShopServices.NOTIFICATION,
                 Ports.RELAY)) {
             try {
-                // A source of the relay may be paused for the restore.
+                // The relay's readiness is not required: a source may be paused for the restore.
                 read(
                         service,
                         request(
@@ -69,7 +69,7 @@ final class LedgerClient {
         }
     }
 
-    /// @param after a key; empty for the first page
+    /// @param after the last key of the previous page; empty for the first page
     <E extends Entry> LedgerPage<E> page(LedgerType<E, ?> ledger, String after) throws InterruptedException {
         return entries(
                 ledger,
@@ -83,12 +83,12 @@ final class LedgerClient {
         return entries(ledger, post(ledger, "/lookup", Map.of("keys", keys))).items();
     }
 
-    /// Returns why the service has refused it, if it has.
+    /// Sends a repair, and returns the reason if the service rejects it.
     Optional<String> repair(RepairPlan.Step step, String reason) throws InterruptedException {
         var ledger = LedgerType.named(step.ledger()).orElseThrow();
         var body = new HashMap<String, Object>(
                 Map.of("repair", step.repair(), "operator", System.getProperty("user.name"), "reason", reason));
-        if (!step.expectedSetAt().isEmpty()) { // A service of release 1.0.0 refuses the field.
+        if (!step.expectedSetAt().isEmpty()) { // Version 1.0.0 of a service rejects this field.
             body.put("expectedSetAt", step.expectedSetAt());
         }
         var response = send(ledger.service(), post(ledger, "/repairs", body));

@@ -35,9 +35,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
-/// Reads the shop's topics from their start to their present end.
+/// Reads the shop's topics from their start offsets to their current end offsets.
 ///
-/// @param cluster client properties
+/// @param cluster the Kafka client properties
 record LogReader(Map<String, Object> cluster, ProgressLines progress) {
     private static final List<String> TOPICS = List.of(
             Topics.ORDERS_EVENTS,
@@ -50,7 +50,7 @@ record LogReader(Map<String, Object> cluster, ProgressLines progress) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    /// For each broker. The client's default of 50 MiB does not fit the runner's heap.
+    /// The fetch size per broker. The client's default of 50 MiB does not fit the runner's heap.
     private static final int FETCH_BYTES = 2 << 20;
 
     void readInto(EvidenceFile file) throws InterruptedException {

@@ -3,7 +3,7 @@ package io.highwater.runner.shop.reconcile;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/// Says every five seconds how far a long run is. Not thread-safe.
+/// Reports the progress of a long run every five seconds. Not thread-safe.
 final class ProgressLines {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -16,7 +16,7 @@ final class ProgressLines {
         this.lines = lines;
     }
 
-    /// Stays silent for a whole interval from now.
+    /// Postpones the next progress line by a full interval.
     void restart() {
         lastLineNs = System.nanoTime();
     }
@@ -25,7 +25,7 @@ final class ProgressLines {
         lines.accept(line);
     }
 
-    /// @param what follows the number
+    /// @param what the label printed after the count
     void begin(String what) {
         counted = what;
         count = 0;

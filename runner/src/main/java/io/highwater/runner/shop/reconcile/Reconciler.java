@@ -11,10 +11,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 
-/// Lists what a [Comparison] finds, and repairs it if the operator agrees. It keeps no state: each repair is one
-/// transaction of one service, and the next run finds what is left. Not thread-safe.
+/// Lists the findings of a [Comparison], and repairs them if the operator confirms. It keeps no state: each repair is
+/// one transaction in one service, and the next run finds the remaining ones. Not thread-safe.
 public final class Reconciler {
-    /// Sagas of a restored database go on by themselves, and can do more damage while the first repairs are made.
+    /// Sagas in a restored database keep running, and can cause new inconsistencies during the first repairs.
     private static final int MAX_ROUNDS = 3;
 
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
@@ -25,7 +25,7 @@ public final class Reconciler {
     private final Duration stalledAfter;
     private final PrintStream out;
 
-    /// @param cluster      client properties
+    /// @param cluster the Kafka client properties
     /// @param stalledAfter how long an unfinished order may make no progress
     public Reconciler(Addresses services, Map<String, Object> cluster, Duration stalledAfter, PrintStream out) {
         this.comparison = new Comparison(services, cluster, out::println);
@@ -35,7 +35,7 @@ public final class Reconciler {
         this.out = out;
     }
 
-    /// Returns 0 if nothing is found, else 1.
+    /// Lists the findings without repairing them. Returns 0 if there are none, otherwise 1.
     public int check() throws InterruptedException {
         return repair("", _ -> {
             out.println("'reconcile --repair' makes these repairs.");
@@ -43,10 +43,10 @@ public final class Reconciler {
         });
     }
 
-    /// Returns 0 if a check after the repairs finds nothing, else 1.
+    /// Lists and repairs the findings. Returns 0 if a final check finds nothing, otherwise 1.
     ///
-    /// @param reason for the audit
-    /// @param agrees gets the number of the repairs that were listed
+    /// @param reason the reason stored in each repair's audit entry
+    /// @param agrees receives the number of listed repairs, and returns whether to apply them
     /// @throws PlatformException when a service or the cluster is down
     public int repair(String reason, LongPredicate agrees) throws InterruptedException {
         var hasBegun = false;
@@ -81,7 +81,7 @@ public final class Reconciler {
         }
     }
 
-    /// Returns the number of findings.
+    /// Prints the findings, adds their repairs to the plan, and returns the number of findings.
     private long list(RepairPlan plan) throws InterruptedException {
         var count = new AtomicLong();
         var orders = comparison.run(stalledAfter, (subject, finding) -> {
@@ -108,9 +108,9 @@ public final class Reconciler {
         return count.get();
     }
 
-    /// A shipment may fit only when a later repair has freed its stock, so refused ones are tried until none succeeds.
+    /// Retries rejected repairs until none succeeds, because a shipment may need stock that a later repair frees.
     ///
-    /// @return those that stay refused
+    /// @return the repairs that remain rejected
     private RepairPlan apply(RepairPlan plan, String reason, TempFolder folder)
             throws IOException, InterruptedException {
         var refused = new RepairPlan(folder);

@@ -11,15 +11,15 @@ import java.time.Instant;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/// Repairs in their order, in a file: what is sent is what the operator has seen. Not thread-safe.
+/// An ordered list of repairs in a file, so that exactly those shown to the operator are sent. Not thread-safe.
 final class RepairPlan {
     private final Path file;
     private long size;
 
-    /// Without the retries of sagas, which could be made for ever.
+    /// A checksum of the repairs, excluding saga retries, which could recur in every round.
     private long checksum;
 
-    /// @param refusal of its last attempt; empty before the first
+    /// @param refusal the reason why the last attempt was rejected; empty before the first attempt
     record Step(Subject subject, String ledger, JsonNode repair, Map<String, Instant> expectedSetAt, String refusal) {
         Step refused(String why) {
             return new Step(subject, ledger, repair, expectedSetAt, why);
@@ -42,7 +42,7 @@ final class RepairPlan {
         return size;
     }
 
-    /// Whether it has repairs other than retries, and not just those of the other plan.
+    /// Returns whether this plan has repairs other than saga retries, and they differ from the rejected ones.
     boolean hasNewsAfter(RepairPlan refused) {
         return checksum != 0 && checksum != refused.checksum;
     }

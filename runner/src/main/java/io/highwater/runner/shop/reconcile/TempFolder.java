@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// A folder that only this user can read. It is deleted at the close, or when Ctrl-C ends the process.
+/// A temporary folder that only the current user can read. It is deleted on close, or by a shutdown hook on Ctrl-C.
 final class TempFolder implements AutoCloseable {
     private final Path folder;
     private final Thread atExit = new Thread(this::delete);
@@ -34,7 +34,7 @@ final class TempFolder implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException _) {
-            // The process is ending.
+            // The JVM is already shutting down.
         }
     }
 

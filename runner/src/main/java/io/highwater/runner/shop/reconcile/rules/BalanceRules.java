@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A credit and a stock are the sums of their orders, and have the last limit or count. Where the clean-up deletes
-/// old rows, the total of what has ended may be more than the sum.
+/// Checks that credit and stock totals equal the sums over their orders, and that the latest limit or count is stored.
+/// If clean-up deletes old rows, the captured or shipped total may exceed the sum.
 final class BalanceRules {
     private BalanceRules() {}
 
@@ -58,7 +58,7 @@ final class BalanceRules {
         return findings;
     }
 
-    /// The time of the item's count, if the log has counts that have replaced it, or may have.
+    /// Returns the timestamp of the item's stored count if a count in the log has, or may have, replaced it.
     static Optional<Instant> replacedCount(Evidence evidence) {
         var countedAt =
                 evidence.entry(LedgerType.STOCK).map(StockEntry::countedAt).orElse(Instant.EPOCH);
@@ -66,7 +66,7 @@ final class BalanceRules {
         return Optional.of(countedAt).filter(it -> history.hasReplaced(it) || history.mayHaveReplaced(it));
     }
 
-    /// @param value empty without a row
+    /// @param value the stored limit or count; empty if there is no row
     private static <R extends Repair> Optional<Finding> lostSetting(
             Evidence evidence,
             LedgerType<?, R> ledger,

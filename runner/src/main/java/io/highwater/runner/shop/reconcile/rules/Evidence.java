@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// All that is known of one subject.
+/// The log records and ledger entries of one subject. Each list preserves the order within a partition.
 ///
-/// @param records   of an order, as each partition orders them
-/// @param movements of an order, in the same way
-/// @param settings  of a customer or an item, in the same way
+/// @param records an order's messages
+/// @param movements an order's stock movements
+/// @param settings a customer's limits or an item's counts
 public record Evidence(
         Subject subject,
         List<LogRecord> records,

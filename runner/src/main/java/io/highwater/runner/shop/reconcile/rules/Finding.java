@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/// Something that is wrong in a ledger.
+/// An inconsistency in a ledger.
 ///
-/// @param repair        empty if the log cannot settle it
-/// @param expectedSetAt by customer or item, the time of its limit or count unless a request has set it after the loss
+/// @param repair the repair; empty if none can be derived from the log
+/// @param expectedSetAt the timestamp of each customer's limit or item's count, unless set again since the data loss
 public record Finding(
         LedgerType<?, ?> ledger, String reason, Optional<Repair> repair, Map<String, Instant> expectedSetAt) {
     Finding(LedgerType<?, ?> ledger, String reason, Optional<Repair> repair) {

@@ -2,8 +2,8 @@ package io.highwater.runner.shop.reconcile.rules;
 
 import io.highwater.ledger.LoggedMessage;
 
-/// A message about an order.
+/// A logged message about an order.
 ///
-/// @param readBySagas     whether the orchestrator's group has committed an offset beyond it
-/// @param readByInventory the same for inventory-service
+/// @param readBySagas whether the orchestrator's consumer group has committed an offset beyond the record
+/// @param readByInventory whether the consumer group of inventory-service has
 public record LogRecord(LoggedMessage message, boolean readBySagas, boolean readByInventory) {}

@@ -2,7 +2,7 @@ package io.highwater.runner.shop.reconcile.rules;
 
 import java.time.Instant;
 
-/// An order's pieces of one item have left the shelf or come back, as the log has it.
+/// A logged shipment or return of one item of an order.
 ///
-/// @param countedAt identifies the count that the item had then
+/// @param countedAt the timestamp of the stock count that the item had at that time
 public record Movement(String sku, Instant countedAt) {}

@@ -42,9 +42,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// The messages of an order that count, and its entries. A service that was restored may have decided something a
-/// second time, and differently. Then a confirmation stands, because the goods have left; next what else the
-/// customer was told; and otherwise the first reply to a command.
+/// An order's ledger entries and its effective messages. A restored service may have made a second, conflicting
+/// decision. A confirmation then wins, because the goods have been shipped; next any other outcome that the customer
+/// was notified of; and otherwise the first reply to a command.
 final class OrderFacts {
     private static final Map<Class<?>, Status> STATUSES = Map.of(
             OrderPlaced.class,
@@ -116,9 +116,9 @@ final class OrderFacts {
         return evidence.entry(ledger);
     }
 
-    /// Whether the ledger has no entry, and its clean-up explains that.
+    /// Returns whether the ledger has no entry and its clean-up may have deleted it.
     ///
-    /// @param change a message that shows a later change of the entry
+    /// @param change the type of message that indicates a later update of the entry
     boolean isCleanedUp(LedgerType<?, ?> ledger, Class<?> change) {
         var keptSince = rules.keptSince(ledger);
         return entry(ledger).isEmpty()
@@ -130,12 +130,12 @@ final class OrderFacts {
         return entry(LedgerType.ORDERS).map(OrderEntry::status).orElse(Status.MISSING);
     }
 
-    /// The furthest one.
+    /// Returns the most advanced status in the log.
     Status loggedStatus() {
         return statuses().reduce(Status.MISSING, (furthest, next) -> next.hasReached(furthest) ? next : furthest);
     }
 
-    /// Whether the first that the customer was told is a rejection. Without the placement, the log cannot say.
+    /// Returns whether the first logged outcome is a rejection; false if `OrderPlaced` is no longer in the log.
     boolean wasRejectedFirst() {
         return has(OrderPlaced.class)
                 && announced.stream()
@@ -152,7 +152,7 @@ final class OrderFacts {
         return outcome.equals(Optional.of(Status.REJECTED));
     }
 
-    /// A command that is sent again is no progress: it has the same id.
+    /// Returns the time of the last message or status change. A resent command has the same id, and does not count.
     Instant lastProgress() {
         return Stream.concat(
                         records.stream().map(record -> record.message().time()),
@@ -165,8 +165,8 @@ final class OrderFacts {
         return lastProgress().isBefore(rules.stalledBefore());
     }
 
-    /// By item, the count that it has unless a request has counted it after the order's pieces had moved. A restore
-    /// that has lost counts too has left an earlier one.
+    /// Returns each item's expected count timestamp, which holds unless the item was recounted after the movement.
+    /// If the restore also lost counts, this is the earlier timestamp that it left.
     Map<String, Instant> countsBeforeMovement() {
         var counts = new HashMap<String, Instant>();
         evidence.movements()
@@ -194,7 +194,7 @@ final class OrderFacts {
         return records(kind).findFirst().map(record -> record.message().as(kind));
     }
 
-    /// The id begins with it.
+    /// Extracts the placement time from the order id's timestamp prefix.
     private Instant placedAt() {
         return Instant.ofEpochMilli(orderId().getMostSignificantBits() >>> 16);
     }
@@ -206,9 +206,9 @@ final class OrderFacts {
                         .map(Map.Entry::getValue));
     }
 
-    /// Finds which of two outcomes holds, if one does, and drops the messages of the other.
+    /// Determines which of two outcomes applies, if any, and drops the messages of the other.
     ///
-    /// @param pivot the reply after which only the success is possible
+    /// @param pivot the reply after which only success is possible
     private Optional<Status> settle(Status success, Status failure, Class<?> pivot) {
         var told = Stream.concat(Stream.of(storedStatus()), announced.stream()).toList();
         var decided = Stream.of(success, failure)

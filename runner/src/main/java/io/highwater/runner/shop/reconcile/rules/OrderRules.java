@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// An order is as far as its events, its parts agree with it, and it does not stand still.
+/// Checks that an order reflects its events, agrees with its reservation, payment and sagas, and is not stalled.
 record OrderRules(OrderFacts facts) {
     private static final Set<Status> UNDER_WAY = EnumSet.of(Status.PENDING, Status.CONFIRMED, Status.RETURNING);
 
-    /// In the order in which they are to be repaired: a saga that goes on finds its participants ready.
+    /// Returns the findings in repair order: participants first, so that they are ready when a saga resumes.
     List<Finding> check() {
         var stored = facts.storedStatus();
         var logged = facts.loggedStatus();
@@ -31,7 +31,7 @@ record OrderRules(OrderFacts facts) {
         try {
             var findings = new ArrayList<Finding>();
             ofOrder(stored, logged).ifPresent(findings::add);
-            // An order that is behind says nothing about what its parts should be.
+            // The status of an order that is behind the log cannot be used to check its participants.
             var status = findings.isEmpty() ? stored : Status.MISSING;
             new ReservationRules(facts).check(status).ifPresent(findings::add);
             new PaymentRules(facts).check(status).ifPresent(findings::add);

@@ -17,9 +17,9 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// A payment is as far as its replies, and fits its order.
+/// Checks that a payment reflects its logged replies and is consistent with its order.
 record PaymentRules(OrderFacts facts) {
-    /// @param order its status, or `MISSING` to compare with the log alone
+    /// @param order the order's status, or `MISSING` to compare with the log only
     Optional<Finding> check(Status order) {
         if (facts.isCleanedUp(LedgerType.PAYMENTS, PaymentRefunded.class)) {
             return Optional.empty();
@@ -54,13 +54,13 @@ record PaymentRules(OrderFacts facts) {
         } else if (facts.has(PaymentVoided.class)) {
             return State.VOIDED;
         } else if (facts.isRejected()) {
-            // A restored saga does not know of the hold. An operator who has skipped the void may have booked it.
+            // A restored saga may have missed the authorization. An operator may have applied a skipped void manually.
             return facts.has(AuthorizePayment.class) && !facts.has(VoidPayment.class) ? State.VOIDED : State.MISSING;
         }
         return facts.has(PaymentAuthorized.class) ? State.AUTHORIZED : State.MISSING;
     }
 
-    /// No repair takes a refund back.
+    /// Returns whether the stored state is at least as advanced as the logged one. A refund is never reverted.
     private static boolean hasReached(State stored, State logged) {
         return stored == State.REFUNDED
                 || switch (logged) {
@@ -71,7 +71,7 @@ record PaymentRules(OrderFacts facts) {
                 };
     }
 
-    /// What a payment can be at any moment in which its order has this status.
+    /// Returns the payment states that are possible while the order has this status.
     private static Set<State> fitting(Status order) {
         return switch (order) {
             case MISSING -> EnumSet.allOf(State.class);
@@ -83,7 +83,7 @@ record PaymentRules(OrderFacts facts) {
         };
     }
 
-    /// Empty if neither the log nor the stored payment has the amount.
+    /// Returns the repaired entry, or empty if neither the log nor the stored payment has the amount.
     private Optional<PaymentEntry> target(State state) {
         var replies = facts.messages(PaymentReply.class);
         var at = replies.getLast().time();

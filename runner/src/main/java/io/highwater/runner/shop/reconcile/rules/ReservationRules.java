@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// A reservation is as far as its replies and its shipment, and fits its order.
+/// Checks that a reservation reflects its logged replies and shipment, and is consistent with its order.
 record ReservationRules(OrderFacts facts) {
-    /// @param order its status, or `MISSING` to compare with the log alone
+    /// @param order the order's status, or `MISSING` to compare with the log only
     Optional<Finding> check(Status order) {
         if (facts.isCleanedUp(LedgerType.RESERVATIONS, StockReturned.class)) {
             return Optional.empty();
@@ -51,7 +51,7 @@ record ReservationRules(OrderFacts facts) {
                 .flatMap(this::otherItems);
     }
 
-    /// A shipment that inventory-service has not read is taken off every count, as its listener would do.
+    /// A shipment that inventory-service has not consumed is subtracted from any count, as its listener would do.
     private Map<String, Instant> expectedCounts(ReservationEntry target) {
         var counts = new HashMap<>(facts.countsBeforeMovement());
         if (target.state() == State.SHIPPED
@@ -74,16 +74,16 @@ record ReservationRules(OrderFacts facts) {
         } else if (facts.has(StockReleased.class)) {
             return State.RELEASED;
         }
-        // An operator who has skipped the release may have booked it.
+        // An operator who skipped the release step may have released the stock manually.
         return facts.isRejected() ? State.MISSING : State.RESERVED;
     }
 
-    /// A shipment has no reply, so the group's offset tells.
+    /// A shipment has no reply, so the consumer group's committed offset shows whether it was processed.
     private boolean isShipmentDue() {
         return facts.records(OrderShipped.class).anyMatch(record -> record.readByInventory() || facts.isStalled());
     }
 
-    /// No repair takes a return back.
+    /// Returns whether the stored state is at least as advanced as the logged one. A return is never reverted.
     private boolean hasReached(State stored, State logged) {
         return stored == State.RETURNED
                 || switch (logged) {
@@ -95,7 +95,7 @@ record ReservationRules(OrderFacts facts) {
                 };
     }
 
-    /// What a reservation can be at any moment in which its order has this status.
+    /// Returns the reservation states that are possible while the order has this status.
     private static Set<State> fitting(Status order) {
         return switch (order) {
             case MISSING -> EnumSet.allOf(State.class);
@@ -108,7 +108,7 @@ record ReservationRules(OrderFacts facts) {
         };
     }
 
-    /// Empty if neither the log nor the stored reservation has the items.
+    /// Returns the repaired entry, or empty if neither the log nor the stored reservation has the items.
     private Optional<ReservationEntry> target(State state) {
         var at = facts.messages(state == State.SHIPPED ? OrderShipped.class : InventoryReply.class).stream()
                 .map(LoggedMessage::time)

@@ -6,18 +6,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Judges one subject at a time.
+/// Applies the consistency rules to one subject at a time.
 ///
-/// @param stalledBefore  an unfinished order stands still if its last progress was before then
-/// @param keptSince      of each ledger, see [io.highwater.ledger.LedgerPage#keptSince]
-/// @param replacedCounts by item, the time of a stored count that is behind the log. [#note] fills it
+/// @param stalledBefore an unfinished order is stalled if its last progress was before this time
+/// @param keptSince each ledger's [io.highwater.ledger.LedgerPage#keptSince]
+/// @param replacedCounts the timestamps of stored counts that are behind the log, by item; filled by [#note]
 public record Rules(
         Instant stalledBefore, Map<LedgerType<?, ?>, Instant> keptSince, Map<String, Instant> replacedCounts) {
     public Rules(Instant stalledBefore, Map<LedgerType<?, ?>, Instant> keptSince) {
         this(stalledBefore, keptSince, new HashMap<>());
     }
 
-    /// Keeps what the orders need to know of an item, so the items must come first.
+    /// Records an item's replaced count for the order rules, so all items must be passed before the orders.
     public void note(Evidence evidence) {
         if (evidence.subject().kind() == Subject.Kind.ITEM) {
             BalanceRules.replacedCount(evidence)
@@ -26,7 +26,7 @@ public record Rules(
         }
     }
 
-    /// A finding counts only if the entries are of one moment.
+    /// Returns the subject's findings, which are valid only if its entries are a consistent snapshot.
     public List<Finding> check(Evidence evidence) {
         return switch (evidence.subject().kind()) {
             case CUSTOMER -> BalanceRules.ofCustomer(evidence, isCleanedUp(LedgerType.PAYMENTS));

@@ -34,7 +34,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A saga has taken all that its group has read, goes the way of its commands, and fits its order.
+/// Checks that a saga has applied all consumed messages, matches its logged commands, and is consistent with its order.
 record SagaRules(OrderFacts facts, Type type) {
     private static final Type ORDER = new Type(
             "the saga",
@@ -63,8 +63,8 @@ record SagaRules(OrderFacts facts, Type type) {
             Status.RETURNED,
             Status.RETURN_REJECTED);
 
-    /// @param pivot   the reply after which it only goes forward
-    /// @param started the status of the order while it is undecided
+    /// @param pivot the reply after which the saga can no longer compensate
+    /// @param started the order's status while the saga is undecided
     record Type(
             String name,
             LedgerType<SagaEntry, SagaRepair> ledger,
@@ -84,13 +84,13 @@ record SagaRules(OrderFacts facts, Type type) {
         return new SagaRules(facts, RETURN);
     }
 
-    /// @param order      its status, or `MISSING` to compare with the log alone
-    /// @param isRepaired whether a participant gets a repair for this order
+    /// @param order the order's status, or `MISSING` to compare with the log only
+    /// @param isRepaired whether a participant has a repair for this order
     Optional<Finding> check(Status order, boolean isRepaired) {
         if (facts.isCleanedUp(type.ledger(), type.start())) {
             return Optional.empty();
         }
-        // Without its start, the log may also have lost the first of two decisions.
+        // If the start event has expired, the first of two conflicting decisions may have expired too.
         return (facts.has(type.start()) ? againstLog(isRepaired) : Optional.<Finding>empty())
                 .or(() -> againstOrder(order));
     }
@@ -135,7 +135,7 @@ record SagaRules(OrderFacts facts, Type type) {
                         record.readBySagas() && record.message().causationId().equals(commandId));
     }
 
-    /// Only then does a new id do no harm.
+    /// Returns whether the saga was lost before any step took effect. Only then is a new saga id safe.
     private boolean isLostAtItsStart() {
         return facts.records(type.start()).anyMatch(LogRecord::readBySagas)
                 && facts.loggedStatus() == type.started()
@@ -143,8 +143,8 @@ record SagaRules(OrderFacts facts, Type type) {
                 && (type.equals(RETURN) || facts.entry(LedgerType.RESERVATIONS).isEmpty());
     }
 
-    /// Of two sagas, the one that order-service has obeyed counts, and next one that a participant has answered.
-    /// The ids come from different clocks, so they only choose between equals.
+    /// Returns the logged saga id. Of two sagas, prefers the one whose command order-service executed, then one
+    /// that got a reply. The ids come from different clocks, so their order only breaks ties.
     private Optional<UUID> loggedId() {
         var commands = Stream.concat(type.forward().stream(), type.back().stream())
                 .flatMap(facts::records)

@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-/// What a request has set, as the log has it.
+/// A logged credit limit or stock count that a request has set.
 ///
-/// @param id       of its message
-/// @param at       identifies it, also in its row
-/// @param previous identifies the one that it has replaced. Release 1.0.0 does not name it
-/// @param value    a customer's limit in cents, or an item's pieces that are on hand or shipped
+/// @param id the message id
+/// @param at the timestamp that identifies the setting, in the log and in its row
+/// @param previous the timestamp of the setting that it replaced; version 1.0.0 does not write it
+/// @param value a customer's limit in cents, or an item's quantity on hand plus shipped
 public record Setting(UUID id, int partition, Instant at, Optional<Instant> previous, long value) {}

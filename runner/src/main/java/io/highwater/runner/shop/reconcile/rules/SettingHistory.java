@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The limits of a customer or the counts of an item. They are ordered by which has replaced which. Their times come
-/// from different clocks, and a backfill or added partitions change their order in the log.
+/// A customer's limits or an item's counts, ordered by their links to the replaced setting. Timestamps come from
+/// different clocks, and a backfill or added partitions change the order in the log, so neither is reliable.
 final class SettingHistory {
     private final List<Setting> settings;
     private final Set<Instant> replaced = new HashSet<>(Set.of(Instant.EPOCH));
 
-    /// @param settings as each partition orders them
+    /// @param settings the settings in log order within each partition
     SettingHistory(List<Setting> settings) {
         this.settings = settings;
         var lastByPartition = new HashMap<Integer, Setting>();
@@ -27,26 +27,26 @@ final class SettingHistory {
         }
     }
 
-    /// For neighbours in the log that release 1.0.0 has written. If their times contradict their order, either a clock
-    /// or a backfill is at fault, and nothing shows which.
+    /// Orders adjacent records of version 1.0.0, which have no link. If their timestamps contradict the log order,
+    /// the cause may be clock skew or a backfill, so their order is unknown.
     private static boolean isEvidentlyBefore(Setting first, Setting second) {
         return first.previous().isEmpty() && first.at().isBefore(second.at());
     }
 
-    /// After a restore, two settings can have replaced the same one. Then the later one in the log holds.
+    /// Returns the current setting. If two replaced the same one after a restore, the later in the log wins.
     Optional<Setting> last() {
         return settings.reversed().stream()
                 .filter(setting -> !replaced.contains(setting.at()))
                 .findFirst();
     }
 
-    /// Whether the log proves that a row is behind it. A setting that the log does not know may be on its way there.
+    /// Returns whether the log proves the stored setting outdated. One not in the log may still be in transit.
     boolean hasReplaced(Instant stored) {
         return !settings.isEmpty() && replaced.contains(stored);
     }
 
-    /// Whether the [#last] setting may be later than a row's, though none names that. The one between them may have
-    /// expired, or the row may come from another backup than the row that the last setting has changed.
+    /// Returns whether the [#last] setting may be newer than the stored one, although no link proves it. A record
+    /// between them may have expired, or the last setting may have changed a row from another backup.
     boolean mayHaveReplaced(Instant stored) {
         var logged = settings.stream().filter(it -> it.at().equals(stored)).findAny();
         if (logged.isEmpty()) {

@@ -4,11 +4,11 @@ import io.highwater.ledger.LedgerType;
 import java.util.List;
 import java.util.Locale;
 
-/// What a check is about.
+/// The customer, item or order that a check applies to.
 ///
-/// @param key that of its entries
+/// @param key the key of the subject's ledger entries
 public record Subject(Kind kind, String key) {
-    /// Repairs come in the order of these names, so that an item is counted before its orders are booked.
+    /// The type of a subject. Repairs are sorted by these names, so an item's count is repaired before its orders.
     public enum Kind {
         CUSTOMER,
         ITEM,

@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Limits and counts that instances with different clocks have set.
+/// Tests limits and counts that were set by instances with different clocks.
 class BalanceRulesTest {
     private static final Instant NOW = Instant.parse("2026-01-31T12:00:00Z");
     private static final int ROUNDS = 500;
