@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Apache Kafka in combined mode with stock settings and its start script's heap and collector.
+/// Apache Kafka in combined mode, with default settings and its start script's heap size and garbage collector.
 final class ApacheKafkaContestant implements Contestant {
-    /// What `kafka-server-start.sh` gives the JVM.
+    /// JVM options of `kafka-server-start.sh`.
     static final List<String> START_SCRIPT = List.of(
             "-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20", "-XX:InitiatingHeapOccupancyPercent=35");
 

@@ -19,8 +19,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.requests.FetchRequest;
 
-/// What a bad follower costs the producers and consumers of its partition. A socket takes the place of the third node,
-/// and fetches from the beginning of the log again and again.
+/// Measures how a misbehaving follower affects the producers and consumers of its partition. A plain socket replaces
+/// the third node and repeatedly fetches from the beginning of the log.
 ///
 /// Usage: `BadFollowers ROUNDS MEGABYTES`
 public final class BadFollowers {
@@ -31,11 +31,11 @@ public final class BadFollowers {
 
     private enum Habit {
         NONE,
-        /// pauses for 10 ms after each mebibyte
+        /// Pauses for 10 ms after each mebibyte.
         SLOW,
-        /// sends requests and reads no answer
+        /// Sends requests but never reads a response.
         DEAF,
-        /// asks for one byte, as often as it can
+        /// Fetches with a limit of one byte, as often as possible.
         ONE_BYTE
     }
 
@@ -100,7 +100,7 @@ public final class BadFollowers {
         }
     }
 
-    /// Until the socket is closed.
+    /// Repeats the fetch request until the socket is closed.
     private static void follow(Habit habit, Socket socket, byte[] request) throws IOException, InterruptedException {
         var answers = new DataInputStream(socket.getInputStream());
         var requests = socket.getOutputStream();
@@ -120,7 +120,7 @@ public final class BadFollowers {
         }
     }
 
-    /// With its size.
+    /// Returns a size-prefixed follower fetch request.
     private static byte[] request(TopicDescription topic, int leaderEpoch, int maxBytes) {
         var data = new FetchRequestData()
                 .setReplicaState(new FetchRequestData.ReplicaState()

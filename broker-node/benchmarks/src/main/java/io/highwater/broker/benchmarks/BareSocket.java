@@ -16,8 +16,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
-/// The limit of the machine: a connection to a thread of this JVM that only appends requests to a file, and sends from
-/// that file with `sendfile`. It has no protocol, no checksum, no fsync and no replica.
+/// Baseline for the machine's maximum throughput: a connection to a thread of this JVM that only appends requests to a
+/// file and serves reads with `sendfile`. There is no protocol, checksum, fsync or replication.
 final class BareSocket implements RawRequests.Client {
     private final FramedSocket socket;
 
@@ -49,7 +49,7 @@ final class BareSocket implements RawRequests.Client {
         return bytes;
     }
 
-    /// A request of one integer asks for so many bytes. Any other is appended.
+    /// Treats a request of one integer as a read of that many bytes, and appends any other request to the file.
     private static void serve(SocketChannel channel, Path path) {
         var size = ByteBuffer.allocateDirect(Integer.BYTES);
         try (var client = new FramedSocket(channel);
@@ -68,7 +68,7 @@ final class BareSocket implements RawRequests.Client {
                 }
             }
         } catch (EOFException _) {
-            // The client is done.
+            // The client has closed the connection.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

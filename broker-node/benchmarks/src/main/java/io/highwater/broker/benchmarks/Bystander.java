@@ -8,9 +8,9 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 
-/// The latency of a quiet topic while a producer writes to another one at full speed.
+/// Measures the latency of a quiet topic while a producer writes to a busy topic at full speed.
 ///
-/// Usage: `Bystander ROUNDS PARTITIONS`, those of the busy topic
+/// Usage: `Bystander ROUNDS PARTITIONS`, where `PARTITIONS` applies to the busy topic
 public final class Bystander {
     private static final String BUSY = "busy";
     private static final String QUIET = "quiet";
@@ -36,7 +36,7 @@ public final class Bystander {
     }
 
     private static void measure(Turn turn) throws IOException, InterruptedException, ExecutionException {
-        // What the other broker has left in the page cache is not written during this turn.
+        // Flush the other broker's dirty pages, so that their write-back does not affect this measurement.
         new ProcessBuilder("sync").start().waitFor();
         var isOver = new AtomicBoolean();
         var flood = new FutureTask<>(() -> {

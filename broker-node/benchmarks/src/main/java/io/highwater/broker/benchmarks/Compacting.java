@@ -21,11 +21,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// One log is compacted while another producer keeps writing: how long it takes, what it costs, and what the
-/// producer notices. Ours beside Apache Kafka with the same settings, both in the page cache.
+/// Measures the duration and resource usage of compacting one log, and the latency of a concurrent producer. Compares
+/// Highwater with Apache Kafka, with the same settings and without fsync.
 ///
-/// The log is written first, with `min.compaction.lag.ms` holding compaction off; the clock runs from the moment in
-/// which that is taken back until the broker has noted that it is done.
+/// The log is written first, while `min.compaction.lag.ms` prevents compaction. The time is measured from resetting
+/// that setting until the broker writes its cleaner checkpoint.
 ///
 /// Usage: `Compacting ROUNDS MEGABYTES KEYS`
 public final class Compacting {
@@ -35,7 +35,7 @@ public final class Compacting {
     private static final String ASIDE = "aside";
     private static final int SEGMENTS = 20;
     private static final double NANOS = 1e9;
-    /// Of the producer aside, per second.
+    /// Records per second of the concurrent producer.
     private static final int RATE = 500;
 
     private final Contestant contestant;
@@ -107,7 +107,7 @@ public final class Compacting {
         }
     }
 
-    /// The active segment is never compacted: it must be a small part of the log.
+    /// Returns a segment size that is a small part of the log, because the active segment is never compacted.
     private static long segmentBytes(long records) {
         return Math.max(1 << 20, records * VALUE_BYTES / SEGMENTS);
     }
@@ -126,7 +126,7 @@ public final class Compacting {
         return new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    /// Every key is as likely as any other; values do not compress.
+    /// Writes records with uniformly distributed keys and incompressible values.
     private static void write(String bootstrapServers, long records, int keys) {
         var random = new Random(1);
         try (var producer = producer(bootstrapServers, Map.of("batch.size", 65_536, "linger.ms", 5))) {
@@ -141,7 +141,7 @@ public final class Compacting {
         }
     }
 
-    /// Acknowledgement times of single records at a steady rate, as long as `goOn` says so.
+    /// Sends single records at a steady rate while `goOn` is running, and returns the p99 acknowledgement latency.
     private static double p99Ms(String bootstrapServers, Running goOn)
             throws IOException, InterruptedException, ExecutionException {
         var took = new long[1 << 20];
@@ -161,12 +161,12 @@ public final class Compacting {
         return sorted[(int) (count * 0.99)] / 1e6;
     }
 
-    /// Asked once for every second's worth of records.
+    /// Condition for continuing, checked once per [#RATE] records.
     private interface Running {
         boolean isRunning() throws IOException;
     }
 
-    /// Runs for so many seconds' worth of records.
+    /// Stops after the given number of seconds' worth of records.
     private static final class Countdown implements Running {
         private int left;
 
@@ -180,7 +180,7 @@ public final class Compacting {
         }
     }
 
-    // --- what the files say
+    // --- inspecting the files
 
     private Path partition() throws IOException {
         try (Stream<Path> paths = Files.walk(directory, 4)) {

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/// Runs every contestant in turns and prints one line a figure, medians last.
+/// Benchmarks each broker once per round. Prints one line per measurement, then the medians.
 ///
 /// Usage: `Comparison ROUNDS RECORDS`
 public final class Comparison {
@@ -40,7 +40,7 @@ public final class Comparison {
         comparison.figures.printMedians();
     }
 
-    /// The first start would otherwise also measure the loading of the client's classes in this JVM.
+    /// Loads the client's classes, which would otherwise count towards the first measured start.
     private void warmTheClient() throws IOException, InterruptedException {
         Path directory = ScratchFolder.create("benchmark");
         try (var broker = RunningBroker.start(contestants.getFirst(), directory, nextPort())) {

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/// One consumer with its default settings reads a partition from the page cache, again and again.
+/// Measures one consumer with default settings that repeatedly reads a partition from the page cache.
 ///
 /// Usage: `Consuming ROUNDS MEGABYTES`
 public final class Consuming {
@@ -42,7 +42,7 @@ public final class Consuming {
         try (var consumer =
                 new KafkaConsumer<>(turn.client(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(List.of(PARTITION));
-            // A fetch at the very end would wait for more.
+            // Stop short of the log end, where a fetch would wait for new records.
             long lastOffset = consumer.position(PARTITION) * 9 / 10;
             double megabytes = 0;
             double cpuBefore = turn.cpuSeconds();

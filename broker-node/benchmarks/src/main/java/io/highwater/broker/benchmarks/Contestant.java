@@ -7,7 +7,7 @@ import java.nio.file.Path;
 interface Contestant {
     String name();
 
-    /// Everything that has to happen before the first start and is not part of it, such as formatting the storage.
+    /// Runs the setup that precedes the first start and is not measured, such as formatting the storage.
     void prepare(Path directory, int port) throws IOException, InterruptedException;
 
     ProcessBuilder command(Path directory, int port);

@@ -13,8 +13,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// How long many partitions are without a leader when the node that leads them all gets `kill -9`. It is the active
-/// controller, too: the others have to elect a new one first.
+/// Measures how long many partitions have no leader after `kill -9` of the node that leads them all. That node is also
+/// the active controller, so the other nodes must first elect a new one.
 ///
 /// Usage: `Elections ROUNDS PARTITIONS`
 public final class Elections {

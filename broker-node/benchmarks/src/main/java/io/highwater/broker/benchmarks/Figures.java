@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// Prints every figure when it is known, and in the end the median and the range of each.
+/// Prints each measurement as it is added, and finally the median and range of each metric.
 public final class Figures {
     private final Map<Key, List<Double>> values = new LinkedHashMap<>();
 
     private record Key(String contestant, String figure) {}
 
-    /// @param figure with its unit at the end
+    /// @param figure name of the metric, ending with its unit
     public void add(int round, String contestant, String figure, double value) {
         print("round " + round, contestant, figure, value, "");
         values.computeIfAbsent(new Key(contestant, figure), key -> new ArrayList<>())

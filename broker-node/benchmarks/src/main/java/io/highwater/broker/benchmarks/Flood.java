@@ -10,20 +10,20 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// Records of 1 KiB from one producer with its default settings: acks=all, idempotence, batches of 16 KiB. Unlike
-/// [FullSpeed] it runs in this JVM, so the client is warm from the second time on.
+/// Measures the throughput of one producer with 1 KiB records and default settings (acks=all, idempotence, 16 KiB
+/// batches). Unlike [FullSpeed], it runs in this JVM, so the client is warmed up after the first run.
 final class Flood {
     private Flood() {}
 
-    /// Each topic gets an equal part.
+    /// Sends the given volume, spread evenly over the topics.
     ///
-    /// @param label comes before the name of each figure
+    /// @param label prefix for the metric names
     static void measure(Turn turn, String label, List<String> topics, int megabytes)
             throws IOException, InterruptedException, ExecutionException {
         measure(turn, label, topics, sent -> sent < megabytes * 1_000_000L / FullSpeed.RECORD_BYTES);
     }
 
-    /// @param goesOn whether another record follows so many
+    /// @param goesOn decides from the number of records sent whether to send another
     static void measure(Turn turn, String label, List<String> topics, IntPredicate goesOn)
             throws IOException, InterruptedException, ExecutionException {
         var records = topics.stream()

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.function.Consumer;
 
-/// A blocking socket on which each message follows its size, as in the Kafka protocol.
+/// A blocking socket for size-prefixed messages, as in the Kafka protocol.
 final class FramedSocket implements AutoCloseable {
     private static final int MAX_FRAME_BYTES = 2 << 20;
 
@@ -18,18 +18,17 @@ final class FramedSocket implements AutoCloseable {
         this.channel = channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
     }
 
-    /// @param frame with its size; it can be sent again
+    /// @param frame a size-prefixed message; the buffer can be sent again
     void send(ByteBuffer frame) throws IOException {
         channel.write(frame.rewind());
     }
 
-    /// The next message, valid until the next call.
+    /// Returns the next message in a buffer that is valid until the next call.
     ByteBuffer receive() throws IOException {
         return read(read(Integer.BYTES).getInt());
     }
 
-    /// Repeats a request until the deadline, with five in flight as a producer has them. Returns how many were
-    /// answered.
+    /// Repeats a request until the deadline, with five in flight like a producer. Returns the number of responses.
     long repeat(ByteBuffer frame, long untilNs, Consumer<ByteBuffer> onAnswer) throws IOException {
         long sent = 0;
         for (; sent < 5; sent++) {

@@ -7,17 +7,16 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What Apache Kafka's own `kafka-producer-perf-test` says about a topic: records of 1 KiB with acks=all, as fast as it
-/// goes.
+/// Result of Apache Kafka's `kafka-producer-perf-test` with 1 KiB records, acks=all and no throttling.
 ///
-/// @param megabytesPerSecond of records
-/// @param p50Ms              until the acknowledgement, most of it in the producer's queue
+/// @param megabytesPerSecond throughput of the record payload
+/// @param p50Ms median acknowledgement latency, mostly spent in the producer's queue
 record FullSpeed(double megabytesPerSecond, double p50Ms, double p99Ms) {
     static final int RECORD_BYTES = 1_024;
     private static final Pattern RESULT = Pattern.compile(
             "records sent, ([\\d.]+) records/sec \\(([\\d.]+) MB/sec\\).*?(\\d+) ms 50th.*?(\\d+) ms 99th");
 
-    /// @param directory for its output
+    /// @param directory folder for the tool's output file
     static FullSpeed of(String bootstrapServers, String topic, int records, Path directory)
             throws IOException, InterruptedException {
         String printed = PublishedJars.run(

@@ -15,10 +15,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// Acknowledgements per second when each waits for the disk, with 1, 16 and 64 producers that each send a record only
-/// when the one before was acknowledged: once all into one partition, once each into its own.
+/// Measures acknowledgements per second when each requires an fsync. 1, 16 and 64 producers, each with one record in
+/// flight, write first to one shared partition, then to a partition each.
 ///
-/// Ours with `flush.mode=group-commit` beside Apache Kafka with `flush.messages=1`.
+/// Compares Highwater with `flush.mode=group-commit` and Apache Kafka with `flush.messages=1`.
 ///
 /// Usage: `GroupCommit ROUNDS SECONDS`
 public final class GroupCommit {

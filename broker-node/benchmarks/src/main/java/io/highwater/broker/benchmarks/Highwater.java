@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Our broker as the `highwater` script starts it: with the same options of the JVM, and with what that learned in a
-/// rehearsal.
+/// The Highwater broker, started like the `highwater` script does: with the same JVM options and an AOT cache from a
+/// training run (`--rehearse`).
 ///
 /// @param flushMode `group-commit` or `page-cache`
 record Highwater(Path jar, String flushMode, Map<String, String> settings) implements Contestant {
-    /// Seen from this module, where benchmarks run.
+    /// JVM options file, relative to this module, which is the benchmarks' working directory.
     private static final Path OPTIONS = Path.of("../../infrastructure/java/broker.options");
 
     Highwater(Path jar, String flushMode) {
@@ -25,7 +25,7 @@ record Highwater(Path jar, String flushMode, Map<String, String> settings) imple
         return "highwater(" + flushMode + ")";
     }
 
-    /// Storage is prepared by the first start, which is measured with it.
+    /// Creates the AOT cache if it is missing or stale. Formatting the storage is part of the measured first start.
     @Override
     public void prepare(Path directory, int port) throws IOException, InterruptedException {
         if (Files.exists(cache()) && Files.getLastModifiedTime(cache()).compareTo(Files.getLastModifiedTime(jar)) > 0) {
@@ -56,7 +56,7 @@ record Highwater(Path jar, String flushMode, Map<String, String> settings) imple
         return node;
     }
 
-    /// A node without settings.
+    /// Returns the command that starts a node, without broker settings.
     List<String> java() {
         return java("-XX:AOTCache=" + cache());
     }

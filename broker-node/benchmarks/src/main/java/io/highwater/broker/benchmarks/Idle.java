@@ -12,8 +12,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/// What many partitions cost without records, while the consumers of one group wait for some with their default
-/// settings.
+/// Measures the CPU and memory usage of many idle partitions, which one consumer group polls with default settings.
 ///
 /// Usage: `Idle ROUNDS PARTITIONS SECONDS [CONSUMERS]`
 public final class Idle {
@@ -52,7 +51,7 @@ public final class Idle {
         TimeUnit.SECONDS.sleep(SECONDS_TO_SETTLE);
     }
 
-    /// Until this JVM ends.
+    /// Joins the group and polls until this JVM exits.
     private static void consume(Map<String, Object> client, CountDownLatch assigned) {
         try (var consumer = new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.subscribe(List.of(TOPIC));

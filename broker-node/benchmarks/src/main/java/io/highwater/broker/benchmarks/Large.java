@@ -18,16 +18,16 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/// A cluster with many partitions and connections: a producer that writes to all partitions, then readers of the tail,
-/// alone and while another consumer reads old records from the disk. Each turn has a new cluster and a
-/// warm-up, because even an idle cluster of this size would disturb the other.
+/// Measures a cluster with many partitions and connections: a producer that writes to all partitions, then tail reads,
+/// alone and while another consumer reads old records from disk. Each measurement starts and warms up a new cluster,
+/// because even an idle cluster of this size would disturb the other one.
 ///
 /// Usage: `Large ROUNDS PARTITIONS CONNECTIONS MEGABYTES`
 public final class Large {
     private static final int PARTITIONS_PER_TOPIC = 1_000;
     private static final int STEADY_SECONDS = 4;
 
-    /// An ApiVersions request of version 0 with its size.
+    /// A size-prefixed ApiVersions request of version 0.
     private static final byte[] HELLO = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, -1, -1};
 
     private final List<String> topics;
@@ -99,7 +99,7 @@ public final class Large {
 
     private KafkaConsumer<byte[], byte[]> atTheBeginning(Turn turn) {
         Map<String, Object> client = turn.client();
-        // Each poll costs the client time for every partition.
+        // Use few large polls: the client's overhead per poll grows with the number of partitions.
         client.put("max.poll.records", 100_000);
         var consumer = new KafkaConsumer<>(client, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         consumer.assign(topics.stream()
@@ -110,7 +110,7 @@ public final class Large {
         return consumer;
     }
 
-    /// Returns MB/s.
+    /// Reads `wantedBytes` and returns the throughput in MB/s.
     private static double read(KafkaConsumer<?, ?> consumer, long wantedBytes) {
         long bytes = 0;
         long beginNs = System.nanoTime();

@@ -11,7 +11,7 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Makes records as cold as those of yesterday, without root and without touching other files. Linux only.
+/// Evicts a cluster's log segments, and no other files, from the page cache. Linux only; does not need root.
 @SuppressWarnings("restricted")
 final class PageCache {
     private static final int READ_ONLY = 0;
@@ -36,7 +36,7 @@ final class PageCache {
         try {
             return Files.readSymbolicLink(descriptor).toString().endsWith(".log");
         } catch (IOException _) {
-            // Closed meanwhile.
+            // The file descriptor was closed concurrently.
             return false;
         }
     }

@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/// What a process has used up to now, read from `/proc`.
+/// Resource usage of a process, read from `/proc`.
 ///
-/// @param cpuSeconds        of all its threads since it started, and of its children that have ended
-/// @param residentMebibytes of memory at this moment
+/// @param cpuSeconds CPU time since its start, including that of terminated child processes
+/// @param residentMebibytes current resident memory
 public record ProcessUsage(double cpuSeconds, double residentMebibytes) {
     /// Clock ticks per second in `/proc/<pid>/stat`: fixed to 100 on Linux for user space.
     private static final double TICKS_PER_SECOND = 100;
@@ -20,7 +20,7 @@ public record ProcessUsage(double cpuSeconds, double residentMebibytes) {
                 residentMebibytes(Files.readString(process.resolve("status"))));
     }
 
-    /// The CPU time of a process and all its descendants.
+    /// Returns the CPU time of a process and all its descendants.
     public static double cpuSecondsOfTree(long pid) {
         try {
             return ProcessHandle.of(pid).stream()
@@ -29,7 +29,7 @@ public record ProcessUsage(double cpuSeconds, double residentMebibytes) {
                             .sum()
                     + of(pid).cpuSeconds();
         } catch (IOException _) {
-            // The process has just ended, and now counts for its parent.
+            // The process has just exited, so its CPU time is added to its parent's.
             return 0;
         }
     }
@@ -41,7 +41,7 @@ public record ProcessUsage(double cpuSeconds, double residentMebibytes) {
     }
 
     private static double residentMebibytes(String status) {
-        // A process that is ending has none.
+        // An exiting process has no VmRSS line.
         String line =
                 status.lines().filter(l -> l.startsWith("VmRSS:")).findFirst().orElse("0");
         return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;

@@ -25,13 +25,13 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/// Requests to the leader of one partition without a client library, whose threads take as long as the broker. Records
-/// have 1 KiB, and are produced with acks=all. Plain text only.
+/// Sends requests to one partition's leader without the Kafka client, whose threads take as much time as the broker.
+/// Produces 1 KiB records with acks=all. Supports only plaintext listeners.
 final class RawClient implements RawRequests.Client {
-    /// The last one in which Produce and Fetch name topics.
+    /// The last version in which Produce and Fetch identify topics by name.
     private static final short VERSION = 12;
 
-    /// With its own header, a record has just under 1 KiB.
+    /// Value size that makes a record, including its framing, just under 1 KiB.
     private static final int VALUE_BYTES = FullSpeed.RECORD_BYTES - 14;
 
     private static final int TIMED_REQUESTS = 1_000;
@@ -54,7 +54,7 @@ final class RawClient implements RawRequests.Client {
         this.socket = new FramedSocket(SocketChannel.open(new InetSocketAddress(leader.host(), leader.port())));
     }
 
-    /// The median time from a request with one record to its answer, at 500 a second.
+    /// Returns the median latency of single-record produce requests, sent at 500 per second.
     double acknowledgementMs() throws IOException {
         ProduceRequest request = produceRequest(FullSpeed.RECORD_BYTES);
         var frame = ByteBuffer.wrap(frame(request));
@@ -95,7 +95,7 @@ final class RawClient implements RawRequests.Client {
         return bytes;
     }
 
-    /// With its header and size.
+    /// Serializes the request with its header and size prefix.
     static byte[] frame(AbstractRequest request) {
         ByteBuffer frame = request.serializeWithHeader(header(request));
         return ByteBuffer.allocate(Integer.BYTES + frame.remaining())

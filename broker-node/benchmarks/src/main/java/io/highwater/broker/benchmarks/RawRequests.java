@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
-/// Throughput and processor time of the brokers alone: two [RawClient]s, each with a partition, write batches of one
-/// size for a second and read them back. A [BareSocket] does the same in each round.
+/// Measures the brokers' throughput and CPU time without client overhead: two [RawClient]s, with a partition each,
+/// write batches of one size for a second and read them back. A [BareSocket] is the baseline in each round.
 ///
-/// Each measurement deletes its topic, so that the next one gets the same pages of the page cache. In a virtual
+/// Each measurement deletes its topic, so that the next one reuses the same pages of the page cache. In a virtual
 /// machine, the first use of a page can cost several times as much as a later one.
 ///
 /// Usage: `RawRequests ROUNDS BATCH_KIB...`
@@ -28,11 +28,12 @@ public final class RawRequests {
     private final List<Integer> batchSizes;
     private int topics;
 
-    /// Its methods work until `untilNs` of [System#nanoTime], and return the bytes of whole batches.
+    /// A load generator whose methods run until `untilNs` ([System#nanoTime]) and return the bytes of whole
+    /// batches.
     interface Client extends Closeable {
         long produce(int batchBytes, long untilNs) throws IOException;
 
-        /// Reads the log again and again.
+        /// Reads the log repeatedly.
         long fetch(int maxBytes, long untilNs) throws IOException;
     }
 

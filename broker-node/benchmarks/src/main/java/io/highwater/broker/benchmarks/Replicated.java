@@ -11,10 +11,10 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
-/// What it costs to have every record on each node: throughput and processor time at full speed on three partitions,
-/// and latency at 500 records a second. For a single node, also what the disk alone takes at that rate.
+/// Measures the cost of replicating to every node: throughput and CPU time at full speed on three partitions, and
+/// latency at 500 records per second. With a single node, also measures the disk's fsync latency at that rate.
 ///
-/// Usage: `Replicated ROUNDS MEGABYTES`. With `-Dfresh=true` each turn has a new cluster and one warm-up.
+/// Usage: `Replicated ROUNDS MEGABYTES`. With `-Dfresh=true`, each measurement has a new cluster and one warm-up.
 public final class Replicated {
     private static final String TOPIC = "replicated";
     private static final int PARTITIONS = 3;
@@ -52,7 +52,7 @@ public final class Replicated {
     }
 
     private void measure(Turn turn) throws IOException, InterruptedException, ExecutionException {
-        // What the other broker has left in the page cache is not written during this turn.
+        // Flush the other broker's dirty pages, so that their write-back does not affect this measurement.
         new ProcessBuilder("sync").start().waitFor();
         SteadyRate.measure(turn, "", TOPIC, STEADY_SECONDS);
         if (turn.setup().certificates().isEmpty()) {

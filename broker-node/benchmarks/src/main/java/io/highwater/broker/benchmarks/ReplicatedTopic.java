@@ -18,13 +18,13 @@ record ReplicatedTopic(Admin admin, String name) {
 
     private static final int TIMEOUT_SECONDS = 600;
 
-    /// Leaders as the cluster distributes them. Returns when all replicas are in sync.
+    /// Creates the topic with leaders that the cluster assigns, and waits until all replicas are in sync.
     static ReplicatedTopic create(Admin admin, String name, int partitions, int nodes)
             throws InterruptedException, ExecutionException {
         return create(admin, new NewTopic(name, partitions, (short) nodes), nodes);
     }
 
-    /// One node leads all partitions. Returns when all replicas are in sync.
+    /// Creates the topic with one leader for all partitions, and waits until all replicas are in sync.
     static ReplicatedTopic createLedBy(int leader, Admin admin, String name, int partitions)
             throws InterruptedException, ExecutionException {
         List<Integer> replicas = List.of(leader, leader % Cluster.NODES + 1, (leader + 1) % Cluster.NODES + 1);
@@ -44,7 +44,7 @@ record ReplicatedTopic(Admin admin, String name) {
         return topic;
     }
 
-    /// Returns as soon as the cluster says this of every partition.
+    /// Waits until every partition satisfies the condition.
     void await(Predicate<TopicPartitionInfo> condition) throws InterruptedException, ExecutionException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         for (List<TopicPartitionInfo> partitions = partitions();
@@ -57,14 +57,14 @@ record ReplicatedTopic(Admin admin, String name) {
         }
     }
 
-    /// Returns when the leaders have opened their logs: the admin client asks them until they answer.
+    /// Waits until the leaders have opened their logs: the admin client retries ListOffsets until they respond.
     void awaitLeaders() throws InterruptedException, ExecutionException {
         var ends = new HashMap<TopicPartition, OffsetSpec>();
         partitions().forEach(each -> ends.put(new TopicPartition(name, each.partition()), OffsetSpec.latest()));
         admin.listOffsets(ends).all().get();
     }
 
-    /// None while the node that is asked has not heard of the topic.
+    /// Returns the partitions, or an empty list while the queried node has no metadata for the topic.
     private List<TopicPartitionInfo> partitions() throws InterruptedException, ExecutionException {
         try {
             return admin.describeTopics(List.of(name)).allTopicNames().get().values().stream()

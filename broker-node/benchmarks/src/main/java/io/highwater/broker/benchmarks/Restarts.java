@@ -14,10 +14,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// How long a node with many partitions is away: after a clean stop and after `kill -9`. Every partition holds records
-/// of an idempotent producer that were written just before.
+/// Measures the downtime of a node with many partitions, after a clean stop and after `kill -9`. Every partition holds
+/// records that an idempotent producer has just written.
 ///
-/// A start ends when every partition has acknowledged one more record.
+/// A start is complete when every partition has acknowledged one more record.
 ///
 /// Usage: `Restarts ROUNDS PARTITIONS`
 public final class Restarts {
@@ -75,7 +75,7 @@ public final class Restarts {
         return broker;
     }
 
-    /// The processor time tells more than the clock where others are at work.
+    /// Prints the elapsed time and the CPU time, which is more reliable on a busy machine.
     private static void print(String what, long begin, RunningBroker broker) throws IOException {
         double seconds = (System.nanoTime() - begin) / 1e9;
         System.out.printf(
@@ -98,7 +98,7 @@ public final class Restarts {
         }
     }
 
-    /// Outlives the broker's restarts.
+    /// Creates a producer that reconnects quickly, for use across broker restarts.
     private static KafkaProducer<byte[], byte[]> producer(String bootstrapServers) {
         return new KafkaProducer<>(
                 Map.of(

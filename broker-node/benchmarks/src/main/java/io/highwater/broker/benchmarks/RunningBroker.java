@@ -10,9 +10,9 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// A started broker.
+/// A running broker process.
 final class RunningBroker implements AutoCloseable {
-    /// On a busy machine Apache Kafka takes its time.
+    /// Start timeout, long because Apache Kafka starts slowly on a busy machine.
     private static final int START_MS = 300_000;
 
     private final Process process;
@@ -25,7 +25,7 @@ final class RunningBroker implements AutoCloseable {
         this.startSeconds = startSeconds;
     }
 
-    /// Starts it and waits for the first acknowledged record.
+    /// Starts the broker and waits until it has acknowledged a record.
     static RunningBroker start(Contestant contestant, Path directory, int port)
             throws IOException, InterruptedException {
         Files.createDirectories(directory);
@@ -63,7 +63,7 @@ final class RunningBroker implements AutoCloseable {
         process.onExit().join();
     }
 
-    /// Ends it as a power switch would, except that what is in the page cache stays.
+    /// Kills the process without a clean shutdown. Unlike in a power failure, the page cache survives.
     void kill() {
         process.destroyForcibly();
         process.onExit().join();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/// A folder for the data of brokers that are measured: gigabytes, which go when the benchmark has ended.
+/// A temporary folder for the brokers' data, often gigabytes. It is deleted when the JVM exits.
 public final class ScratchFolder {
     private ScratchFolder() {}
 

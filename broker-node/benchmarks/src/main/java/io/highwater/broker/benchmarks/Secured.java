@@ -30,7 +30,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 
-/// What TLS and SCRAM cost. One node has a listener in plain text and one with both; the same work goes through each.
+/// Measures the overhead of TLS and SCRAM: runs the same load through a node's plaintext and SASL_SSL listeners.
 ///
 /// Usage: `Secured ROUNDS MEGABYTES`
 public final class Secured {
@@ -170,7 +170,7 @@ public final class Secured {
         }
     }
 
-    /// With the network layer of the Java client, a few connections at a time. Each is closed when it has logged in.
+    /// Authenticates and closes connections, a few at a time, using the Java client's network layer.
     private void logIn() {
         var log = new LogContext();
         var channels = ClientUtils.createChannelBuilder(new AdminClientConfig(client(true)), Time.SYSTEM, log);

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What is compared, from the system properties `clusters`, `nodes` and `tls`. Both brokers have the JVM options
-/// of their start scripts, and default settings except that they delete files at once.
+/// The clusters to compare, from the system properties `clusters`, `nodes` and `tls`. Both brokers use the JVM options
+/// of their start scripts, and default settings except that they delete files immediately.
 ///
-/// The cluster `highwater-alone` is one node that waits for neither disk nor followers: it shows what is left of a
-/// figure when copies cost nothing. The path of a `broker-server.jar` names another build.
+/// The cluster `highwater-alone` is one node that waits for neither disk nor followers: a baseline without the cost of
+/// durability and replication. The path of a `broker-server.jar` selects another build.
 ///
-/// @param certificates for TLS with clients and between the nodes
+/// @param certificates certificates for TLS with clients and between the nodes; empty for plaintext
 public record Setup(List<String> clusters, int nodes, Optional<Certificates> certificates) {
     /// By default, the files of a deleted topic would fill the page cache for another minute.
     private static final Map<String, String> QUICK_DELETION = Map.of("log.segment.delete.delay.ms", "100");

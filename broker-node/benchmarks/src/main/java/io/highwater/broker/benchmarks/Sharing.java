@@ -20,8 +20,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// A share group of 1, 8 and 32 members works off a backlog of records of 100 bytes in three partitions. Producer,
-/// members and brokers have their default settings.
+/// Measures how fast a share group of 1, 8 and 32 members consumes a backlog of 100-byte records in three partitions.
+/// Producer, members and brokers use their default settings.
 ///
 /// Usage: `Sharing ROUNDS RECORDS`
 public final class Sharing {
@@ -65,7 +65,7 @@ public final class Sharing {
         }
     }
 
-    /// Members idle until the group is complete. The last quarter is left out, because partitions run dry one by one.
+    /// Measures once all members have joined. Skips the last quarter, in which partitions drain one by one.
     private void measure(Turns.Turn turn, Admin admin, String group, int members)
             throws IOException, InterruptedException, ExecutionException {
         var isAssigned = new AtomicBoolean();

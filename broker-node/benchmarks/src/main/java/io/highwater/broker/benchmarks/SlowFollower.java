@@ -16,8 +16,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// What a slow follower that stays in sync costs another partition of its leader. The third node stands still for three
-/// quarters of the time, and a producer's large records wait for it. The measured partition is on the other two nodes.
+/// Measures how a slow in-sync follower affects another partition of its leader. The third node is paused for three
+/// quarters of the time, which delays a producer's large records. The measured partition is on the other two nodes.
 ///
 /// Usage: `SlowFollower ROUNDS MEGABYTES`
 public final class SlowFollower {

@@ -20,18 +20,18 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// Latency without a queue: 500 records of 1 KiB a second to one partition, with acks=all and `linger.ms=0`, and a
-/// consumer at its end. `kafka-producer-perf-test` knows whole milliseconds only, too coarse here.
+/// Measures latency without queueing: 500 records of 1 KiB per second to one partition, with acks=all, `linger.ms=0`
+/// and a consumer at the log end. `kafka-producer-perf-test` reports only whole milliseconds, too coarse here.
 final class SteadyRate {
     private static final int PER_SECOND = 500;
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1) / PER_SECOND;
 
-    /// Not counted, because the clients connect meanwhile.
+    /// Number of initial records that are not measured, because the clients are still connecting.
     private static final int LEAD_IN = PER_SECOND;
 
     private SteadyRate() {}
 
-    /// @param label comes before the name of each figure
+    /// @param label prefix for the metric names
     static void measure(Turn turn, String label, String topic, int seconds)
             throws InterruptedException, ExecutionException {
         measure(turn.client(), (name, value) -> turn.add(label + name, value), topic, seconds);
@@ -74,7 +74,7 @@ final class SteadyRate {
         return readNs;
     }
 
-    /// What is sent late has waited since it was due.
+    /// Reports latency percentiles, measured from each record's scheduled send time so that a late send counts.
     private static void report(ObjDoubleConsumer<String> figures, String figure, long beginNs, long[] doneNs) {
         double[] ms = IntStream.range(LEAD_IN, doneNs.length)
                 .mapToDouble(number -> (doneNs[number] - beginNs - number * PERIOD_NS) / 1e6)

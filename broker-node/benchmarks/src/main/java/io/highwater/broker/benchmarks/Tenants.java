@@ -22,8 +22,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// What a tenant pays for its namespace, and what a quiet one notices of a neighbor that writes as fast as it can, with
-/// and without a limit. One node; round 0 warms it up.
+/// Measures the overhead of a tenant's namespace, and a quiet tenant's latency next to one that writes at full speed,
+/// with and without a quota. Uses one node; round 0 is the warm-up.
 ///
 /// Usage: `Tenants ROUNDS SECONDS`
 public final class Tenants {
@@ -59,7 +59,7 @@ public final class Tenants {
         counted.printMedians();
     }
 
-    /// In short turns of changing order, because the machine's speed varies.
+    /// Returns tenant / non-tenant throughput. Uses short alternating runs, because the machine's speed varies.
     private static double throughputRatio() {
         var sums = new HashMap<String, Double>();
         var users = List.of(QUIET, OUTSIDER);
@@ -86,7 +86,7 @@ public final class Tenants {
         }
     }
 
-    /// Returns the acknowledged megabytes a second.
+    /// Produces at full speed and returns the acknowledged MB/s.
     private static double flood(String user, BooleanSupplier isOver) {
         var record = new ProducerRecord<byte[], byte[]>(TOPIC, new byte[FullSpeed.RECORD_BYTES]);
         var acknowledged = new LongAdder();
@@ -103,7 +103,7 @@ public final class Tenants {
         }
     }
 
-    /// One shard. With several, a turn's speed depends on whether its connection and its partition share one.
+    /// Configures one shard. With several, speed depends on whether a connection and its partition share a shard.
     private static Map<String, String> settings() {
         return Map.of(
                 "highwater.shards",

@@ -27,10 +27,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// What tiering changes on four nodes: how soon the fourth has its share of a topic, and what a reader of the history
-/// does to the latency at the tail. Each round measures a topic without tiering, then one with.
+/// Measures tiered storage on four nodes: how long it takes to move replicas to the fourth, and how reading old records
+/// affects the latency at the log end. Each round measures a topic without tiering, then one with it.
 ///
-/// Arguments: rounds, megabytes in the topic, then the store's settings as `key=value`; without them it is a
+/// Arguments: rounds, megabytes in the topic, then the remote store's settings as `key=value`. The default store is a
 /// directory.
 public final class Tiers {
     private static final int PARTITIONS = 4;
@@ -96,7 +96,7 @@ public final class Tiers {
             await(() -> !isTiered
                     || offset(partition, OffsetSpec.latest()) - offset(partition, OffsetSpec.earliestLocal()) < 5_000);
         }
-        // Warms up, and lets the disk come to rest.
+        // Warm up, and let pending disk writes finish.
         var _ = tailP99Ms();
         System.out.printf(
                 Locale.ROOT,
@@ -124,7 +124,7 @@ public final class Tiers {
         }
     }
 
-    /// Each of the three nodes gives up one of its four replicas.
+    /// Moves one replica from each of the first three nodes to the fourth, and returns the duration.
     private double moveSeconds(List<TopicPartition> partitions) throws Exception {
         var moves = new HashMap<TopicPartition, Optional<NewPartitionReassignment>>();
         for (TopicPartition partition : partitions.subList(0, 3)) {
@@ -138,7 +138,7 @@ public final class Tiers {
         return (System.nanoTime() - begin) / 1e9;
     }
 
-    /// From sending a record to its arrival at a consumer.
+    /// Returns the p99 latency from sending a record until a consumer receives it.
     private double tailP99Ms() {
         var tail = new TopicPartition(TAIL, 0);
         var times = new long[PROBES];
@@ -167,7 +167,7 @@ public final class Tiers {
         return String.format(Locale.ROOT, "%.1f ms beside %.0f MB/s", p99, reader.join() / 1e6);
     }
 
-    /// Again and again; returns its bytes a second.
+    /// Reads the partitions repeatedly until `isOver`, and returns the bytes per second.
     private double readHistory(List<TopicPartition> partitions, long bytesPerSecond, AtomicBoolean isOver) {
         long begin = System.nanoTime();
         double bytes = 0;

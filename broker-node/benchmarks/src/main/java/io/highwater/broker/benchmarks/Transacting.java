@@ -20,8 +20,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// One producer commits one transaction after the other, with records of 1 KiB spread over three partitions. Then a
-/// consumer reads them with both isolation levels.
+/// Measures one producer that commits transactions in sequence, with 1 KiB records spread over three partitions. A
+/// consumer then reads them with both isolation levels.
 ///
 /// Usage: `Transacting ROUNDS SECONDS NODES`, with 1 or 3 nodes
 public final class Transacting {
@@ -98,7 +98,7 @@ public final class Transacting {
         figures.accept("read time, committed/uncommitted", ratios[READS / 2]);
     }
 
-    /// @return how long each `commitTransaction` took, which includes sending the records; sorted
+    /// Returns the sorted commit durations in milliseconds, which include sending the records.
     private static double[] transact(KafkaProducer<byte[], byte[]> producer, int records, int seconds) {
         var commitMs = DoubleStream.builder();
         int sent = 0;

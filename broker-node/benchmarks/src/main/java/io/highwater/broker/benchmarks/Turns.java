@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.function.ToDoubleFunction;
 
-/// Measures the clusters of the [Setup] in turns. Prints every figure, medians last.
+/// Measures the clusters of the [Setup] alternately. Prints every measurement, then the medians.
 final class Turns {
-    /// What is done with each cluster.
+    /// A benchmark step that runs against each cluster.
     interface Measurement {
         void take(Turn turn) throws IOException, InterruptedException, ExecutionException;
     }
 
     /// One cluster in one round.
     ///
-    /// @param name  as the [Setup] calls the cluster
-    /// @param round from 1; the figures of a warm-up are dropped
+    /// @param name the cluster's name in the [Setup]
+    /// @param round number of the round, from 1; 0 is a warm-up whose measurements are dropped
     record Turn(Setup setup, String name, Cluster cluster, int round, Figures figures) {
         void add(String figure, double value) {
             if (round > 0) {
@@ -30,19 +30,19 @@ final class Turns {
             return new Turn(setup, name, cluster, other, figures);
         }
 
-        /// Properties for a client, which the caller may change.
+        /// Returns a mutable copy of the client properties.
         Map<String, Object> client() {
             var client = new HashMap<String, Object>(setup.client());
             client.put("bootstrap.servers", cluster.bootstrapServers());
             return client;
         }
 
-        /// Of all running nodes since they started.
+        /// Returns the total CPU time of all running nodes since they started.
         double cpuSeconds() throws IOException {
             return sum(ProcessUsage::cpuSeconds);
         }
 
-        /// Waits up to half a minute for what a measurement has left, such as deleting files and compiling.
+        /// Waits up to 30 s for the nodes' background work, such as file deletion and JIT compilation.
         void awaitIdle() throws IOException, InterruptedException {
             int looks = 0;
             double before;
@@ -52,7 +52,7 @@ final class Turns {
             } while (cpuSeconds() - before > 0.05 * cluster.nodes() && ++looks < 100);
         }
 
-        /// Of all running nodes.
+        /// Returns the total resident memory of all running nodes.
         double residentMebibytes() throws IOException {
             return sum(ProcessUsage::residentMebibytes);
         }
@@ -70,7 +70,7 @@ final class Turns {
 
     private Turns() {}
 
-    /// Each turn has a new cluster, and the machine for itself.
+    /// Starts a new cluster for each measurement, so that only one cluster runs at a time.
     static void take(int rounds, Measurement measurement) throws IOException, InterruptedException, ExecutionException {
         var setup = Setup.read();
         var figures = new Figures();
@@ -84,7 +84,7 @@ final class Turns {
         figures.printMedians();
     }
 
-    /// The clusters run through all rounds, so their JVMs are warm. Each idles during the turn of the other.
+    /// Keeps the clusters running through all rounds, so their JVMs are warm. Each idles while another is measured.
     static void takeWarm(int rounds, Measurement preparation, Measurement measurement)
             throws IOException, InterruptedException, ExecutionException {
         var setup = Setup.read();

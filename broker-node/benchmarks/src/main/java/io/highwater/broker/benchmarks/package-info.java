@@ -1,4 +1,4 @@
-/// The packaged broker beside Apache Kafka, in the same run on the same machine.
+/// Benchmarks that compare the packaged broker with Apache Kafka, in the same run on the same machine.
 @NullMarked
 package io.highwater.broker.benchmarks;
 

@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Nodes of Apache Kafka with its own defaults.
+/// An Apache Kafka cluster with Kafka's default settings.
 public final class ApacheCluster implements Cluster {
     private final ApacheKafka kafka;
 
-    /// Starts the nodes and returns when each of them answers.
+    /// Starts the nodes and waits until each responds.
     public ApacheCluster(Path directory, List<String> jvmArguments) throws IOException, InterruptedException {
         this(ApacheKafkaSettings.in(directory)
                 .withNodes(NODES)

@@ -2,25 +2,23 @@ package io.highwater.broker.benchmarks.failover;
 
 import java.io.IOException;
 
-/// Nodes that can be hurt. Ids count from 1.
+/// A cluster whose nodes can be killed and restarted. Node ids start at 1.
 public interface Cluster extends AutoCloseable {
-    /// Unless a benchmark asks for another number.
+    /// Default number of nodes.
     int NODES = 3;
 
     String name();
 
     int nodes();
 
-    /// Every node, for clients.
     String bootstrapServers();
 
-    /// The process of a node.
     long pid(int node);
 
-    /// kill -9.
+    /// Kills the node with SIGKILL.
     void kill(int node);
 
-    /// Starts a node that was killed; does not wait for it.
+    /// Starts a killed node without waiting until it is ready.
     void start(int node) throws IOException, InterruptedException;
 
     @Override

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// How long a producer waits when the leader of its partition dies, hangs or is cut off, and whether anything
-/// acknowledged is lost, doubled or out of order. Three nodes, acks=all, two replicas at least.
+/// Measures how long a producer waits when its partition's leader crashes, hangs or is disconnected, and checks that no
+/// acknowledged record is lost, duplicated or reordered. Uses three nodes, acks=all and `min.insync.replicas=2`.
 ///
-/// Usage: `failover.FailOver ROUNDS [KILL|PAUSE|CUT_OFF…]`; `-Dclusters=highwater,apache-kafka` does the same to Apache
-/// Kafka, which has no CUT_OFF here.
+/// Usage: `failover.FailOver ROUNDS [KILL|PAUSE|CUT_OFF…]`. `-Dclusters=highwater,apache-kafka` also measures Apache
+/// Kafka, for which CUT_OFF is not supported.
 public final class FailOver {
-    /// The client's own default is 30 s: a client that should survive a hanging node needs a lower value.
+    /// Request timeout. The client's default of 30 s is too long to fail over from a hanging node.
     private static final int REQUEST_TIMEOUT_MS = 1_000;
 
     private FailOver() {}

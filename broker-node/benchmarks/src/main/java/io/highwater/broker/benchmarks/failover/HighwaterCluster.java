@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// Packaged brokers. Clients and the nodes themselves reach each of them through [Links], so that one can be cut
-/// off, or directly, where the time on the way counts.
+/// A cluster of packaged Highwater brokers. Clients and nodes connect through [Links], so that a node can be
+/// disconnected, or directly where network latency matters.
 ///
 /// Thread-safety: none; one owner.
 public final class HighwaterCluster implements Cluster {
@@ -40,14 +40,14 @@ public final class HighwaterCluster implements Cluster {
         this.links = isDirect ? null : new Links(ports, node -> processes.containsKey(node) ? pid(node) : -1);
     }
 
-    /// Starts three nodes and does not wait for them.
+    /// Starts three nodes without waiting until they are ready.
     ///
-    /// @param settings more of them, as `key=value`
+    /// @param settings additional broker settings, as `key=value`
     public static HighwaterCluster start(Path jar, Path directory, String... settings) throws IOException {
         return start(new HighwaterCluster(shortLived(jar), NODES, directory, false, List.of(settings)));
     }
 
-    /// The command of a node that is killed every few seconds: C2 would only take its cores.
+    /// Returns the command for a node that is killed every few seconds, where C2 would only waste CPU.
     static List<String> shortLived(Path jar) {
         return List.of(
                 PublishedJars.java(),
@@ -58,9 +58,9 @@ public final class HighwaterCluster implements Cluster {
                 jar.toString());
     }
 
-    /// As [#start], but no node can be disconnected: there are no [#links].
+    /// Starts nodes like [#start], but without [#links], so that no node can be disconnected.
     ///
-    /// @param java the command of a node, without settings
+    /// @param java the command that starts a node, without broker settings
     public static HighwaterCluster startDirect(List<String> java, int nodes, Path directory, List<String> settings)
             throws IOException {
         return start(new HighwaterCluster(java, nodes, directory, true, settings));
@@ -88,12 +88,12 @@ public final class HighwaterCluster implements Cluster {
         return IntStream.rangeClosed(1, nodes()).mapToObj(this::address).collect(Collectors.joining(","));
     }
 
-    /// Where one node is reached.
+    /// Returns the node's advertised `host:port`.
     public String address(int node) {
         return "127.0.0.1:" + (links == null ? ports.get(node - 1) : links.port(node));
     }
 
-    /// The network between the nodes and their clients.
+    /// Returns the proxies in front of the nodes.
     public Links links() {
         return Objects.requireNonNull(links, "started without links");
     }
@@ -103,7 +103,7 @@ public final class HighwaterCluster implements Cluster {
         return process(node).pid();
     }
 
-    /// What a node has logged.
+    /// Returns the node's log output.
     public String output(int node) throws IOException {
         return Files.readString(output(directory.resolve("node-" + node)));
     }
@@ -113,7 +113,7 @@ public final class HighwaterCluster implements Cluster {
         process(node).destroyForcibly().onExit().join();
     }
 
-    /// Ends it in order, as `kill` does.
+    /// Stops the node gracefully with SIGTERM.
     public void stop(int node) throws InterruptedException {
         process(node).destroy();
         if (!process(node).waitFor(SECONDS_TO_STOP, TimeUnit.SECONDS)) {

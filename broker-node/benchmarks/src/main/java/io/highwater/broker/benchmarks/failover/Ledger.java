@@ -25,12 +25,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
-/// Writes with acks=all and idempotence, as fast as it can or at a given rate, and remembers what was acknowledged.
-/// Then looks whether the topic holds it: every number of a key once, in order, and none missing.
+/// Produces with acks=all and idempotence, at full speed or at a given rate, and tracks the acknowledged records. Then
+/// verifies that the topic holds each sequence number of each key once, in order and without gaps.
 ///
 /// Thread-safety: one owner; each producer has a thread of its own.
 public final class Ledger implements AutoCloseable {
-    /// More records a second than any producer sends.
+    /// A rate in records per second that never throttles a producer.
     public static final int FULL_SPEED = Integer.MAX_VALUE;
 
     private static final int PRODUCERS = 2;
@@ -49,10 +49,10 @@ public final class Ledger implements AutoCloseable {
     private final ConcurrentLinkedQueue<Exception> refused = new ConcurrentLinkedQueue<>();
     private volatile boolean isWriting = true;
 
-    /// What was found when everything was read.
+    /// Result of verifying the topic.
     ///
-    /// @param records  how many there are
-    /// @param problems what is missing, there twice or out of order; the first few
+    /// @param records number of records in the topic
+    /// @param problems descriptions of the first few missing, duplicated or reordered records
     public record Finding(long records, List<String> problems) {
         private static final int MOST = 10;
 
@@ -61,10 +61,10 @@ public final class Ledger implements AutoCloseable {
         }
     }
 
-    /// Begins to write.
+    /// Starts the producers.
     ///
-    /// @param requestTimeoutMs how long a producer waits for a node that does not answer
-    /// @param recordsPerSecond of each producer, at most
+    /// @param requestTimeoutMs how long a producer waits for an unresponsive node
+    /// @param recordsPerSecond maximum rate of each producer
     public Ledger(String bootstrapServers, String topic, int partitions, int requestTimeoutMs, int recordsPerSecond) {
         this.recordsPerSecond = recordsPerSecond;
         this.bootstrapServers = bootstrapServers;
@@ -114,7 +114,7 @@ public final class Ledger implements AutoCloseable {
                         (metadata, error) -> answered(slot, sequence, metadata, error));
             }
         } catch (KafkaException e) {
-            if (isWriting) { // else it was closed under our hands
+            if (isWriting) { // otherwise close() caused the exception
                 refused.add(e);
             }
         }
@@ -133,7 +133,7 @@ public final class Ledger implements AutoCloseable {
         }
     }
 
-    /// How many records were acknowledged so far.
+    /// Returns the number of records acknowledged so far.
     public long acknowledged() {
         long sum = 0;
         for (int slot = 0; slot < acknowledged.length(); slot++) {
@@ -142,25 +142,25 @@ public final class Ledger implements AutoCloseable {
         return sum;
     }
 
-    /// Forgets how long acknowledgements were apart so far.
+    /// Resets the longest gap between acknowledgements of every partition.
     public void resetGaps() {
         for (int partition = 0; partition < longestNs.length(); partition++) {
             longestNs.set(partition, 0);
         }
     }
 
-    /// The longest time between two acknowledgements of one of these partitions.
+    /// Returns the longest time between two acknowledgements in any one of the given partitions.
     public Duration longestGap(Set<Integer> partitions) {
         long longest = partitions.stream().mapToLong(longestNs::get).max().orElse(0);
         return Duration.ofNanos(longest);
     }
 
-    /// When a record of each of these partitions was acknowledged after this moment of [System#nanoTime].
+    /// Returns whether each given partition has acknowledged a record since `moment`, a [System#nanoTime] value.
     public boolean hasAnsweredSince(long moment, Set<Integer> partitions) {
         return partitions.stream().allMatch(partition -> lastNs.get(partition) - moment > 0);
     }
 
-    /// Ends writing and waits until everything that was sent is answered.
+    /// Stops producing and waits until all sent records are acknowledged or have failed.
     public void stop() throws InterruptedException {
         isWriting = false;
         for (Thread thread : threads) {
@@ -169,14 +169,14 @@ public final class Ledger implements AutoCloseable {
         producers.forEach(KafkaProducer::flush);
     }
 
-    /// Records that were given up; empty in order.
+    /// Returns the exceptions of failed sends, normally none.
     public List<Exception> refused() {
         return List.copyOf(refused);
     }
 
     // ---- reading
 
-    /// Reads the topic from its beginning to its end and compares.
+    /// Reads the whole topic and compares it with the acknowledged records.
     public Finding check() {
         var next = new long[PRODUCERS * KEYS];
         var problems = new ArrayList<String>();

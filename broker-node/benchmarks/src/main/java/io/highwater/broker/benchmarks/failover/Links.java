@@ -24,9 +24,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
 
-/// The network in front of the nodes: a port per node that passes bytes on. A node that is cut off hears nothing and is
-/// not heard, by clients and by other nodes, but no connection breaks: bytes are late, as when a cable is pulled, until
-/// [#heal].
+/// TCP proxies in front of the nodes, one port per node. A node that is cut off exchanges no data with clients or other
+/// nodes, but its connections stay open: data is delayed until [#heal], as if a cable were unplugged.
 ///
 /// The origin of a connection is read from `/proc`, so this works only on Linux.
 ///
@@ -41,8 +40,8 @@ public final class Links implements AutoCloseable {
     private final Condition healed = lock.newCondition();
     private final Set<Integer> cutOff = new HashSet<>();
 
-    /// @param ports where the nodes listen, the first one's first
-    /// @param pids  process of a node, -1 for none
+    /// @param ports the nodes' listener ports, ordered by node id
+    /// @param pids maps a node id to its process id, or to -1 if it has none
     Links(List<Integer> ports, IntToLongFunction pids) throws IOException {
         this.pids = pids;
         for (int i = 0; i < ports.size(); i++) {
@@ -58,7 +57,7 @@ public final class Links implements AutoCloseable {
         return servers.get(node - 1).getLocalPort();
     }
 
-    /// From now on nothing reaches the node, and nothing comes from it.
+    /// Blocks all traffic to and from the node.
     public void cutOff(int node) {
         lock.lock();
         try {
@@ -68,7 +67,7 @@ public final class Links implements AutoCloseable {
         }
     }
 
-    /// The node is reached again; what was held back arrives now.
+    /// Unblocks the node's traffic and delivers the delayed data.
     public void heal(int node) {
         lock.lock();
         try {
@@ -83,10 +82,10 @@ public final class Links implements AutoCloseable {
         while (!server.isClosed()) {
             try {
                 Socket client = server.accept();
-                // Reading /proc would hold up the carriers of the virtual threads, and with them all other bytes.
+                // Use a platform thread: reading /proc would block a carrier thread and delay other connections.
                 Thread.ofPlatform().daemon().start(() -> connect(client, node, port));
             } catch (IOException e) {
-                return; // closed: there is no receiver left
+                return; // the server socket was closed
             }
         }
     }
@@ -98,7 +97,7 @@ public final class Links implements AutoCloseable {
             target.setTcpNoDelay(true);
             client.setTcpNoDelay(true);
             target.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            // Only now: it is costly, and a dead node is tried many times a second.
+            // Look up the origin only after connecting: it is costly, and clients retry a dead node very often.
             int from = origin(client);
             Thread.startVirtualThread(() -> copy(client, target, from, node));
             Thread.startVirtualThread(() -> copy(target, client, from, node));
@@ -122,7 +121,7 @@ public final class Links implements AutoCloseable {
             }
             await(one, other);
         } catch (IOException e) {
-            return; // one side is gone, and the other is told by closing both
+            return; // one side has disconnected; closing both sockets notifies the other
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -156,8 +155,8 @@ public final class Links implements AutoCloseable {
         return NO_NODE;
     }
 
-    /// `/proc/net/tcp`: the second and third field are the local and the remote address, the tenth is the inode. The
-    /// local port alone does not tell a socket: connections to different servers can share it.
+    /// Finds a socket's inode in `/proc/net/tcp`, where fields 2 and 3 are the local and remote address and field
+    /// 10 is the inode. The local port alone is ambiguous: connections to different servers can share it.
     private static OptionalLong inode(int localPort, int remotePort) {
         String local = suffix(localPort);
         String remote = suffix(remotePort);
@@ -196,7 +195,7 @@ public final class Links implements AutoCloseable {
         try {
             return Optional.of(Files.readSymbolicLink(file));
         } catch (NoSuchFileException e) {
-            return Optional.empty(); // closed meanwhile
+            return Optional.empty(); // the file descriptor was closed concurrently
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

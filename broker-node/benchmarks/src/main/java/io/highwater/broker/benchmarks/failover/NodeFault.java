@@ -2,9 +2,9 @@ package io.highwater.broker.benchmarks.failover;
 
 import java.io.IOException;
 
-/// What happens to a node, and how it ends.
+/// A fault that can be injected into a node and ended again.
 public enum NodeFault {
-    /// kill -9; the sockets close.
+    /// SIGKILL: the process dies and its sockets close.
     KILL {
         @Override
         public void strike(Cluster cluster, int node) {
@@ -30,7 +30,7 @@ public enum NodeFault {
         }
     },
 
-    /// The network in front of it is silent; the process runs on and does not know.
+    /// Network partition: the process keeps running, but its traffic is blocked.
     CUT_OFF {
         @Override
         public void strike(Cluster cluster, int node) {

@@ -16,12 +16,12 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/// One fault under load: a new topic, two producers, the leader of partition 0 is struck, and when
-/// writing goes on everywhere the fault ends. Then everything is read and compared.
+/// One fault under load. Two producers write to a new topic while the leader of partition 0 fails. The fault ends once
+/// its partitions accept writes again, and then the whole topic is verified.
 ///
-/// @param gap      longest time without an acknowledgement in a partition that the node led
-/// @param finding  what the topic holds
-/// @param refused  records that a producer gave up
+/// @param gap longest time without an acknowledgement in a partition that the failed node led
+/// @param finding result of verifying the topic
+/// @param refused exceptions of failed sends
 public record Round(Duration gap, Ledger.Finding finding, List<Exception> refused) {
     static final int PARTITIONS = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -33,13 +33,13 @@ public record Round(Duration gap, Ledger.Finding finding, List<Exception> refuse
         refused = List.copyOf(refused);
     }
 
-    /// Whether everything acknowledged is there, once and in order.
+    /// Returns whether no send failed and every acknowledged record is in the topic, once and in order.
     public boolean isFlawless() {
         return finding.problems().isEmpty() && refused.isEmpty();
     }
 
-    /// @param requestTimeoutMs how long a producer waits for a node that hangs; one that is dead answers at once
-    /// @param recordsPerSecond of each producer, at most
+    /// @param requestTimeoutMs how long a producer waits for a hanging node; a dead node is detected immediately
+    /// @param recordsPerSecond maximum rate of each producer
     public static Round run(Cluster cluster, NodeFault fault, String topic, int requestTimeoutMs, int recordsPerSecond)
             throws IOException, InterruptedException {
         try (var admin = admin(cluster)) {
@@ -56,7 +56,7 @@ public record Round(Duration gap, Ledger.Finding finding, List<Exception> refuse
                         .collect(Collectors.toSet());
                 ledger.resetGaps();
                 fault.strike(cluster, victim);
-                // What was on its way then is no sign that writing goes on.
+                // Skip the acknowledgements that were already in flight: they do not prove recovery.
                 TimeUnit.NANOSECONDS.sleep(ON_ITS_WAY.toNanos());
                 long struck = System.nanoTime();
                 await(
@@ -73,7 +73,7 @@ public record Round(Duration gap, Ledger.Finding finding, List<Exception> refuse
         }
     }
 
-    /// Creates a topic on all three nodes as soon as they are there.
+    /// Creates a topic with three replicas, retrying until all nodes are up.
     static void create(Cluster cluster, String topic) throws InterruptedException {
         try (var admin = admin(cluster)) {
             create(admin, topic);
@@ -87,7 +87,7 @@ public record Round(Duration gap, Ledger.Finding finding, List<Exception> refuse
         }
     }
 
-    /// The leader of a partition of a topic that has leaders.
+    /// Returns the node id of the partition's leader, which must exist.
     static int leader(Cluster cluster, String topic, int partition) {
         try (var admin = admin(cluster)) {
             return partitions(admin, topic).get(partition).leader().id();

@@ -1,5 +1,5 @@
-/// What a producer notices when a node of a cluster dies, hangs or is cut off: real processes on loopback, ours and
-/// Apache Kafka's. The tests use it for a few rounds, [io.highwater.broker.benchmarks.failover.FailOver] for many.
+/// Fail-over benchmarks: how a node that crashes, hangs or is disconnected affects a producer, with real Highwater and
+/// Apache Kafka processes. Tests run a few rounds, [io.highwater.broker.benchmarks.failover.FailOver] many.
 @NullMarked
 package io.highwater.broker.benchmarks.failover;
 

@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/// The only member of a group: reads a topic, commits, and writes down everything that it should not notice.
+/// The only member of a consumer group. Consumes a topic, commits offsets and records every anomaly.
 ///
 /// Thread-safety: it reads on its own thread; callers may use another one.
 final class GroupMember implements AutoCloseable {
@@ -47,7 +47,7 @@ final class GroupMember implements AutoCloseable {
 
             @Override
             public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-                // Once, at the beginning: a second time would come with the above.
+                // Expected once, at the start. A reassignment follows a revocation, which is recorded above.
             }
         });
         thread = Thread.ofPlatform().name("member").start(this::read);
@@ -67,18 +67,18 @@ final class GroupMember implements AutoCloseable {
                 consumer.commitSync();
             }
         } catch (WakeupException _) {
-            // Asked to end.
+            // Thrown by close() to end the thread.
         } catch (KafkaException e) {
             noticed.add(e.toString());
         }
     }
 
-    /// How many records it has read.
+    /// Returns the number of records consumed.
     long received() {
         return received.get();
     }
 
-    /// Rebalances, gaps, repetitions and errors.
+    /// Returns the observed rebalances, offset gaps, duplicates and errors.
     List<String> noticed() {
         return List.copyOf(noticed);
     }

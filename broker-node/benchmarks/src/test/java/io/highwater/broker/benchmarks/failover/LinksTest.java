@@ -23,7 +23,7 @@ class LinksTest {
 
     private final int localPort = ReservedPorts.take();
 
-    /// This process is node 1. On a busy machine, connections to different servers share local ports.
+    /// The test process acts as node 1. On a busy machine, connections to different servers share local ports.
     @Test
     void aNodeThatIsCutOffIsNotHeardThoughClosedConnectionsHadItsLocalPort() throws IOException {
         for (int closed = 0; closed < 50; closed++) {
