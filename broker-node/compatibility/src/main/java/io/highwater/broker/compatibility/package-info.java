@@ -1,4 +1,4 @@
-/// Clients and tools of others, unmodified, against the packaged broker as a process of its own.
+/// Tests that run unmodified third-party clients and tools against the packaged broker in a separate process.
 @NullMarked
 package io.highwater.broker.compatibility;
 

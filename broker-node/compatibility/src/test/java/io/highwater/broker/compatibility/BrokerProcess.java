@@ -26,9 +26,9 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The packaged broker as users start it: `java -jar broker-server.jar`. Keeps its port and data over restarts.
+/// The packaged broker, started with `java -jar broker-server.jar`. Keeps its port and data across restarts.
 public final class BrokerProcess implements AutoCloseable {
-    /// Gives the controller a listener of its own.
+    /// Setting that gives the controller a separate listener.
     public static final String CONTROLLER_LISTENER = "controller.listener.names=CONTROLLER";
 
     private static final Duration START = Duration.ofSeconds(60);
@@ -66,14 +66,14 @@ public final class BrokerProcess implements AutoCloseable {
         return start(directory, overrides(settings).toArray(String[]::new));
     }
 
-    /// Nodes with the ids from 1 that decide together, each in a directory of its own.
+    /// Starts a cluster of voters with ids from 1, each in its own directory.
     public static List<BrokerProcess> startCluster(Path directory, int nodes, Map<String, String> settings)
             throws IOException {
         return startCluster(directory, nodes, "127.0.0.1", _ -> settings);
     }
 
-    /// @param host     how the voters are called
-    /// @param settings by the id of the node; `{port}` in a value is its port
+    /// @param host host name in the voters' addresses
+    /// @param settings returns the settings for a node id; `{port}` in a value is replaced with the node's port
     public static List<BrokerProcess> startCluster(
             Path directory, int nodes, String host, IntFunction<Map<String, String>> settings) throws IOException {
         List<Integer> ports = ReservedPorts.take(nodes);
@@ -102,7 +102,7 @@ public final class BrokerProcess implements AutoCloseable {
         return "127.0.0.1:" + port;
     }
 
-    /// Where other controllers and tools reach the controller, `host:port`.
+    /// Returns the `host:port` of the controller listener.
     public String controllerAddress() {
         return "127.0.0.1:" + controllerPort;
     }
@@ -115,7 +115,7 @@ public final class BrokerProcess implements AutoCloseable {
         return directory.resolve("data");
     }
 
-    /// What a power cut does to a process: no shutdown hook, no flush.
+    /// Kills the process with SIGKILL: no shutdown hook runs and nothing is flushed.
     public void kill() throws InterruptedException {
         jvm().destroyForcibly();
         process.waitFor();
@@ -126,13 +126,13 @@ public final class BrokerProcess implements AutoCloseable {
         awaitListening();
     }
 
-    /// Ends it as an operator would, with SIGTERM; returns its exit code.
+    /// Stops the process with SIGTERM and returns its exit code.
     public int stop() throws InterruptedException {
         jvm().destroy();
         return process.waitFor();
     }
 
-    /// The value of a metric, summed over its labels.
+    /// Returns the value of a metric, summed over its labels.
     public double metric(String name) throws IOException, InterruptedException {
         try (var client = HttpClient.newHttpClient()) {
             String text = client.send(
@@ -200,7 +200,7 @@ public final class BrokerProcess implements AutoCloseable {
         }
     }
 
-    /// A node of a cluster listens before it has joined. Until then, other nodes lead its new partitions.
+    /// Waits until the node has joined the cluster. Before that it listens, but leads no new partition.
     private void awaitJoined() {
         awaitStart(() -> output().contains("started in"));
     }

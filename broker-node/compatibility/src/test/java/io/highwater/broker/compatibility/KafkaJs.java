@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// The pinned kafkajs with the programs that use it.
+/// Installs the pinned kafkajs version and the test scripts that use it.
 public final class KafkaJs {
     private KafkaJs() {}
 
-    /// Installs them once. Tests that may run at the same time need different folders.
+    /// Copies the scripts and installs kafkajs if it is missing. Concurrent tests need different folders.
     public static Path install(Path target) throws IOException, InterruptedException {
         Path sources = Path.of(System.getProperty("kafkajs.directory"));
 

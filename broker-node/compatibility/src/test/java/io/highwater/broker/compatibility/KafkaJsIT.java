@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// kafkajs, which speaks no flexible version at all: the low end of what we advertise.
+/// Tests kafkajs, which supports no flexible versions and so covers the oldest advertised API versions.
 @Tag("full")
 class KafkaJsIT {
     private static final int COUNT = 100;

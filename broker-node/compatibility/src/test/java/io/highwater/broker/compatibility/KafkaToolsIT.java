@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What users do with Apache Kafka's command-line tools.
+/// Runs Apache Kafka's command-line tools against the broker.
 class KafkaToolsIT {
     private static final String TOPICS = "org.apache.kafka.tools.TopicCommand";
     private static final String CONFIGS = "org.apache.kafka.tools.ConfigCommand";
@@ -228,7 +228,7 @@ class KafkaToolsIT {
                 .anySatisfy(log -> assertThat(log).contains("dumpers").contains("dumped"));
     }
 
-    /// Every partition of `__consumer_offsets` with content, decoded by Kafka's own decoder.
+    /// Dumps every non-empty partition of `__consumer_offsets` with Kafka's own decoder.
     private static List<String> offsetsLogs() throws IOException, InterruptedException {
         var dumps = new ArrayList<String>();
         try (var folders = Files.list(broker.logDirectory())) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// kcat, which is librdkafka: older versions of most APIs, its own codecs, its own group client.
+/// Tests kcat and thus librdkafka, which has its own codecs and group client and uses older versions of most APIs.
 @Tag("full")
 class KcatIT {
     @TempDir

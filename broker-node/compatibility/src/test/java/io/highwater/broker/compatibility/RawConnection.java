@@ -28,16 +28,16 @@ public final class RawConnection implements AutoCloseable {
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     }
 
-    /// @param <T> the response that belongs to the request
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the request's key says which
+    /// @param <T> the response type of the request
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the API key determines the response type
     public <T extends AbstractResponse> T ask(AbstractRequest request) throws IOException {
         var header = new RequestHeader(request.apiKey(), request.version(), "raw", correlationId++);
         return (T) ask(header, request.serializeWithHeader(header));
     }
 
-    /// Sends bytes that no class of a request would write.
+    /// Sends raw bytes, for requests that Kafka's request classes cannot produce.
     ///
-    /// @param bytes header and body
+    /// @param bytes the request's header and body
     public AbstractResponse ask(RequestHeader header, ByteBuffer bytes) throws IOException {
         out.writeInt(bytes.remaining());
         out.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Share consumers, each a process, work on three nodes. In each round one member hangs, one is killed, and a node is
-/// killed: 3 rounds, or `-Dkill.rounds=N`.
+/// Runs share consumers as separate processes against three nodes. In each round one member hangs, one is killed, and a
+/// node is killed. Runs 3 rounds, or `-Dkill.rounds=N`.
 @Tag("full")
 class ShareKillIT {
     private static final int ROUNDS = Integer.getInteger("kill.rounds", 3);
@@ -45,7 +45,7 @@ class ShareKillIT {
     private List<BrokerProcess> nodes = List.of();
     private String address;
 
-    /// Prints what it accepts. After a byte on its input it hangs with its next records in its hands.
+    /// A share consumer that prints accepted records. After a byte on stdin, it hangs holding its next records.
     static final class Worker {
         private Worker() {}
 
@@ -155,7 +155,7 @@ class ShareKillIT {
         hire();
     }
 
-    /// Returns while the members are in the middle of new jobs.
+    /// Sends new jobs and returns while the members are still processing them.
     private void work(KafkaProducer<String, String> producer) throws IOException {
         int before = accepted().size();
         for (int i = 0; i < 1_500; i++) {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The smoke test of Kafka Streams, as published, with `exactly_once_v2` on three nodes. Clients and nodes are killed
-/// in turns. This takes minutes, so it runs only when it is named: `-Dit.test=StreamsSmokeTrials`.
+/// Runs the published Kafka Streams smoke test with `exactly_once_v2` on three nodes, while clients and nodes are
+/// killed alternately. It takes minutes, so it runs only with `-Dit.test=StreamsSmokeTrials`.
 class StreamsSmokeTrials {
     private static final int KEYS = 20;
     private static final int RECORDS_PER_KEY = 1_000;
@@ -49,7 +49,7 @@ class StreamsSmokeTrials {
 
     @Test
     void theDriverVerifiesEveryResult() throws Exception {
-        // The driver closes its windows with records from two days ahead.
+        // The driver closes its windows with records whose timestamps are two days in the future.
         nodes = BrokerProcess.startCluster(
                 directory,
                 3,
@@ -94,7 +94,7 @@ class StreamsSmokeTrials {
         }
     }
 
-    /// Waits until every partition of the input has a new commit. Returns false when the input is at its end.
+    /// Waits until every input partition has a new committed offset. Returns false if the input has ended.
     private static boolean makesProgress(Admin admin, CompletableFuture<?> input) throws Exception {
         var before = positions(admin);
         await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> {

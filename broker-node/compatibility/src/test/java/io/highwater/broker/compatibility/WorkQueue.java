@@ -17,7 +17,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/// A share group as its operator and its members see it.
+/// Test client that administers a share group and consumes as its member.
 public final class WorkQueue implements AutoCloseable {
     private final String address;
     private final String group;
@@ -41,7 +41,7 @@ public final class WorkQueue implements AutoCloseable {
         join(admin.createTopics(List.of(topics)).all());
     }
 
-    /// Of the partitions where it is known.
+    /// Returns the lag of each partition that reports one.
     List<Long> lags() {
         return join(admin.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
                         .partitionsToOffsetInfo(group))
@@ -52,7 +52,7 @@ public final class WorkQueue implements AutoCloseable {
                 .toList();
     }
 
-    /// Accepts records until it has so many or more.
+    /// Consumes and accepts at least `count` records, and returns their values.
     public List<String> take(List<String> topics, int count) {
         var values = new ArrayList<String>();
         try (var member = member(address, group, 500)) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A partition's directory moves from an Apache Kafka node to our broker: segments, indexes, producers, epochs.
+/// Moves a partition directory from Apache Kafka to Highwater, with segments, indexes, producer state and epochs.
 @Tag("full")
 class ApacheKafkasFilesIT {
     @TempDir
@@ -74,13 +74,13 @@ class ApacheKafkasFilesIT {
                 .mapToLong(segment -> segment.toFile().length())
                 .sum();
 
-        // A segment is judged before the next one is read.
+        // The scrubber reports damage in a segment before it reads the next one.
         await().atMost(Duration.ofMinutes(1)).until(() -> broker.metric("highwater_log_scrubbed_bytes_total") > bytes);
 
         assertThat(broker.output()).doesNotContain(" damaged");
     }
 
-    /// The last batch outside a transaction again, the one that follows it, and one that skips some.
+    /// Resends the last non-transactional batch, then sends the next sequence number and one with a gap.
     private void aBatchThatWasWrittenThereIsADuplicateHere(BrokerProcess broker) throws Exception {
         List<DefaultRecordBatch> batches = batches(broker.logDirectory().resolve(PARTITION.toString()));
         DefaultRecordBatch last = batches.stream()
@@ -126,7 +126,7 @@ class ApacheKafkasFilesIT {
         return batches;
     }
 
-    /// The same batch as its producer would send it with another sequence number.
+    /// Returns a copy of the batch with another base sequence.
     private static MemoryRecords sequence(DefaultRecordBatch batch, int baseSequence) {
         var builder = MemoryRecords.builder(
                 ByteBuffer.allocate(batch.sizeInBytes() * 2 + 1024),

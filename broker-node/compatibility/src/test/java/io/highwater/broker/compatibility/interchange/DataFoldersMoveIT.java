@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster is stopped with one program and started with the other, on the same data folders and settings files.
+/// Switches a cluster between Highwater and Apache Kafka, on the same data folders and settings files.
 @Tag("full")
 class DataFoldersMoveIT {
     private static final int NODES = 3;
@@ -51,7 +51,7 @@ class DataFoldersMoveIT {
         }
     }
 
-    /// Starts Apache Kafka six times, which takes the processors half a minute.
+    /// Starts Apache Kafka six times, which takes about 30 s of CPU time.
     @Test
     @EnabledIfSystemProperty(named = "folders.all", matches = "true", disabledReason = "needs -Plong")
     void aClusterOfApacheKafkaComesHereAndGoesBack() throws Exception {
@@ -113,8 +113,8 @@ class DataFoldersMoveIT {
                 .withProperty("group.initial.rebalance.delay.ms", "0")
                 .withProperty("group.consumer.min.heartbeat.interval.ms", "200")
                 .withProperty("group.consumer.heartbeat.interval.ms", "200")
-                // Nodes that stop together have no controller to leave: the next program waits for their sessions to
-                // end.
+                // Nodes that stop together have no controller for a controlled shutdown, so the next start waits for
+                // their sessions to expire.
                 .withProperty("controlled.shutdown.enable", "false")
                 .withProperty("broker.heartbeat.interval.ms", "250")
                 .withProperty("broker.session.timeout.ms", "3000");

@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Folders of partitions. The id of the topic belongs to the cluster and is left alone.
+/// File operations on partition folders. They skip the topic id, which belongs to the cluster.
 final class Folders {
     private Folders() {}
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.awaitility.Awaitility;
 
-/// The nodes of an Apache Kafka cluster, of which this broker runs the data folders and the settings files for a while.
+/// A cluster whose data folders and settings files are run alternately by Apache Kafka and by Highwater.
 final class MovingCluster implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -29,14 +29,14 @@ final class MovingCluster implements AutoCloseable {
         return nodes.bootstrapServers();
     }
 
-    /// Returns when all brokers are in service.
+    /// Restarts the cluster with Apache Kafka and waits until all brokers are in service.
     void runApacheKafka() throws IOException, InterruptedException {
         stop();
         nodes.startAll();
         awaitBrokers();
     }
 
-    /// Returns when all brokers are in service.
+    /// Restarts the cluster with Highwater and waits until all brokers are in service.
     void runThisBroker() throws IOException, InterruptedException {
         stop();
         for (ApacheKafkaNode node : nodes.nodes()) {
@@ -62,7 +62,7 @@ final class MovingCluster implements AutoCloseable {
         awaitBrokers();
     }
 
-    /// What this broker has taken for damage, at its starts and in its scrubs.
+    /// Returns the log lines in which Highwater reports damage, found at startup or by the scrubber.
     List<String> damageReports() throws IOException {
         var reports = new ArrayList<String>();
         for (ApacheKafkaNode node : nodes.nodes()) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Apache Kafka's dump-log reads every file of our partitions and finds nothing wrong in any of them.
+/// Checks that Apache Kafka's dump-log tool reads every file of Highwater's partitions without finding an error.
 @Tag("full")
 class OurFilesIT {
     private static final String DUMP = "org.apache.kafka.tools.DumpLogSegments";
@@ -126,7 +126,7 @@ class OurFilesIT {
         }
     }
 
-    /// The active segment is never compacted, and a commit is small.
+    /// Rolls `__consumer_offsets` by time, because commits are small and the active segment is never compacted.
     private static void rollEarly(Admin admin) throws ExecutionException, InterruptedException {
         var rolls =
                 new AlterConfigOp(new ConfigEntry("segment.ms", Long.toString(SEGMENT_MS)), AlterConfigOp.OpType.SET);
@@ -137,7 +137,7 @@ class OurFilesIT {
                 .get();
     }
 
-    /// However fast the commits are, the last round finds its segment too old, and so closes it.
+    /// Commits all rounds, pausing before the last so that it exceeds `segment.ms` and rolls the segment.
     private static void commitAllRounds(Admin admin) throws ExecutionException, InterruptedException {
         for (long round = 1; round < ROUNDS; round++) {
             commit(admin, round);
@@ -155,7 +155,7 @@ class OurFilesIT {
         }
     }
 
-    /// Returns when the first partition of a topic has been compacted up to some offset.
+    /// Waits until the topic's first partition has been compacted up to `offset`.
     private static void awaitCompaction(Path data, String topic, long offset) {
         Path checkpoint = data.resolve("cleaner-offset-checkpoint");
         await().atMost(Duration.ofMinutes(2))
@@ -165,7 +165,7 @@ class OurFilesIT {
                                 .anyMatch(fields -> fields[0].equals(topic) && Long.parseLong(fields[2]) >= offset));
     }
 
-    /// What it prints about these files, which is no complaint.
+    /// Returns dump-log's output for the files, and asserts that it reports no problem.
     private static String dump(List<Path> files, String... options) throws IOException, InterruptedException {
         var arguments = new ArrayList<>(List.of(options));
         arguments.add("--files");
@@ -214,7 +214,7 @@ class OurFilesIT {
         return value;
     }
 
-    /// Files of the partitions, not those of the cluster's metadata.
+    /// Returns the files of the test partitions, excluding the cluster metadata.
     private static List<Path> files(Path data, String... endings) throws IOException {
         return filesOf(data, List.of("plain-0", "compacted-0"), endings);
     }
@@ -230,7 +230,7 @@ class OurFilesIT {
         }
     }
 
-    /// An index without entries is an empty file, which dump-log will not map.
+    /// Filters out indexes without entries: they are empty files, which dump-log cannot map.
     private static boolean isNotEmpty(Path file) {
         return file.toFile().length() > 0;
     }

@@ -26,13 +26,13 @@ import org.apache.kafka.common.requests.OffsetsForLeaderEpochRequest;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/// All that clients can ask of one partition, in a form that compares.
+/// A comparable snapshot of everything that clients can query about one partition.
 ///
-/// @param records   offset, time, sums of key and value, headers of each record
-/// @param committed what a consumer sees that reads only what is committed
-/// @param producers id, epoch, last sequence and open transaction of each
-/// @param epochs    where each leader epoch ended
-/// @param offsets   earliest, latest, that of the largest timestamp
+/// @param records offset, timestamp, checksums of key and value, and headers of each record
+/// @param committed the records that a `read_committed` consumer receives
+/// @param producers id, epoch, last sequence and open transaction of each producer
+/// @param epochs end offset of each leader epoch
+/// @param offsets the earliest, latest and max-timestamp offsets
 record PartitionView(
         List<String> records,
         List<String> committed,
@@ -54,7 +54,7 @@ record PartitionView(
         }
     }
 
-    /// Stores it as text: the name of each part, and indented what belongs to it.
+    /// Writes the snapshot as text: the name of each component, followed by its indented lines.
     void write(Path file) throws IOException {
         var lines = new ArrayList<String>();
         Map<String, List<String>> parts = new LinkedHashMap<>();

@@ -1,4 +1,4 @@
-/// Files change hands: directories written by Apache Kafka are read by our broker, ours by Apache Kafka's tools.
+/// Tests of the file format: Highwater reads Apache Kafka's directories, and Kafka's tools read Highwater's.
 @NullMarked
 package io.highwater.broker.compatibility.interchange;
 

@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// How a call ended, as tables and recordings write it: `= 1` for an exit code other than 0, then `> ` before each line
-/// that was printed and `! ` before each line of the error output. A call that ends well and prints nothing has no
-/// lines.
+/// Formats a tool's outcome for tables and recordings: `= 1` for a non-zero exit code, then `> ` before each line of
+/// standard output and `! ` before each line of standard error. A successful call without output has no lines.
 final class Answer {
     private static final String EXIT_CODE = "= ";
     private static final String OUT = "> ";
@@ -15,7 +14,7 @@ final class Answer {
 
     private Answer() {}
 
-    /// @param isOrdered whether the order of the printed lines means something
+    /// @param isOrdered whether the order of the output lines is significant
     static List<String> of(Side side, Outcome outcome, boolean isOrdered) {
         var answer = new ArrayList<String>();
         if (outcome.exitCode() != 0) {
@@ -27,7 +26,7 @@ final class Answer {
         return List.copyOf(answer);
     }
 
-    /// Whether a line of a file belongs to an answer.
+    /// Returns whether a line of a table or recording is part of an answer.
     static boolean isPart(String line) {
         return Stream.of(EXIT_CODE, OUT, ERR).anyMatch(line::startsWith);
     }

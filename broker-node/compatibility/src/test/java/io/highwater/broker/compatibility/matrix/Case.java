@@ -3,13 +3,13 @@ package io.highwater.broker.compatibility.matrix;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One case of the matrix: a tool, its arguments, what it reads, and sometimes the answer.
+/// One test case of the matrix: a tool, its arguments and input, and optionally the expected [Answer].
 ///
-/// @param arguments  as in the table; `{work}`, `{data}` and `{bootstrap}` stand for the places of the node at hand
-/// @param input      standard input, empty or lines that end in a line feed
-/// @param repeatable only reads, and may be asked again until what an earlier case changed has settled
-/// @param stated     the answer where the table itself gives it; empty where Apache Kafka's is the expectation
-/// @param difference why the stated answer is not Apache Kafka's; empty where it is, or does not matter
+/// @param arguments the arguments, with placeholders such as `{work}`, `{data}` and `{bootstrap}`
+/// @param input standard input, empty or lines that end in a line feed
+/// @param repeatable whether the case is read-only and may be retried until earlier changes have taken effect
+/// @param stated the expected answer given in the table; empty if Apache Kafka's is expected
+/// @param difference why the stated answer differs from Apache Kafka's; empty if it does not, or is not compared
 record Case(
         String name,
         String tool,
@@ -41,8 +41,7 @@ record Case(
         return new Case(name, tool, arguments, input, repeatable, stated, reason);
     }
 
-    /// Whether it matters what Apache Kafka answers: not for a step that prepares others, nor where the truth does not
-    /// depend on a peer.
+    /// Returns whether Apache Kafka's answer is needed, which is false for setup steps and fixed expectations.
     boolean asksReference() {
         return isQuestion() && (stated.isEmpty() || !difference.isEmpty());
     }
@@ -53,7 +52,7 @@ record Case(
                 || Tools.named(tool).isPresent();
     }
 
-    /// Whether the order of lines means something.
+    /// Returns whether the order of the output lines is significant.
     boolean isOrdered() {
         return Tools.named(tool).map(Tools::isOrdered).orElse(false);
     }

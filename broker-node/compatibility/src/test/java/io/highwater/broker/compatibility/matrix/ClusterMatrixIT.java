@@ -15,19 +15,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What only a cluster can be asked: every case of the tables in `src/test/resources/matrix/cluster` ends on three of
-/// our nodes as it ended on three Apache Kafka nodes, while some of them leave and return.
+/// Checks that every case in `src/test/resources/matrix/cluster` has the same outcome on three Highwater nodes as on
+/// three Apache Kafka nodes, while nodes are stopped and restarted.
 @Tag("full")
 class ClusterMatrixIT {
     private static final int NODES = 3;
 
     private static final Map<String, String> SETTINGS = Map.of(
-            // Only the cases change leaders, and a busy machine must not count as a dead node. But an
-            // Apache Kafka node that returns waits for the end of its former session.
+            // Only the cases may change leaders, and a slow node must not be fenced. Longer timeouts would be slow: a
+            // restarted Apache Kafka node waits for its previous session to expire.
             "auto.leader.rebalance.enable", "false",
             "broker.session.timeout.ms", "12000",
             "controller.quorum.fetch.timeout.ms", "10000",
-            // What a brake holds up takes more than one fetch.
+            // A throttled reassignment must need more than one fetch.
             "replica.fetch.max.bytes", "1024",
             "group.initial.rebalance.delay.ms", "0",
             "offsets.topic.num.partitions", "3",

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Every case of the tables in `src/test/resources/matrix` ends on our broker as it ended on an Apache Kafka node.
+/// Checks that every case in `src/test/resources/matrix` has the same outcome on Highwater as on Apache Kafka.
 @Tag("full")
 class CommandLineMatrixIT {
-    /// What both sides are started with, beyond their defaults for a single node.
+    /// Settings of both brokers, in addition to their single-node defaults.
     private static final Map<String, String> SETTINGS =
             Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.replication.factor", "1");
 

@@ -7,17 +7,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Parts of answers in which our broker may differ from Apache Kafka, each with its reason. Cases that differ as a
-/// whole say so in their table. Nothing else may differ, and a difference that no case needs fails the build.
+/// The allowed differences from Apache Kafka's answers, each with its reason. A case that differs entirely declares
+/// that in its table. Any other difference fails the build, and so does an entry that no case needs.
 final class Differences {
-    /// Users, tokens, groups of later protocols.
+    /// APIs that Highwater does not implement.
     private static final List<String> NOT_SPOKEN = List.of(
             "UnregisterController",
             "StreamsGroupHeartbeat",
             "StreamsGroupDescribe",
             "StreamsGroupTopologyDescriptionUpdate");
 
-    /// In the answers of any node.
+    /// Differences allowed in the answers of any node.
     private static final List<Difference> EVERYWHERE = List.of(
             new Difference(
                     "(org\\.apache\\.kafka\\.common\\.(?:errors\\.)?\\w+Exception)(: .*)?",
@@ -94,7 +94,7 @@ final class Differences {
         return new Differences(Stream.concat(EVERYWHERE.stream(), IN_A_CLUSTER.stream()));
     }
 
-    /// What must be the same of an [Answer].
+    /// Returns the [Answer] with the allowed differences masked.
     List<String> without(List<String> answer) {
         return without(answer, all);
     }
@@ -113,8 +113,7 @@ final class Differences {
         return rest;
     }
 
-    /// Remembers which differences these answers need to be the same. Answers that are not the same anyway may need
-    /// any.
+    /// Marks the differences that are needed to make the two answers equal. Answers that stay unequal may mark any.
     void compared(List<String> ours, List<String> reference) {
         if (!ours.equals(reference)) {
             notNeededYet.removeIf(difference -> {
@@ -125,13 +124,13 @@ final class Differences {
         }
     }
 
-    /// Those that no answer has needed.
+    /// Returns the differences that no answer has needed.
     List<String> gone() {
         return notNeededYet.stream().map(Difference::toString).toList();
     }
 
-    /// @param part        what differs, in a line of an [Answer]
-    /// @param replacement what is compared in its place
+    /// @param part pattern for the differing part of a line of an [Answer]
+    /// @param replacement text that is compared in its place
     private record Difference(Pattern part, String replacement, String reason) {
         Difference(String part, String replacement, String reason) {
             this(Pattern.compile(part), replacement, reason);

@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/// A consumer that reads on a thread of its own until it is asked to leave its group or is removed from it.
+/// A consumer that polls on its own thread until it leaves its group or is removed from it.
 final class GroupMember implements ConsumerRebalanceListener {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -22,7 +22,7 @@ final class GroupMember implements ConsumerRebalanceListener {
     private final CountDownLatch assigned = new CountDownLatch(1);
     private final Thread thread;
 
-    /// Only the consumer's thread uses it.
+    /// Accessed only by the consumer's thread.
     private boolean isRemoved;
 
     private GroupMember(KafkaConsumer<String, String> consumer, String group) {
@@ -30,7 +30,7 @@ final class GroupMember implements ConsumerRebalanceListener {
         thread = Thread.ofPlatform().daemon().name("member of " + group).unstarted(this::read);
     }
 
-    /// Returns when the member has its partitions.
+    /// Starts a member and waits until partitions are assigned to it.
     static GroupMember join(Side side, String group, String topic, String protocol) throws InterruptedException {
         var consumer = new KafkaConsumer<>(
                 Map.of(
@@ -44,7 +44,7 @@ final class GroupMember implements ConsumerRebalanceListener {
                         "member",
                         ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
                         "earliest",
-                        // What is committed must not depend on the time that the cases take.
+                        // Committed offsets must not depend on how long the cases take.
                         ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                         false),
                 new StringDeserializer(),
@@ -75,7 +75,7 @@ final class GroupMember implements ConsumerRebalanceListener {
                 }
             }
         } catch (WakeupException | CommitFailedException e) {
-            // It was asked to leave, or a tool has removed it.
+            // The test has stopped the member, or a tool has removed it.
         }
     }
 
@@ -85,7 +85,7 @@ final class GroupMember implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsRevoked(Collection<TopicPartition> partitions) {}
 
-    /// Ends the consumer. It would join again and race with the tool that has removed it.
+    /// Stops the consumer, which would otherwise rejoin and race with the tool that removed it.
     @Override
     public void onPartitionsLost(Collection<TopicPartition> partitions) {
         if (!isRemoved) {

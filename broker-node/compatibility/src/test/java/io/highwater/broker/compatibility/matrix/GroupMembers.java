@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Members of groups that live while tools look at them: `join GROUP TOPIC [PROTOCOL]`, which ends when the member has
-/// its partitions, and `leave GROUP`.
+/// Runs consumers for the tools to inspect. Implements the commands `join GROUP TOPIC [PROTOCOL]`, which waits for the
+/// partition assignment, and `leave GROUP`.
 final class GroupMembers implements AutoCloseable {
     private final Side side;
     private final Map<String, GroupMember> members = new HashMap<>();

@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Replaces what differs between any two clusters, even of the same kind: addresses, directories, ids, times. What is
-/// left must be equal.
+/// Masks output that differs between any two clusters, even of the same kind: addresses, directories, ids, times.
 final class Masks {
     private static final List<Mask> EVERYWHERE = List.of(
             mask("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}", "<uuid>"),
@@ -14,15 +13,15 @@ final class Masks {
             mask("\\b20\\d\\d-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d:\\d\\d[.,]?\\d*Z?", "<date>"),
             mask("\\b1[6-9]\\d{11}\\b", "<time>"),
             mask("127\\.0\\.0\\.1:\\d+", "<address>"),
-            // In no certain order.
+            // Printed in no defined order.
             mask("topicPartitions=[^)]+", "topicPartitions=<partitions>"),
             mask("set of voters \\[[^]]+]", "set of voters [<voters>]"),
             mask("clientId=adminclient-\\d+", "clientId=adminclient-<n>"),
             mask("(?m)^\\s+(at |\\.\\.\\. \\d+ more).*\\R?", ""),
-            // Records of the same millisecond share an entry, and which ones do depends on the machine.
+            // Records of the same millisecond share a time index entry, so the entries depend on timing.
             mask("(?m)(^timestamp: <time> offset: \\d+\\R?)+", "timestamp: <time> offset: <n>\n"),
             mask("crc: \\d+", "crc: <crc>"),
-            // The elected leader, and how far the others are at the moment.
+            // The elected leader and the followers' current lag.
             mask("(LeaderId|MaxFollowerLag|MaxFollowerLagTimeMs):(\\s+)-?\\d+", "$1:$2<n>"),
             mask("(?m)^(\\d\\s+<id>\\s+\\d+\\s+)\\d+", "$1<lag>"),
             mask("(?m)^(\\d\\s+<id>.*\\s)(?:Leader|Follower)", "$1<voter>"),
@@ -30,7 +29,7 @@ final class Masks {
             // The metadata log grows with time and with every start.
             mask("(FinalizedVersionLevel: \\S+\\s+Epoch:) \\d+", "$1 <n>"),
             mask("(HighWatermark:|LeaderEpoch:|\\d\\s+<id>)\\s+\\d+", "$1 <n>"),
-            // A line every five seconds.
+            // The performance tools print a line every five seconds.
             mask("(?m)(^\\d+ records sent, .*\\R?)+", "<n> records sent, <figures>\n"),
             mask("(?m)^<date>:\\d+, <date>.*", "<figures>"),
             mask("[ \\t]+", " "));

@@ -11,10 +11,9 @@ import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
 
-/// Plays the cases of tables on our broker and compares the answers: with those that the tables state, else with Apache
-/// Kafka's.
+/// Runs the tables' cases on Highwater and compares each answer with the table's, or else with Apache Kafka's.
 final class Matrix implements AutoCloseable {
-    /// On a slow machine a node that returned takes long to catch up.
+    /// Retry timeout, long because a restarted node catches up slowly on a slow machine.
     private static final Duration SETTLING = Duration.ofSeconds(60);
 
     private final Player ours;
@@ -27,7 +26,7 @@ final class Matrix implements AutoCloseable {
         this.differences = differences;
     }
 
-    /// A test for each case of each table in this directory, and one for the differences that they allow for.
+    /// Returns a test for each case of each table in the directory, and one for unused allowed differences.
     Stream<DynamicNode> tests(Path directory) throws IOException {
         Stream<DynamicNode> tables = Table.readAll(directory).stream()
                 .map(table -> DynamicContainer.dynamicContainer(
@@ -56,8 +55,8 @@ final class Matrix implements AutoCloseable {
         }
     }
 
-    /// Both answers to a case. One that only reads is repeated until our answer is as expected or has had time to
-    /// settle: some changes are applied a moment after they were acknowledged.
+    /// Returns both brokers' answers. A read-only case is retried until it matches or times out, because some
+    /// changes are applied shortly after they are acknowledged.
     private Answers settled(String table, Case asked) throws IOException, InterruptedException {
         long end = System.nanoTime() + SETTLING.toNanos();
         Answers answers = ask(table, asked);
@@ -87,7 +86,7 @@ final class Matrix implements AutoCloseable {
         reference.close();
     }
 
-    /// See [Answer].
+    /// Highwater's and Apache Kafka's [Answer] to one case.
     private record Answers(List<String> ours, List<String> reference) {
         List<String> expected(Case asked) {
             return asked.stated().isEmpty() ? reference : asked.stated();

@@ -5,25 +5,24 @@ import io.highwater.testing.kafka.ApacheKafkaNode;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// One node of a side, which cases may take away and bring back.
+/// A node of a cluster under test, which cases can stop and restart.
 public interface Member {
-    /// For clients, `host:port`.
+    /// Returns the `host:port` of the client listener.
     String address();
 
-    /// For other controllers, `host:port`.
+    /// Returns the `host:port` of the controller listener.
     String controllerAddress();
 
-    /// Its `log.dirs`.
+    /// Returns the node's `log.dirs`.
     Path data();
 
-    /// Ends it as an operator would.
+    /// Stops the node gracefully.
     void stop() throws InterruptedException;
 
     void kill() throws InterruptedException;
 
     void start() throws IOException, InterruptedException;
 
-    /// One of our brokers.
     record Highwater(BrokerProcess process) implements Member {
         @Override
         public String address() {
@@ -56,7 +55,6 @@ public interface Member {
         }
     }
 
-    /// The expectation.
     record Apache(ApacheKafkaNode node) implements Member {
         @Override
         public String address() {

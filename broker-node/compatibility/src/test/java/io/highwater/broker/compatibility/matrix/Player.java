@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 
-/// Plays cases on one side.
+/// Runs cases against one cluster.
 final class Player implements AutoCloseable {
     private final Side side;
     private final GroupMembers members;
@@ -18,7 +18,7 @@ final class Player implements AutoCloseable {
         members = new GroupMembers(side);
     }
 
-    /// See [Answer].
+    /// Runs the case and returns its [Answer].
     List<String> play(Case asked) throws IOException, InterruptedException {
         return Answer.of(side, run(asked), asked.isOrdered());
     }

@@ -30,11 +30,11 @@ import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
-/// Sends what no tool and no client would send.
+/// Sends requests that no tool or client would send.
 ///
-/// `ask API [VERSION]`: a request in JSON with the names of the protocol's fields; those left out have their defaults.
-/// The answer is all that the response says. `id of TOPIC` stands for that id. `in-session` is as `ask`, but all such
-/// requests use one connection.
+/// `ask API [VERSION]` sends a request given as JSON with the protocol's field names; omitted fields have their
+/// defaults. The answer is the complete response. `id of TOPIC` is replaced with the topic's id. `in-session` is like
+/// `ask`, but all such requests share one connection.
 public final class RawRequests {
     private static final ObjectMapper JSON = new ObjectMapper()
             .setVisibility(PropertyAccessor.ALL, Visibility.NONE)
@@ -64,7 +64,7 @@ public final class RawRequests {
         return response.data().topics().find(topic).topicId().toString();
     }
 
-    /// @param arguments the API, such as `list-offsets`, and perhaps a version
+    /// @param arguments the API, such as `list-offsets`, and optionally a version
     public static AbstractResponse ask(RawConnection connection, List<String> arguments, String json)
             throws IOException {
         var api = ApiKeys.valueOf(arguments.getFirst().replace('-', '_').toUpperCase(Locale.ROOT));
@@ -76,8 +76,7 @@ public final class RawRequests {
         return connection.ask(header, bytes);
     }
 
-    /// A line for each part: the parts come in no certain order. Why something is refused is in the node's own words,
-    /// if it has any.
+    /// Splits a response into a line per struct, since their order is undefined, and masks error messages.
     private static String lines(String answer) {
         return answer.replaceAll("(rrorCode=(?!0,)-?\\d+, errorMessage=)(null|'.*?'(?=, \\w+=|\\)))", "$1<why>")
                 .replaceAll("acknowledgeErrorMessage=(null|'.*?'), |, buffer=java[^]]+]", "")
@@ -85,7 +84,7 @@ public final class RawRequests {
                 .replaceAll("(?m)[\\]),]+ *$", "");
     }
 
-    /// Ids as the protocol prints them.
+    /// Reads a UUID in Kafka's string format.
     private static final class UuidReader extends StdDeserializer<Uuid> {
         private static final long serialVersionUID = 1L;
 
@@ -99,7 +98,7 @@ public final class RawRequests {
         }
     }
 
-    /// A text stands for a batch with one record.
+    /// Converts a string to a batch with one record.
     private static final class RecordsReader extends StdDeserializer<BaseRecords> {
         private static final long serialVersionUID = 1L;
 

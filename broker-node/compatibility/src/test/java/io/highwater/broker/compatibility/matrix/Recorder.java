@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Asks a live Apache Kafka, and leaves its last answer to each case in a recording.
+/// Runs the cases on a live Apache Kafka cluster and records its last answer to each.
 final class Recorder implements Reference {
     private final ApacheKafka kafka;
     private final Player player;

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// One side of the comparison: a cluster of one node or more.
+/// One side of the comparison: a cluster of one or more nodes.
 ///
-/// @param members       its nodes; the first has the id 1
-/// @param workDirectory where cases put the files that they hand to tools
+/// @param members the nodes, ordered by id from 1
+/// @param workDirectory directory for the files that cases pass to tools
 record Side(String name, List<Member> members, Path workDirectory) {
     private static final Pattern PLACE = Pattern.compile("\\{(data|controller|directory)(?:-(\\d))?}");
     private static final Pattern DIRECTORY_ID = Pattern.compile("(?m)^directory\\.id=(.*)$");
@@ -20,18 +20,16 @@ record Side(String name, List<Member> members, Path workDirectory) {
         members = List.copyOf(members);
     }
 
-    /// Every node, for clients.
     String bootstrapServers() {
         return members.stream().map(Member::address).collect(Collectors.joining(","));
     }
 
-    /// The node with this id.
     Member member(int id) {
         return members.get(id - 1);
     }
 
-    /// Puts the places of this side into what a case says: `{bootstrap}`, `{work}`, and of node N `{data-N}`,
-    /// `{controller-N}` and `{directory-N}`, which is the id of its directory; without a number of the first.
+    /// Replaces the placeholders `{bootstrap}` and `{work}`, and for node N `{data-N}`, `{controller-N}` and
+    /// `{directory-N}` (its directory id). Without `-N`, they refer to node 1.
     String fill(String argument) {
         return PLACE.matcher(
                         argument.replace("{bootstrap}", bootstrapServers()).replace("{work}", workDirectory.toString()))

@@ -8,15 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Cases that share topics and groups and run in this order, read from a text of this form:
+/// A sequence of cases that share topics and groups, parsed from this format:
 ///
 /// ```
 /// # a comment
-/// the name of the case, which says what is tried
-///   $ tool --option value "a value with spaces"     changes something: runs once
-///   ? tool --option value                           only reads: may be repeated until things have settled
+/// the name of the case, which describes what is tested
+///   $ tool --option value "a value with spaces"     changes state: runs once
+///   ? tool --option value                           read-only: may be retried until changes have taken effect
 ///   < a line of standard input
-///   > a line of the answer, see [Answer]            where the truth does not depend on Apache Kafka's answer
+///   > a line of the answer, see [Answer]            a fixed expectation, used instead of Apache Kafka's answer
 ///   ~ why the answer above is not Apache Kafka's    a known difference
 /// ```
 record Table(String name, List<Case> cases) {
@@ -27,7 +27,7 @@ record Table(String name, List<Case> cases) {
         cases = List.copyOf(cases);
     }
 
-    /// The tables in this directory, by name; not those in directories within it.
+    /// Reads the tables in the directory, sorted by name. Ignores subdirectories.
     static List<Table> readAll(Path directory) throws IOException {
         try (var files = Files.list(directory)) {
             List<Path> sorted = files.filter(file -> file.toString().endsWith(SUFFIX))

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The tools by the names of their scripts (without `kafka-`), and where each takes the address of the cluster.
+/// Apache Kafka's tools, named after their scripts (without `kafka-`), with the position of `--bootstrap-server`.
 enum Tools {
     TOPICS("org.apache.kafka.tools.TopicCommand", Address.FIRST),
     CONFIGS("org.apache.kafka.tools.ConfigCommand", Address.FIRST),
@@ -51,12 +51,12 @@ enum Tools {
         return mainClass;
     }
 
-    /// Whether the order of lines means something: the other tools print the content of hash maps.
+    /// Returns whether the order of the output lines is significant. The other tools print hash maps.
     boolean isOrdered() {
         return this == CONSOLE_CONSUMER || this == DUMP_LOG;
     }
 
-    /// What the tool is called with on this node.
+    /// Returns the arguments with placeholders replaced, and with `--bootstrap-server` added if it is needed.
     List<String> arguments(Side side, List<String> written) {
         var arguments = new ArrayList<>(written.stream().map(side::fill).toList());
         if (written.stream()
@@ -72,7 +72,7 @@ enum Tools {
         return arguments;
     }
 
-    /// Where a tool takes `--bootstrap-server`.
+    /// Position of `--bootstrap-server` in a tool's arguments.
     private enum Address {
         FIRST,
         LAST,

@@ -1,5 +1,5 @@
-/// The command-line matrix: Apache Kafka's own tools called on our broker as they were called on an Apache Kafka node,
-/// whose recorded answers are the expectation. The cases are the tables in `src/test/resources/matrix`.
+/// The command-line matrix: runs Apache Kafka's tools against Highwater and compares their output with recordings from
+/// Apache Kafka. The cases are the tables in `src/test/resources/matrix`.
 @NullMarked
 package io.highwater.broker.compatibility.matrix;
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// A certificate authority with an intermediate, made by `openssl`. A party's `NAME.pem` has its key and its chain.
+/// A root and an intermediate CA, created with `openssl`. Each issued `NAME.pem` holds a key and its certificate chain.
 record Authority(Path directory) {
     static final String PASSWORD = "store-secret";
 
@@ -24,7 +24,7 @@ record Authority(Path directory) {
         return directory.resolve(name).toString();
     }
 
-    /// @param days 0 for one that has expired a second later
+    /// @param days validity period; with 0, the certificate expires within a second
     String issue(String name, String commonName, int days) throws Exception {
         sign(name, "/O=shop/CN=" + commonName, "intermediate", days, "subjectAltName=DNS:localhost,IP:127.0.0.1");
         return join(name + ".pem", name + ".key", name + ".crt", "intermediate.crt");
@@ -43,7 +43,7 @@ record Authority(Path directory) {
         return file(name + ".p12");
     }
 
-    /// What `openssl s_client` says about a listener.
+    /// Returns the output of `openssl s_client` for a listener.
     String inspect(String address, String options) throws Exception {
         return run("s_client -connect %s -CAfile @root.crt -verify_hostname localhost %s".formatted(address, options))
                 .output();
@@ -57,7 +57,7 @@ record Authority(Path directory) {
                         .formatted(issuer, issuer, days, name));
     }
 
-    /// `@name` is a file of the authority.
+    /// Runs `openssl`. An argument `@name` refers to a file in the CA's directory.
     void openssl(String arguments) throws Exception {
         run(arguments).succeeded();
     }

@@ -25,7 +25,7 @@ import org.jose4j.jwt.JwtClaims;
 import org.jose4j.jwt.NumericDate;
 import org.jose4j.lang.JoseException;
 
-/// An OAuth provider on loopback: its keys over HTTPS, and a token for any client id over HTTP.
+/// An OAuth provider on loopback that serves its keys over HTTPS, and a token for any client id over HTTP.
 final class Issuer implements AutoCloseable {
     private final HttpsServer keys;
     private final HttpServer tokens;
@@ -72,14 +72,14 @@ final class Issuer implements AutoCloseable {
         return "http://127.0.0.1:%s/token".formatted(tokens.getAddress().getPort());
     }
 
-    /// Tokens of the former key stay valid.
+    /// Adds a new signing key. Tokens signed with earlier keys stay valid.
     void rotateKey() throws JoseException {
         RsaJsonWebKey key = RsaJwkGenerator.generateJwk(2048);
         key.setKeyId("key-" + published.size());
         published.add(key);
     }
 
-    /// Some users get tokens with the flaw that they are named after.
+    /// Issues a token. Users such as `expired` or `other-issuer` get a token with that defect.
     String token(String user) {
         var claims = new JwtClaims();
         long now = Instant.now().getEpochSecond();

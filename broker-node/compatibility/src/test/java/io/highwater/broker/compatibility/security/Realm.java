@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// MIT Kerberos on a loopback port. It is the realm of this JVM and of the brokers that it starts.
+/// An MIT Kerberos KDC on a loopback port, used by this JVM and by the brokers that it starts.
 record Realm(Path directory, Process kdc) implements AutoCloseable {
     private static final String PROPERTY = "java.security.krb5.conf";
 
@@ -55,7 +55,7 @@ record Realm(Path directory, Process kdc) implements AutoCloseable {
         return realm;
     }
 
-    /// For native programs. Alice has a ticket.
+    /// Returns the environment for native programs, with a ticket for Alice.
     Map<String, String> environment() {
         return environment(directory);
     }

@@ -25,14 +25,14 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// Plays `rights.cases`. Each request is sent by a user without ACLs, by users that lack one, and by one with all.
+/// Runs `rights.cases`. Each request is sent by a user without ACLs, by users that lack one ACL, and by one with all.
 record RightsTable(SecuredNode node, Admin admin) {
     private static final Pattern REVEALED =
             Pattern.compile("'(t|g|x|hidden)'|uthorizedOperations=\\d+|topicConfigErrorCode=29");
 
     private record Trial(String user, String api, List<String> rights, String json) {}
 
-    /// @param rule `OPERATION TYPE name`; a name that ends in `*` is a prefix, `!` in front denies, `@host` may follow
+    /// @param rule `OPERATION TYPE name` with an optional `@host`; `name*` is a prefix, and a leading `!` denies
     static AclBinding acl(String user, String rule) {
         String[] words = rule.replace("!", "").split(" ");
         String name = words.length > 2 ? words[2] : "kafka-cluster";
@@ -55,7 +55,7 @@ record RightsTable(SecuredNode node, Admin admin) {
                 admin.describeAcls(AclBindingFilter.ANY).values().get().containsAll(acls));
     }
 
-    /// @return the APIs that were asked
+    /// Runs all cases and returns the APIs that they cover.
     Set<String> play(Transcript transcript) throws Exception {
         List<Trial> trials = trials();
         grant(
@@ -95,13 +95,13 @@ record RightsTable(SecuredNode node, Admin admin) {
         return trials;
     }
 
-    /// A denial is compared whole. Of other answers, the names and rights that they reveal are compared.
+    /// Sends the request. Returns a denial in full, and otherwise only the revealed names and rights.
     private String ask(Trial trial, String topicId) throws IOException {
         try (var connection =
                 new RawConnection(trial.api().startsWith("controller ") ? node.controller() : node.open())) {
             SecuredNode.logIn(connection, trial.user());
             if (trial.api().equals("share-acknowledge")) {
-                // It needs a session.
+                // ShareAcknowledge needs a share session.
                 RawRequests.ask(
                         connection,
                         List.of("share-fetch"),

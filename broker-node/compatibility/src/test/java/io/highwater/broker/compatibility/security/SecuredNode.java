@@ -18,12 +18,12 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.SaslAuthenticateRequest;
 import org.apache.kafka.common.requests.SaslHandshakeRequest;
 
-/// One node with four listeners: ours, or Apache Kafka with the same settings while answers are recorded.
+/// One node with four listeners: Highwater, or Apache Kafka with the same settings when recording.
 ///
-/// @param open       SASL without TLS, where an unsigned token makes a client any user
-/// @param controller the same for the controller
-/// @param secure     SASL over TLS with every mechanism
-/// @param mutual     TLS with client certificates, and a key store of its own
+/// @param open address for SASL without TLS, where an unsigned token authenticates a client as any user
+/// @param controller address of the controller listener, secured like `open`
+/// @param secure address for SASL over TLS with every mechanism
+/// @param mutual address for TLS with client certificates and a separate key store
 record SecuredNode(String open, String controller, String secure, String mutual, AutoCloseable process)
         implements AutoCloseable {
     static SecuredNode start(Site site, Path directory) throws Exception {
@@ -105,7 +105,7 @@ record SecuredNode(String open, String controller, String secure, String mutual,
         return client;
     }
 
-    /// Logs in, or in again, with one message.
+    /// Authenticates or re-authenticates with a single SASL message.
     static AbstractResponse logIn(RawConnection connection, String mechanism, String message) throws IOException {
         connection.ask(new SaslHandshakeRequest(new SaslHandshakeRequestData().setMechanism(mechanism), (short) 1));
         return connection.ask(new SaslAuthenticateRequest(

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Logins, rights and their administration end as on Apache Kafka, with the same errors.
+/// Checks that authentication, authorization and their administration match Apache Kafka, including the errors.
 @Tag("full")
 class SecurityMatrixIT {
     @TempDir
@@ -198,7 +198,7 @@ class SecurityMatrixIT {
                                 "security.protocol=SSL",
                                 "ssl.certificate.location=" + alice,
                                 "ssl.key.location=" + alice)));
-        // The client's second connection resumes the session of its first.
+        // The client's second connection resumes the TLS session of its first.
         Map<String, Object> resuming = certified(alice);
         resuming.put("ssl.enabled.protocols", "TLSv1.2");
         assertThat(topics(resuming)).containsExactly("t");
@@ -258,7 +258,7 @@ class SecurityMatrixIT {
         transcript.isThatOfApacheKafka("sessions");
     }
 
-    /// Until a session that begins now has ended, or must have: it lasts 500 ms, and requests do not prolong it.
+    /// Waits until a SASL session that starts now has expired. It lasts 500 ms, and requests do not extend it.
     private void outliveASession() throws Exception {
         try (var other = new RawConnection(node.open())) {
             SecuredNode.logIn(other, "PLAIN", "\0alice\0alice-secret");

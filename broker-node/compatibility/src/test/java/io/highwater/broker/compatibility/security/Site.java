@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/// What a secured broker has around it, and the settings of brokers and Java clients that use it.
+/// The CA, KDC and OAuth provider of a secured broker, with the matching settings for brokers and Java clients.
 record Site(Authority authority, Realm realm, Issuer issuer) implements AutoCloseable {
     static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required ";
@@ -20,7 +20,7 @@ record Site(Authority authority, Realm realm, Issuer issuer) implements AutoClos
         return site;
     }
 
-    /// For a broker with ACLs and a listener `SECURE` that has every mechanism. Apache Kafka takes the same.
+    /// Returns settings, also valid for Apache Kafka, for ACLs and a listener `SECURE` with every SASL mechanism.
     Map<String, String> brokerSettings() {
         return settings("""
             authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
@@ -73,7 +73,7 @@ record Site(Authority authority, Realm realm, Issuer issuer) implements AutoClos
                 authority.file("root.crt")));
     }
 
-    /// @param mechanism `token` for a delegation token
+    /// @param mechanism a SASL mechanism, or `token` for a delegation token
     Map<String, Object> client(String address, String mechanism, String user, String secret) {
         Map<String, Object> client = tls(address);
         String credentials = "username=\"%s\" password=\"%s\";".formatted(user, secret);

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 
-/// Outcomes by name, which must be those that Apache Kafka gave. The profile `record-kafka` writes those down.
+/// Named outcomes that must equal those of Apache Kafka, which the profile `record-kafka` records.
 final class Transcript {
     static final boolean IS_RECORDING = Boolean.getBoolean("kafka.record");
     static final Path FOLDER = Path.of(System.getProperty("security.directory"));
 
     private final List<String> lines = new ArrayList<>();
 
-    /// Notes the result, or the type and text of the error.
+    /// Records the action's result, or the type and message of its exception.
     void note(String name, Callable<?> action) throws Exception {
         String outcome;
         try {

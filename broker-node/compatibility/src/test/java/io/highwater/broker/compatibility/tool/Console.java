@@ -8,8 +8,8 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/// The process's standard streams while tools run in it. The streams are set once and forward to the tool that runs at
-/// the moment, because some tools keep the streams they saw first.
+/// Redirects the standard streams for tools that run in this process. The streams are replaced once and forward to the
+/// current tool's buffers, because some tools cache the first streams that they get.
 final class Console {
     private final PrintStream originalOut = System.out;
     private final PrintStream originalErr = System.err;
@@ -22,7 +22,7 @@ final class Console {
         System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
     }
 
-    /// From now on everything printed is kept apart, and `input` is what is read.
+    /// Starts capturing standard output and error, and provides `input` as standard input.
     Recording record(String input) {
         System.setIn(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)));
         var recording = new Recording(new ByteArrayOutputStream(), new ByteArrayOutputStream());
@@ -31,13 +31,13 @@ final class Console {
         return recording;
     }
 
-    /// Drops what is still printed, as a process that has ended would.
+    /// Discards further output, as if the tool's process had exited.
     void mute() {
         out.target = OutputStream.nullOutputStream();
         err.target = OutputStream.nullOutputStream();
     }
 
-    /// Lets the process speak for itself again.
+    /// Restores the original streams.
     void release() {
         out.target = originalOut;
         err.target = originalErr;

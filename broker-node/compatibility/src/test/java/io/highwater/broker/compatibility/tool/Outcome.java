@@ -1,4 +1,4 @@
 package io.highwater.broker.compatibility.tool;
 
-/// How a call of a tool ended, as it came.
+/// The unmodified exit code and output of a tool.
 public record Outcome(int exitCode, String out, String err) {}

@@ -3,8 +3,8 @@ package io.highwater.broker.compatibility.tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// Gives one call of a tool classes of its own, since the tools keep counters and latches in static fields. The
-/// client library beneath them is shared, so that it is loaded and compiled once.
+/// Loads the tool classes again for each call, because they keep counters and latches in static fields. The client
+/// library is shared, so that it is loaded and compiled once.
 final class ToolClassLoader extends ClassLoader {
     ToolClassLoader(ClassLoader parent) {
         super(parent);

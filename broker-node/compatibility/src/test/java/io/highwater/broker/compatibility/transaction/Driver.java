@@ -6,15 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A process with producers of one client library. It reads `PRODUCER COMMAND [ARGUMENT…]` and answers with one line:
-/// `ok`, or what the library reports. Its one argument, after the bootstrap servers, names its topic and its group.
+/// A process with producers of one client library. It reads `PRODUCER COMMAND [ARGUMENT…]` and replies with one line:
+/// `ok` or the library's error. Its arguments are the bootstrap servers and the name of its topic and group.
 ///
 /// | command | effect |
 /// |---|---|
-/// | `start ID TIMEOUT_MS` | makes the producer and initializes its transactions |
-/// | `begin`, `commit`, `abort` | the same for a transaction |
-/// | `send PARTITION VALUE` | waits for the acknowledgement |
-/// | `offset NUMBER` | commits it for partition 0 within the transaction |
+/// | `start ID TIMEOUT_MS` | creates the producer and initializes its transactions |
+/// | `begin`, `commit`, `abort` | begins, commits or aborts a transaction |
+/// | `send PARTITION VALUE` | sends a record and waits for the acknowledgement |
+/// | `offset NUMBER` | commits the offset for partition 0 within the transaction |
 final class Driver implements AutoCloseable {
     private final String name;
     private final ProcessBuilder command;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Without verification, a late batch opens a transaction that no coordinator knows. `kafka-transactions.sh` ends it.
+/// Checks that `kafka-transactions.sh` aborts a hanging transaction, opened by a late batch without verification.
 @Tag("full")
 class HangingTransactionIT {
     private BrokerProcess broker;

@@ -17,7 +17,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class JavaProducers {
     private JavaProducers() {}
 
-    /// One producer.
+    /// Executes the commands for one producer.
     interface Commands {
         void run(String command, List<String> arguments) throws Exception;
     }
@@ -80,7 +80,7 @@ final class JavaProducers {
         return Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(Long.parseLong(words.get(0))));
     }
 
-    @SuppressWarnings("removal") // its successor needs a consumer
+    @SuppressWarnings("removal") // the replacement API needs a consumer
     static ConsumerGroupMetadata group(String name) {
         return new ConsumerGroupMetadata(name);
     }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 
-/// The cluster that a test observes: ours, whose transcripts must equal the recorded ones, or with the profile
+/// The cluster under test: Highwater, whose transcripts must equal the recorded ones, or with the profile
 /// `record-kafka` Apache Kafka, whose transcripts are recorded.
 final class Subject implements AutoCloseable {
     static final boolean RECORDS = Boolean.getBoolean("kafka.record");
@@ -38,7 +38,7 @@ final class Subject implements AutoCloseable {
         } else {
             var settings = new HashMap<>(SETTINGS);
             settings.putAll(Map.of("flush.mode", "page-cache", "broker.session.timeout.ms", "9000"));
-            // kafkajs cannot repeat a commit that meets the coordinator on its way back to a restarted node.
+            // kafkajs cannot retry a commit while the coordinator moves back to a restarted node.
             settings.put("auto.leader.rebalance.enable", "false");
             nodes = BrokerProcess.startCluster(directory, count, settings).stream()
                     .<Member>map(Member.Highwater::new)
@@ -58,7 +58,7 @@ final class Subject implements AutoCloseable {
         return Admin.create(Map.of("bootstrap.servers", bootstrapServers()));
     }
 
-    /// The transcript is also left below `target`, for a diff.
+    /// Asserts that the transcript equals the recording, and writes it below `target` for a diff.
     static void isAsRecorded(String name, List<String> transcript) throws IOException {
         Path folder = RECORDS ? RECORDINGS : Path.of(System.getProperty("work.directory"), "transactions");
         Path written = Files.write(Files.createDirectories(folder).resolve(name + ".txt"), transcript);

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Five client libraries go through the same cases on three nodes. Each must report what it reported on Apache Kafka,
-/// and leave the same records and offsets.
+/// Runs the same transaction scenarios with five client libraries on three nodes. Each must report the same results as
+/// on Apache Kafka, and leave the same records and offsets.
 @Tag("full")
 class TransactionClientsIT {
     private static final Path WORK = Path.of(System.getProperty("work.directory"));
@@ -78,8 +78,8 @@ class TransactionClientsIT {
                 drivers.stream().map(driver -> () -> Subject.isAsRecorded(driver.name(), driver.transcript())));
     }
 
-    /// Partition 0 is on all nodes. Partition 1 goes away with the coordinator, except for kafkajs: it rejects all
-    /// metadata of a topic that has a partition without a leader, on any broker.
+    /// Creates topics with partition 0 on all nodes and partition 1 only on the coordinator's node. kafkajs is
+    /// exempt: with any broker, it rejects all metadata of a topic that has a partition without a leader.
     private void createTopics(Set<String> names, int coordinator) throws Exception {
         admin.createTopics(names.stream()
                         .map(name -> new NewTopic(name, 2, (short) 3))
@@ -117,8 +117,8 @@ class TransactionClientsIT {
         observe(driver, 0);
     }
 
-    /// A commit goes to a new coordinator, while one of its partitions has no leader. The producer dies before the
-    /// transaction is complete.
+    /// Commits through a new coordinator while one of the transaction's partitions has no leader, and kills the
+    /// producer before the transaction is complete.
     private void failOver(Member coordinator) throws Exception {
         all(driver -> driver.run("moved", "start moved 300000", "begin", "send 0 d", "send 1 e", "offset 3"));
         coordinator.kill();
@@ -150,7 +150,7 @@ class TransactionClientsIT {
                 .state();
     }
 
-    /// Notes what a reader of committed records finds once no transaction is open, and the group's offset.
+    /// Records the group's offset, and the committed records once no transaction is open.
     private void observe(Driver driver, int... partitions) throws Exception {
         for (int partition : partitions) {
             driver.note("partition %s has %s".formatted(partition, committed(driver, partition)));

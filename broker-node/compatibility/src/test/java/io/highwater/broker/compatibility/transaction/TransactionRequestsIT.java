@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Right and wrong requests of both protocols, in random order, are answered as Apache Kafka answers them.
+/// Compares the responses to random valid and invalid requests of both transaction protocols with Apache Kafka's.
 @Tag("full")
 class TransactionRequestsIT {
     private static final int WALKS = Integer.getInteger("transactions.walks", 60);
@@ -25,7 +25,7 @@ class TransactionRequestsIT {
             Uuid topicId = admin.createTopics(List.of(new NewTopic(RequestWalk.TOPIC, WALKS, (short) 1)))
                     .topicId(RequestWalk.TOPIC)
                     .get();
-            // These return when both kinds of coordinators are there.
+            // Wait until the transaction and group coordinators are available.
             admin.fenceProducers(List.of("first")).all().get();
             admin.listConsumerGroupOffsets("first").all().get();
             try (var connection = new RawConnection(subject.bootstrapServers())) {
