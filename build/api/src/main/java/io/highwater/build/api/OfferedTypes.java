@@ -29,9 +29,9 @@ import java.util.stream.StreamSupport;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// The types that `docs/compatibility.md` offers, as class files without code and without hidden members.
+/// The public API that `docs/compatibility.md` promises, as class files with only public and protected signatures.
 ///
-/// @param classes by internal name: `io/highwater/outbox/Outbox`
+/// @param classes class files by internal name, such as `io/highwater/outbox/Outbox`
 record OfferedTypes(SortedMap<String, byte[]> classes) {
     /// The entry points of the embedded broker.
     private static final List<String> OF_THE_BROKER = List.of(
@@ -40,16 +40,16 @@ record OfferedTypes(SortedMap<String, byte[]> classes) {
             "io/highwater/broker/server/config/BrokerConfig",
             "io/highwater/broker/server/config/Settings");
 
-    /// Modules of the broker on which it does not depend. They may be compiled meanwhile.
+    /// Modules under `broker-node` that the broker does not depend on. They may be compiling concurrently.
     private static final List<String> TOOLS = List.of("benchmarks", "compatibility", "simulation");
 
     private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
     private static final Pattern NAME = Pattern.compile("io/highwater/[\\w/$]+");
     private static final ClassFile FORMAT = ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL);
 
-    /// Writes the baseline of a release.
+    /// Writes the API baseline of a release.
     ///
-    /// @param arguments a built checkout of it, and the jar to write
+    /// @param arguments a built checkout of the release, and the jar to write
     static void main(String[] arguments) throws IOException {
         if (arguments.length != 2) {
             System.err.println("Usage: OfferedTypes BUILT_CHECKOUT JAR");
@@ -64,13 +64,13 @@ record OfferedTypes(SortedMap<String, byte[]> classes) {
         }
     }
 
-    /// The public types of libraries and test support outside of `internal`, [#OF_THE_BROKER], and all that their
-    /// signatures name.
+    /// Collects the public types of the libraries and test support outside `internal` packages, [#OF_THE_BROKER],
+    /// and all types that their signatures reference.
     ///
-    /// @throws NoSuchFileException if a module is not built: a baseline without its types would let them go
+    /// @throws NoSuchFileException if a module is not built, because the baseline would not protect its types
     static OfferedTypes of(Path checkout) throws IOException {
         var all = classesBelow(checkout.resolve("libs"));
-        if (Files.exists(checkout.resolve("testing"))) { // Earlier releases have it in libs.
+        if (Files.exists(checkout.resolve("testing"))) { // Earlier releases have this module in libs.
             all.putAll(classesBelow(checkout.resolve("testing")));
         }
         var open = new ArrayDeque<>(OF_THE_BROKER);
@@ -93,7 +93,7 @@ record OfferedTypes(SortedMap<String, byte[]> classes) {
         return new OfferedTypes(offered);
     }
 
-    /// The same classes give the same bytes.
+    /// Returns a reproducible jar of the classes.
     byte[] toJar() throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var jar = new ZipOutputStream(bytes)) {
@@ -107,7 +107,7 @@ record OfferedTypes(SortedMap<String, byte[]> classes) {
         return bytes.toByteArray();
     }
 
-    /// Of the modules that the folder's POM names.
+    /// Reads the compiled classes of the modules that the folder's POM lists.
     private static Map<String, ClassModel> classesBelow(Path folder) throws IOException {
         var classes = new HashMap<String, ClassModel>();
         var modules = MODULE.matcher(Files.readString(folder.resolve("pom.xml")));
@@ -144,7 +144,7 @@ record OfferedTypes(SortedMap<String, byte[]> classes) {
         });
     }
 
-    /// A class file also lists the nested classes that only its code uses.
+    /// Returns whether the entry is the type itself or a visible member class, not just a class that its code uses.
     private static boolean belongsTo(ClassModel type, InnerClassInfo inner) {
         return inner.innerClass().equals(type.thisClass())
                 || (isVisible(inner.flagsMask())

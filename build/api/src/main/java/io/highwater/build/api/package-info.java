@@ -1,4 +1,4 @@
-/// The Java types that other programs may use.
+/// Extracts the public Java API, for compatibility checks against releases.
 @NullMarked
 package io.highwater.build.api;
 

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.zip.ZipInputStream;
 
-/// What programs rely on and japicmp does not compare, as sentences that must stay true.
+/// Lists API properties that japicmp does not compare, as statements that must stay true across releases.
 final class Declarations {
     private Declarations() {}
 

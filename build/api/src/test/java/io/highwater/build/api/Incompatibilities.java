@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The changes between two jars that break a program, compiled or as source: one line for each.
+/// Lists the binary- and source-incompatible changes between two jars, one per line.
 final class Incompatibilities {
     private final SortedSet<String> lines = new TreeSet<>();
 
@@ -59,7 +59,7 @@ final class Incompatibilities {
         }
     }
 
-    /// japicmp takes a new element of an annotation for an abstract method, also if it has a default.
+    /// Detects a new annotation element with a default, which japicmp wrongly reports as an abstract method.
     private static boolean isNewOption(JApiMethod method) {
         return method.getChangeStatus() == JApiChangeStatus.NEW
                 && method.getNewMethod().orElseThrow().getAttribute("AnnotationDefault") != null;
@@ -76,7 +76,7 @@ final class Incompatibilities {
     private void add(String name, JApiCompatibility element) {
         element.getCompatibilityChanges().stream()
                 .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
-                // A class that implements the interface already has its own. Declarations sees to lambdas.
+                // Existing implementations already override the method. Declarations checks the effect on lambdas.
                 .filter(change -> change.getType() != JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT)
                 .forEach(change -> lines.add(name + ": " + change.getType()));
     }

@@ -2,7 +2,7 @@ package io.highwater.build.compiler;
 
 import java.io.Serializable;
 
-/// How a compilation ended.
+/// Result of a compilation.
 ///
-/// @param output all that javac printed
+/// @param output the complete output of javac
 record Outcome(boolean succeeded, String output) implements Serializable {}

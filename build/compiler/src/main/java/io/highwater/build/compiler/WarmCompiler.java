@@ -15,16 +15,16 @@ import org.codehaus.plexus.compiler.CompilerOutputStyle;
 import org.codehaus.plexus.compiler.CompilerResult;
 import org.codehaus.plexus.compiler.javac.JavacCompiler;
 
-/// javac for maven-compiler-plugin, in a process that stays for the next module. A new JVM spends most of a compilation
-/// on loading and compiling javac and Error Prone themselves.
+/// A compiler for maven-compiler-plugin that reuses one javac process across modules. A new JVM spends most of a
+/// compilation on loading and JIT-compiling javac and Error Prone.
 ///
-/// The plugin takes a compiler's id for the name of its program in the toolchain. So the id is `java`.
+/// The id is `java`, because the plugin uses a compiler's id as the name of the executable in the toolchain.
 ///
-/// Thread-safety: safe; modules with the same options of the JVM take turns in one process.
+/// Thread-safety: safe; modules with the same JVM options are compiled one at a time in one process.
 public final class WarmCompiler extends AbstractCompiler {
     private static final String JVM_OPTION = "-J";
 
-    /// By their command line. Static, because Maven creates this component anew for some modules.
+    /// Worker processes by command line. Static, because Maven creates this component again for some modules.
     private static final Map<List<String>, WorkerProcess> WORKERS = new ConcurrentHashMap<>();
 
     public WarmCompiler() {
@@ -63,9 +63,9 @@ public final class WarmCompiler extends AbstractCompiler {
         config.getCustomCompilerArgumentsAsMap().keySet().stream()
                 .filter(argument -> argument.startsWith(JVM_OPTION))
                 .forEach(option -> command.add(option.substring(JVM_OPTION.length())));
-        // Standard output is for the worker's answers.
+        // Standard output is reserved for the worker's responses.
         command.addAll(List.of("-Xlog:disable", "-XX:+DisplayVMOutputToStderr"));
-        // javac loads its plug-ins anew for each compilation, unless it finds them on its own class path.
+        // javac reloads its plug-ins for each compilation, unless they are on its own class path.
         var classPath = new ArrayList<>(List.of(WorkerProcess.ownClasses()));
         if (config.getProcessorPathEntries() != null) {
             classPath.addAll(config.getProcessorPathEntries());

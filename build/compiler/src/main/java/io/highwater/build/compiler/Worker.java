@@ -9,14 +9,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.spi.ToolProvider;
 
-/// Reads arguments of javac from standard input, compiles, and writes the [Outcome] to standard output. Ends with its
-/// input, and so with Maven, also if that is killed.
+/// The compiler process. Reads javac arguments from standard input, compiles, and writes the [Outcome] to standard
+/// output. Exits at the end of its input, and thus with Maven, even if Maven is killed.
 public final class Worker {
     private Worker() {}
 
     public static void main(String[] none) throws IOException, ClassNotFoundException {
         PrintStream answers = System.out;
-        // What a plug-in prints must not get between the answers.
+        // Keep the output of plug-ins out of the response stream.
         System.setOut(System.err);
         ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
         while (true) {

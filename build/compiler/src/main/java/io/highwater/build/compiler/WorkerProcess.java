@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Maven's end of a [Worker]. The process starts with the first compilation, and again if it has ended.
+/// Maven's handle to a [Worker] process, which starts with the first compilation and restarts if it has exited.
 ///
 /// Thread-safety: safe; one compilation at a time.
 final class WorkerProcess {
@@ -20,14 +20,14 @@ final class WorkerProcess {
         this.command = List.copyOf(command);
     }
 
-    /// The jar or folder that has [Worker].
+    /// Returns the jar or folder that contains [Worker].
     static String ownClasses() {
         var location = Worker.class.getProtectionDomain().getCodeSource().getLocation();
         return Path.of(URI.create(location.toString())).toString();
     }
 
-    /// @param arguments of javac, with absolute paths
-    /// @throws IOException if the process cannot be started, or ends without an answer
+    /// @param arguments javac arguments, with absolute paths
+    /// @throws IOException if the process cannot be started, or exits without a response
     synchronized Outcome compile(List<String> arguments) throws IOException {
         if (process == null || !process.isAlive()) {
             process =

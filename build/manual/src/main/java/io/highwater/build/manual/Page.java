@@ -25,7 +25,7 @@ import org.commonmark.node.Node;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 
-/// One Markdown file, as GitHub reads it.
+/// A parsed Markdown file, with links and anchors as on GitHub.
 record Page(Path file, Node document) {
     static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
@@ -41,7 +41,7 @@ record Page(Path file, Node document) {
         }
     }
 
-    /// All pages of the repository; none of a build's output or of a platform's `data`.
+    /// Returns all pages of the repository, except those in build output and in a platform's `data` folder.
     static List<Page> all() throws IOException {
         var pages = new ArrayList<Page>();
         Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
@@ -64,7 +64,7 @@ record Page(Path file, Node document) {
         return pages;
     }
 
-    /// The links and pictures that lead into the repository, as they are written.
+    /// Returns the link and image destinations that point into the repository, as written.
     List<String> links() {
         return nodes().flatMap(node -> switch (node) {
                     case Link link -> Stream.of(link.getDestination());
@@ -77,13 +77,13 @@ record Page(Path file, Node document) {
                 .toList();
     }
 
-    /// The file or folder to which a link of this page leads.
+    /// Resolves a link of this page to a file or folder.
     Path target(String link) {
         String path = link.replaceFirst("#.*", "");
         return path.isEmpty() ? file : file.resolveSibling(path).normalize();
     }
 
-    /// The anchors of the headings. The second heading with the same words gets `-1`.
+    /// Returns the headings' anchors. A repeated heading gets the suffix `-1`, `-2` and so on.
     Set<String> anchors() {
         var anchors = new HashSet<String>();
         for (Node heading : nodes().filter(Heading.class::isInstance).toList()) {
@@ -99,7 +99,7 @@ record Page(Path file, Node document) {
         return anchors;
     }
 
-    /// All nodes, in the order of the text.
+    /// Returns all nodes in document order.
     Stream<Node> nodes() {
         return below(document);
     }

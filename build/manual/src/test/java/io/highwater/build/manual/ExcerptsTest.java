@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.commonmark.node.FencedCodeBlock;
 import org.junit.jupiter.api.Test;
 
-/// A code block that names a file after its language, such as `java examples/Foo.java`, is an excerpt of that file. The
-/// path starts at the root of the repository. A line `…` stands for lines that are left out.
+/// Checks that a code block that names a file after its language, such as `java examples/Foo.java`, is an excerpt of
+/// that file. The path is relative to the repository root. A line `…` stands for omitted lines.
 class ExcerptsTest {
     @Test
     void everyExcerptIsInItsFile() throws IOException {
@@ -52,7 +52,7 @@ class ExcerptsTest {
         return block.getInfo().contains(" ");
     }
 
-    /// Indentation and empty lines do not count.
+    /// Returns the non-empty lines without indentation.
     private static List<String> lines(String code) {
         return code.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
     }

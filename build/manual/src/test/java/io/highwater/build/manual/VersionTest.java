@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// What users copy or read names the version of the root POM.
+/// Checks that the files that users copy or read use the version of the root POM.
 class VersionTest {
     private final String version;
 

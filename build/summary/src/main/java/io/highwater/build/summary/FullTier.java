@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Names the tests with the tag `full` that a build has left out. They are in no report, so this reads the sources.
+/// Lists the tests tagged `full` that a build has left out. No report contains them, so this class reads the sources.
 final class FullTier {
-    /// At the margin it belongs to the class of the file, and else to the next method.
+    /// Matches the tag, which applies to the file's class if it is not indented, and otherwise to the next method.
     private static final Pattern TAG =
             Pattern.compile("(?ms)^@Tag\\(\"full\"\\)|^ +@Tag\\(\"full\"\\).*?(?:void|\\w>) (\\w+)\\(");
 
     private FullTier() {}
 
-    /// One line for each module; empty if nothing is left.
+    /// Returns one line per module with tests that did not run, or an empty string if there are none.
     static String left(Path checkout, List<TestCase> reported) throws IOException {
         var lines = new StringBuilder();
         for (Path module : Modules.in(checkout)) {

@@ -21,12 +21,12 @@ final class Reports {
     private static final List<String> FOLDERS = List.of("surefire-reports", "failsafe-reports");
     private static final PathMatcher REPORT = FileSystems.getDefault().getPathMatcher("glob:TEST-*.xml");
 
-    /// A test says what it needs, and may add details after a colon. JUnit puts its own words in front.
+    /// Extracts `needs ...` from a skip message, without JUnit's prefix and any details after a colon.
     private static final Pattern NEED = Pattern.compile("needs [^:\\n]+");
 
     private Reports() {}
 
-    /// @param since older reports are left over from another build
+    /// @param since start of the build; older reports are from another build and are ignored
     static List<TestCase> read(Path checkout, Instant since) throws IOException {
         var tests = new ArrayList<TestCase>();
         for (Path module : Modules.in(checkout)) {
@@ -41,7 +41,7 @@ final class Reports {
         Path folder = module.resolve("target").resolve(name);
         var tests = new ArrayList<TestCase>();
         if (Files.isDirectory(folder)) {
-            // A second execution of a plugin has a folder of its own in there.
+            // A second execution of a plugin writes to a subfolder.
             try (var reports = Files.find(folder, 2, (file, attributes) -> REPORT.matches(file.getFileName()))) {
                 for (Path report : reports.toList()) {
                     if (!Files.getLastModifiedTime(report).toInstant().isBefore(since)) {

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Counts the tests of a build, with one line for each reason to skip some, and names what is left to the full tier.
+/// Prints a build's test counts, one line per skip reason, and the tests that are left to the full tier.
 public final class Summary {
     private static final String FORMAT_NOT_CHECKED =
             "This build left out the formatter. It runs with Maven on JDK 25: ./highwater mvn spotless:check\n";
@@ -20,7 +20,7 @@ public final class Summary {
 
     private Summary() {}
 
-    /// @param arguments the checkout, when the build began (ISO 8601), whether it left out the formatter, and
+    /// @param arguments the checkout, the build's start time (ISO 8601), whether it skipped the formatter, and
     ///     Error Prone's options
     public static void main(String[] arguments) throws IOException {
         Path checkout = Path.of(arguments[0]).toRealPath();
@@ -29,8 +29,7 @@ public final class Summary {
                 + FullTier.left(checkout, tests)
                 + (arguments[3].contains("-XepDisableAllChecks") ? LINT_NOT_CHECKED : "")
                 + (Boolean.parseBoolean(arguments[2]) ? FORMAT_NOT_CHECKED : "");
-        // Printed when Maven ends, below its list of modules, which fills a screen. By then this thread's
-        // group is gone.
+        // Print when Maven exits, below its long list of modules. This thread's group no longer exists by then.
         ThreadGroup maven = Thread.currentThread().getThreadGroup().getParent();
         Runtime.getRuntime().addShutdownHook(new Thread(maven, () -> System.out.print(summary)));
     }

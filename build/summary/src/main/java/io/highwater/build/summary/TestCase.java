@@ -2,12 +2,12 @@ package io.highwater.build.summary;
 
 import java.nio.file.Path;
 
-/// How one test ended.
+/// Result of one test.
 ///
-/// @param module    its folder
-/// @param className without its package
-/// @param method    without its parameters
-/// @param reason    why it was skipped, such as `needs the package kcat`; empty for a test that ran
+/// @param module the module's folder
+/// @param className simple name of the test class
+/// @param method method name without parameters
+/// @param reason why the test was skipped, such as `needs the package kcat`; empty for a test that ran
 record TestCase(Path module, String className, String method, Result result, String reason) {
     enum Result {
         PASSED,

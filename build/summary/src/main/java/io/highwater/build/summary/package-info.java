@@ -1,4 +1,4 @@
-/// The last lines of a build: which tests did not run, and why.
+/// The summary at the end of a build: which tests did not run, and why.
 @NullMarked
 package io.highwater.build.summary;
 
