@@ -1,4 +1,4 @@
-/// The platform as its users meet it: started by the runner as real processes, used over REST, killed with kill -9.
+/// End-to-end tests of the platform: real processes that the runner starts, used over REST and killed with kill -9.
 @NullMarked
 package io.highwater.system;
 

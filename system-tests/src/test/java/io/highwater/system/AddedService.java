@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
-/// A list of services that also has the one of `service-template`, unless the checkout has added that itself.
+/// A service list that adds the service of `service-template`, unless the checkout already lists it.
 record AddedService(Path list) {
     static final String NAME = "courier";
 
@@ -28,7 +28,7 @@ record AddedService(Path list) {
           writes: [courier_events, saga_replies]
         """;
 
-    /// Returns the variable that gives a platform this list.
+    /// Writes the list, and returns the environment variable that makes a platform use it.
     Map<String, String> add() throws IOException {
         write(ServiceCatalog.current().find(NAME).isPresent() ? "" : ENTRY);
         return Map.of(ServiceCatalog.FILE_VARIABLE, list.toString());
@@ -38,7 +38,7 @@ record AddedService(Path list) {
         write("");
     }
 
-    /// The runner, the relay, the ACLs and the console know it only from the list.
+    /// Asserts that the service handles the order. Runner, relay, ACLs and console find it only through the list.
     void assertReactsTo(String shippedOrder, Platform platform) {
         await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             assertThat(platform.ask(Ports.CONSOLE, "GET", "/cluster/topics/courier_events/records")

@@ -24,15 +24,15 @@ final class AlertRules {
     private static final Path RULES = FOLDER.resolve("alerts.yml");
     private static final Pattern SAMPLE = Pattern.compile("(?m)^(\\w+)(?:\\{(.*?),?})? (\\S+)$");
 
-    /// Longer than the hour that rules look back.
+    /// Simulated time before the change, longer than the rules' one-hour range.
     private static final int MINUTES_BEFORE = 70;
 
-    /// Longer than the `for` of any rule.
+    /// Simulated time after the change, longer than the `for` of any rule.
     private static final int MINUTES_AFTER = 5;
 
     private AlertRules() {}
 
-    /// Asserts which alerts name a link when the metrics of [Witnesses#metrics] change once and then stay.
+    /// Asserts which alerts fire for a link after a single, lasting change of [Witnesses#metrics].
     static void assertLinkAlerts(
             Map<String, Optional<String>> before, Map<String, Optional<String>> after, String link, String alert)
             throws IOException, InterruptedException {
@@ -82,7 +82,7 @@ final class AlertRules {
         return series;
     }
 
-    /// The values of the metrics that the rules name, with the labels that `prometheus.yml` adds.
+    /// Returns the samples of the metrics that the rules use, with the labels that `prometheus.yml` adds.
     private static Map<String, String> samples(Map<String, Optional<String>> pages) throws IOException {
         var rules = Files.readString(RULES);
         var samples = new TreeMap<String, String>();

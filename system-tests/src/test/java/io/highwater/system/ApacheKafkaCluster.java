@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Apache Kafka from its published jars, as strict as a cluster in production: no topic appears by
-/// itself, and with three nodes an acknowledgement means two copies.
+/// Apache Kafka from its published jars, configured as in production: no automatic topic creation, and with three nodes
+/// `min.insync.replicas=2`.
 ///
-/// @param login variables with which the platform gets in
+/// @param login environment variables with which the platform authenticates
 record ApacheKafkaCluster(ApacheKafka kafka, Map<String, String> login) implements Cluster {
     static ApacheKafkaCluster start(Path data, int nodes) {
         try {

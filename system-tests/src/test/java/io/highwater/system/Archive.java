@@ -5,12 +5,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The archives of the build, unpacked as their users do it: the tests run what needs neither a checkout nor Maven.
+/// Unpacks the build's distribution archives, so that tests run them without a checkout or Maven, as users do.
 final class Archive {
     private Archive() {}
 
-    /// @param name a glob that one archive fits
-    /// @return the folder that was in it
+    /// @param name a glob that matches one archive
+    /// @return the archive's top-level folder
     static Path unpack(String name) {
         try (var found = Files.newDirectoryStream(Path.of(System.getProperty("archives")), name)) {
             var archive = found.iterator().next().toRealPath();

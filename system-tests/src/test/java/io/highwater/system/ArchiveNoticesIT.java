@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The notices come from the POMs of the archives, but the services bring their own jars.
+/// Checks that `NOTICES` covers every jar: it is generated from the archives' POMs, but services add their own jars.
 @EnabledIfSystemProperty(named = "archives", matches = ".+", disabledReason = "needs -Parchives")
 @Tag("full")
 class ArchiveNoticesIT {

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Databases go back to dumps from the middle of a day of orders, on the secured platform. SQL says whether
-/// the repair was right. `-Drestore.seed=N` gives another day.
+/// Restores the databases of the secured platform from dumps taken during a series of orders, and verifies the repair
+/// with SQL. `-Drestore.seed=N` generates other orders.
 @ExtendWith(PlatformLifecycle.class)
 @Tag("full")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -47,7 +47,7 @@ class BackupIT {
     private static final List<String> SKUS = List.of("book", "vase", "clock");
     private static final Random RANDOM = new Random(Long.getLong("restore.seed", 1));
 
-    /// By query, its database. The void of a declined payment changes no row, so its step is not repaired.
+    /// Maps each query to its database. Voiding a declined payment changes no row, so that step is not repaired.
     private static final Map<String, String> BOOKS = Map.of(
             "SELECT * FROM orders JOIN order_line ON order_id = id", "orders",
             "SELECT order_id, status, changed_at, event_id, rank() OVER (PARTITION BY order_id ORDER BY seq) FROM order_history",
@@ -72,7 +72,7 @@ class BackupIT {
                 "INSERT INTO price VALUES ('vase', 4999), ('clock', 999) ON CONFLICT DO NOTHING RETURNING sku");
         var shop = Shop.of(PLATFORM);
         supply(shop, 1);
-        // The rows look as if an instance had set them whose clock is an hour ahead.
+        // Simulate rows written by an instance whose clock is an hour ahead.
         PLATFORM.rows("inventory", "UPDATE item SET counted_at = now() + '1 hour' RETURNING sku");
         PLATFORM.rows("payments", "UPDATE customer SET limit_set_at = now() + '1 hour' RETURNING user_id");
         order(shop, 12);
@@ -88,7 +88,7 @@ class BackupIT {
         settle();
         returnSome(shop);
         order(shop, 8);
-        // Each outcome after the dumps, whatever the races were.
+        // Ensure that every order outcome occurs after the dumps, regardless of races.
         shop.place("carol", "book", 1);
         shop.place("alice", "unicorn", 1);
         var returned = shop.place("alice", "book", 1);
@@ -244,7 +244,7 @@ class BackupIT {
                 .toList();
     }
 
-    /// The numbers of events that customers hear of, and of commands.
+    /// Returns the numbers of order events, which notify customers, and of saga commands.
     private static List<List<String>> sent() throws SQLException {
         var query = "SELECT count(*) FROM outbox_event";
         return List.of(PLATFORM.rows("orders", query), PLATFORM.rows("sagas", query));
@@ -277,7 +277,7 @@ class BackupIT {
         }
     }
 
-    /// Until all has ended, and the groups have committed that.
+    /// Waits until all orders have finished and the consumer groups have committed their offsets.
     private static void settle() {
         try (var admin = Admin.create(PLATFORM.kafka());
                 var backlog = new Backlog(admin, PLATFORM.kafka())) {

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The flow of an order is stopped at each link in turn. Health, the alert rules and the console name that link and no
-/// other, and the order is shipped once the link is back.
+/// Breaks each link in an order's flow, one at a time. Health checks, alert rules and the console must report exactly
+/// that link, and the order must ship once the link is restored.
 @EnabledIf(value = "io.highwater.system.Installed#hasPromtool", disabledReason = "needs the package prometheus")
 @EnabledIfSystemProperty(named = "system.cluster", matches = "bundled", disabledReason = "needs the bundled brokers")
 @DisabledIfEnvironmentVariable(
@@ -52,7 +52,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class BrokenLinksIT {
     private static final String CUSTOMER = "links";
 
-    /// Secured, because an ACL stops exactly one topic or consumer.
+    /// The secured platform, because an ACL can block exactly one topic or consumer.
     private final Platform platform = Platform.running().secured();
 
     private final Shop shop = Shop.of(platform);
@@ -65,10 +65,10 @@ class BrokenLinksIT {
 
     private Map<String, Optional<String>> metricsBefore = Map.of();
 
-    /// How a link is named.
+    /// The expected reports for a broken link.
     ///
-    /// @param health  a pattern for each line of [Witnesses#health]
-    /// @param link    the label of the alert
+    /// @param health a pattern for each line of [Witnesses#health]
+    /// @param link the alert's `link` label
     /// @param console a pattern for the one line of [Witnesses#console]
     private record Named(String health, String link, String alert, String console) {}
 
@@ -77,7 +77,7 @@ class BrokenLinksIT {
         shop.client().setCredit(CUSTOMER, 1_000_000);
     }
 
-    /// A provider whose last calls failed is blamed until a message succeeds, and [ChaosIT] lets SMS fail.
+    /// Resets the SMS provider, which is reported as failing after [ChaosIT] until a message succeeds.
     @BeforeAll
     void anSmsSucceeds() throws InterruptedException {
         String customer = CUSTOMER + "-with-phone";
@@ -148,7 +148,7 @@ class BrokenLinksIT {
         var named = new Named(
                 "payment-service listeners DOWN .*", "consumer", "ConsumerStopped", "consumer payment-service");
         try (var group = denied(ShopServices.PAYMENT, AclOperation.READ, ResourceType.GROUP, ShopServices.PAYMENT)) {
-            // A consumer reads on until the broker refuses it something, so this order may still get through.
+            // A consumer keeps reading until the broker denies one of its requests, so this order may get through.
             shop.place(CUSTOMER, "book", 1);
             assertNamed(named);
             anOrderWaitsFor(group, named);
@@ -183,7 +183,7 @@ class BrokenLinksIT {
         }
     }
 
-    /// @param repair brings the link back
+    /// @param repair restores the link when it is closed
     private void anOrderWaitsFor(AutoCloseable repair, Named named) throws Exception {
         String order;
         try (repair) {
@@ -209,8 +209,8 @@ class BrokenLinksIT {
         });
     }
 
-    /// A commit that is under way while its topic is deleted is repeated for the new topic. That is another fault,
-    /// and needs an operator: see docs/operations/consumers.md.
+    /// Waits for the group's offset commits. A commit in flight while its topic is deleted is retried for the new
+    /// topic, which is a different fault and needs an operator: see docs/operations/consumers.md.
     private void awaitCommitted(String group, String topic) throws Exception {
         var partitions = admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().stream()
                 .collect(Collectors.toMap(

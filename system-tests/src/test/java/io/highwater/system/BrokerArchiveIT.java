@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// The broker alone, by the scripts that people know from Apache Kafka.
+/// Tests the standalone broker archive with its Apache Kafka-style scripts.
 @EnabledIfSystemProperty(named = "archives", matches = ".+", disabledReason = "needs -Parchives")
 @Tag("full")
 class BrokerArchiveIT {

@@ -2,7 +2,7 @@ package io.highwater.system;
 
 import java.util.Map;
 
-/// Highwater's own, three of them as usual: processes of the platform.
+/// The default cluster of three Highwater brokers, which run as processes of the platform.
 record BundledBrokers() implements Cluster {
     @Override
     public String name() {
@@ -11,7 +11,7 @@ record BundledBrokers() implements Cluster {
 
     @Override
     public Map<String, String> environment() {
-        // Also where the other tests run on a given cluster.
+        // Overrides an external cluster that the other tests may use.
         return Map.of("HIGHWATER_BOOTSTRAP_SERVERS", "");
     }
 }

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Every process is killed while orders come, and some are restarted or paused. `-Dchaos.seed=N` does it in another
-/// order.
+/// Kills every process, and restarts or pauses some, while orders are placed. `-Dchaos.seed=N` changes the sequence.
 @ExtendWith(PlatformLifecycle.class)
 @Tag("full")
 class ChaosIT {

@@ -8,24 +8,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What an order costs, in the counts that `load` prints. On a slow machine more of the processes' idle work
-/// counts, but more orders share a batch. The tests of each service hold the counts of a message that comes alone.
+/// Checks the per-order counts that `load` prints against budgets. On a slow machine, idle work adds more per order,
+/// but more orders share a batch. Each service's tests check the counts for a single message.
 @ExtendWith(PlatformLifecycle.class)
 @Tag("full")
 class CheckoutBudgetIT {
     private static final int ROUND_TRIPS = 146;
     private static final int TRANSACTIONS = 22;
 
-    /// One for each of an order's twelve batches, and those of the sources' heartbeats.
+    /// One query for each of an order's twelve batches, plus those of the sources' heartbeats.
     private static final int CATALOG_QUERIES = 14;
 
-    /// Twelve transactions that share nothing take about 190. ADR 43 lists them.
+    /// Twelve transactions without shared batches need about 190 requests. ADR 43 lists them.
     private static final int REQUESTS = 210;
 
-    /// The budgets include one `GET` of the order, which `load` does not make while it counts.
+    /// The budgets include one `GET` of the order, which `load` does not send while it counts.
     private static final int ROUND_TRIPS_OF_A_GET = 4;
 
-    /// Without Connect, which is no part of the default platform.
+    /// The secured platform, which like the default platform runs without Connect.
     private final Platform platform = Platform.running().secured();
 
     @Test

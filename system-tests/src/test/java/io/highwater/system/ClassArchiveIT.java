@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The JVM passes over an archive that does not fit without a word, so this looks at the processes.
+/// Checks that the running processes use their class archives, because the JVM silently ignores a mismatched one.
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
 @ExtendWith(PlatformLifecycle.class)
 @Tag("full")

@@ -44,7 +44,7 @@ record Clinic(Path root) {
         return root.resolve(ServiceCatalog.FILE);
     }
 
-    /// As the start script sets it.
+    /// Returns the environment that the project's start script sets.
     Map<String, String> environment() {
         return Map.of(Project.VARIABLE, root.toString(), ServiceCatalog.FILE_VARIABLE, list().toString());
     }
@@ -62,7 +62,7 @@ record Clinic(Path root) {
                         .replace("[pharmacy_events,", "[pharmacy_events, supplier_commands,"));
     }
 
-    /// With the libraries of the template's two services, and the project's own contracts.
+    /// Builds the application with the libraries of the template's two services and the project's own contracts.
     private void build(String application) throws IOException {
         String service = application.toLowerCase(Locale.ROOT);
         var programs = new Programs(root.resolve("target/unpacked"));

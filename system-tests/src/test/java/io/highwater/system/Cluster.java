@@ -4,21 +4,20 @@ import java.util.Map;
 
 /// The Kafka cluster that the platform runs on. The tests are the same for each.
 interface Cluster extends AutoCloseable {
-    /// For the test's output and for the folder of its data.
+    /// Returns a name for the test's output and for the data folder.
     String name();
 
-    /// For the runner's environment; `HIGHWATER_BOOTSTRAP_SERVERS` is all the difference.
+    /// Returns the runner's environment variables, which select the cluster by `HIGHWATER_BOOTSTRAP_SERVERS`.
     Map<String, String> environment();
 
-    /// kill -9 of each node that is not a process of the platform, one after the other. Each is started
-    /// again.
+    /// Kills and restarts, one at a time, each node that is not a process of the platform.
     default void killNodes() {}
 
     @Override
     default void close() {}
 
-    /// The one that the build asked for: `system.cluster` is `bundled` or `apache-kafka`; a cluster
-    /// named in the environment is taken as it is.
+    /// Returns the cluster named by `HIGHWATER_BOOTSTRAP_SERVERS`, or else the one that the property
+    /// `system.cluster` selects: `bundled` or `apache-kafka`.
     static Cluster asConfigured(java.nio.file.Path data) {
         String given = System.getenv().getOrDefault("HIGHWATER_BOOTSTRAP_SERVERS", "");
         if (!given.isEmpty()) {

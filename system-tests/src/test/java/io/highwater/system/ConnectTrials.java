@@ -21,8 +21,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Two Connect workers run Debezium and the sink while workers and brokers are killed. This takes minutes, so it runs
-/// only when it is named: `-Dit.test=ConnectTrials`.
+/// Runs Debezium and the sink on two Connect workers while workers and brokers are killed. It takes minutes, so it runs
+/// only with `-Dit.test=ConnectTrials`.
 @ExtendWith(PlatformLifecycle.class)
 class ConnectTrials {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
@@ -61,7 +61,7 @@ class ConnectTrials {
         });
     }
 
-    /// Of the source and of the sink.
+    /// Waits until both the source and the sink have made progress.
     private void awaitProgress(Admin admin) {
         var partition = new TopicPartition(COPY, 0);
         Callable<Long> end = () -> admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
@@ -84,7 +84,7 @@ class ConnectTrials {
         }
     }
 
-    /// Partition, value and headers, in the order of the log.
+    /// Returns the partition, value and headers of the topic's records by key, in log order.
     private static Map<String, List<String>> byKey(List<ConsumerRecord<byte[], byte[]>> records, String topic) {
         return records.stream()
                 .filter(record -> record.topic().equals(topic))

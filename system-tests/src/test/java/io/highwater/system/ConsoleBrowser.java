@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The machine's Chromium, pointed at the console of a platform.
+/// Opens a platform's console in the locally installed Chromium.
 final class ConsoleBrowser implements AutoCloseable {
     static final String ZONE = "Asia/Tokyo";
 
-    /// Rewrites the pictures in `docs/console`, and checks the dark colours too. This takes minutes.
+    /// Whether to regenerate the screenshots in `docs/console` and also check the dark theme. This takes minutes.
     private static final boolean TAKES_SCREENSHOTS = Boolean.getBoolean("console.screenshots");
     private static final double TIMEOUT_MS = 120_000;
     private static final int WIDTH = 1280;
@@ -36,7 +36,7 @@ final class ConsoleBrowser implements AutoCloseable {
         axe.run({resultTypes: ['violations'], preload: false})
             .then(result => result.violations.map(rule => `${rule.help}: ${rule.nodes[0].html}`))
         """;
-    /// Badges that break inside a word, and states and numbers that are beside the window.
+    /// Script that finds badges and table headers that wrap inside a word or extend beyond the viewport.
     private static final String MISFITS = """
         [...document.querySelectorAll('.badge, th')].filter(element => {
             const text = document.createRange();
@@ -65,7 +65,7 @@ final class ConsoleBrowser implements AutoCloseable {
         PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MS);
     }
 
-    /// With cookies of its own.
+    /// Opens a page in a new browser context, with its own cookies.
     Page newVisitor() {
         BrowserContext context = browser.newContext(new Browser.NewContextOptions()
                 .setBaseURL(address)
@@ -81,12 +81,12 @@ final class ConsoleBrowser implements AutoCloseable {
         return context.newPage();
     }
 
-    /// Errors of scripts, whatever the pages tried to run or load against their policy, and the findings of axe.
+    /// Returns script errors, content security policy violations and axe's accessibility findings.
     List<String> faults() {
         return faults;
     }
 
-    /// Checks that a page is whole, is accessible, and fits a phone.
+    /// Checks that a page is complete, accessible, and fits a phone's screen.
     void inspect(Page page) {
         page.waitForLoadState();
         assertThat(page.locator("footer").textContent()).contains(ZONE);
@@ -101,7 +101,7 @@ final class ConsoleBrowser implements AutoCloseable {
         page.setViewportSize(WIDTH, HEIGHT);
     }
 
-    /// The same for a page of which the manual has a picture.
+    /// Inspects a page, and takes its screenshot for the manual if screenshots are enabled.
     void inspect(Page page, String picture) {
         inspect(page);
         if (!TAKES_SCREENSHOTS) {
@@ -116,7 +116,7 @@ final class ConsoleBrowser implements AutoCloseable {
         shoot(page, picture + "-light");
     }
 
-    /// The same for a page of which the manual also has a picture on a phone.
+    /// Inspects a page, and takes its desktop and phone screenshots if screenshots are enabled.
     void inspectWithPhone(Page page, String picture) {
         inspect(page, picture);
         page.setViewportSize(PHONE, HEIGHT);
@@ -127,13 +127,13 @@ final class ConsoleBrowser implements AutoCloseable {
         page.setViewportSize(WIDTH, HEIGHT);
     }
 
-    /// Fills in the form that asks for the reason of an action.
+    /// Enters the reason for an action and submits the form.
     static void confirm(Page form, String reason) {
         form.getByLabel("Reason").fill(reason);
         form.keyboard().press("Enter");
     }
 
-    /// Not by `AxeBuilder`, which opens a second page for each check.
+    /// Runs axe directly, because `AxeBuilder` opens a second page for each check.
     private void checkAccessibility(Page page) {
         if (page.evaluate("typeof axe").equals("undefined")) {
             page.evaluate(AXE);

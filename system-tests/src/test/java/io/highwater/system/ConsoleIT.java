@@ -32,8 +32,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The console of the secured platform, in a browser: the sign-in, actions, and processes that fail. No test
-/// reloads a page to see a change.
+/// Tests the secured platform's console in a browser: sign-in, actions and failing processes. No test reloads a page to
+/// see a change.
 @EnabledIf(value = "io.highwater.system.Installed#hasChromium", disabledReason = "needs the package chromium")
 @ExtendWith(PlatformLifecycle.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -54,7 +54,7 @@ class ConsoleIT {
         assertThat(page.locator("h1")).hasText("Map");
     }
 
-    /// A list does not change under the pointer.
+    /// Moves the mouse away, because a list is not refreshed while the pointer is over it.
     @BeforeEach
     void pointAtNothing() {
         page.mouse().move(0, 0);
@@ -124,7 +124,7 @@ class ConsoleIT {
         page.navigate("/cluster/topics/payment_commands/records");
         assertThat(page.locator("#records li:has-text('%s')".formatted(key))).hasCount(2);
 
-        // It has failed again.
+        // The redriven record has failed again.
         page.navigate("/attention");
         page.locator("#pile-payment_commands").getByText("Discard…").click();
         confirm(page, "it is no command");
@@ -224,7 +224,7 @@ class ConsoleIT {
         return visitor;
     }
 
-    /// Unlike a killed service, it is back at once.
+    /// Pauses the process until the result is closed. Unlike a killed process, it resumes immediately.
     private AutoCloseable frozen(String process) {
         ProcessHandle handle = platform.directory().handle(process).orElseThrow();
         Signals.send("STOP", handle);

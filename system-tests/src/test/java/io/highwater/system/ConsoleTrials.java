@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Prints the console's page sizes, load times and memory. It runs only when it is named: `-Dit.test=ConsoleTrials`.
+/// Prints the console's page sizes, load times and memory usage. Runs only with `-Dit.test=ConsoleTrials`.
 @ExtendWith(PlatformLifecycle.class)
 class ConsoleTrials {
     private static final int VISITS = 5;

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The first `./highwater up`, with a JVM for each application. The shared platform has those only after a restart.
+/// Tests the first `./highwater up`, with one JVM per application. The shared platform has those only after a restart.
 @Tag("full")
 class DefaultPlatformIT {
     private static final int PORT_OFFSET = 6_000;

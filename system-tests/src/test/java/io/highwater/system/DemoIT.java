@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What a new user sees first.
+/// Tests the demo that a new user runs first.
 @ExtendWith(PlatformLifecycle.class)
 class DemoIT {
-    /// This machine as well, but not where the processes listen.
+    /// A loopback address on which the processes do not listen.
     private static final String ANOTHER_ADDRESS = "127.0.0.2";
 
     private static final Pattern ID = Pattern.compile("[\\p{XDigit}-]{36}");
@@ -66,10 +66,10 @@ class DemoIT {
             """);
     }
 
-    /// Demands the order of lines within each process. Between two, a busy machine may delay the line of a cause, which
-    /// is written after its commit.
+    /// Waits for the log lines, and checks their order only within each process. A cause is logged after its
+    /// commit, so on a busy machine its line can follow that of its effect in another process.
     ///
-    /// @param story lines without time and ids, where `…` is any text
+    /// @param story the expected lines without timestamps and ids, where `…` matches any text
     private void awaitStory(String order, String story) {
         var byProcess = story.lines()
                 .collect(groupingBy(

@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Holds every record of the platform's topics against `docs/asyncapi.yaml`: sender, type, key, headers and payload.
+/// Validates every record in the platform's topics against `docs/asyncapi.yaml`: sender, type, key, headers, payload.
 final class DescribedEvents {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Path ROOT = Path.of(System.getProperty("repository.root"));
@@ -30,7 +30,7 @@ final class DescribedEvents {
         api = JSON.valueToTree(yaml);
     }
 
-    /// The type of every record, from the first to the last.
+    /// Validates all records and returns their event types.
     static List<String> check(Map<String, Object> client) throws IOException {
         var described = new DescribedEvents();
         return TopicRecords.in(client).stream()
@@ -57,7 +57,7 @@ final class DescribedEvents {
         return type;
     }
 
-    /// As far as our schemas go. Stricter than they are to consumers: nothing is sent that is not described.
+    /// Validates the subset of JSON Schema in use. Unlike a consumer, it also rejects undescribed fields.
     private static void checkShape(JsonNode schema, JsonNode value, String path) {
         switch (schema.get("type").asString()) {
             case "object" -> {

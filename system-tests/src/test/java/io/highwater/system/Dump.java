@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.postgresql.PGConnection;
 
-/// The rows of a database at one moment, as `pg_dump --data-only` takes them; the bundled PostgreSQL lacks that
-/// program. Left out are two tables that idle services write; parked inputs, which would move a saga while the test
-/// looks at it; and the outbox, because the relay has its own tests of a restore.
+/// A snapshot of a database's rows, like `pg_dump --data-only`, which the bundled PostgreSQL lacks. It omits two tables
+/// that idle services write; parked saga inputs, which would advance a saga during the test; and the outbox, because
+/// the relay has its own restore tests.
 record Dump(Platform platform, String database, Map<String, String> tables) {
     static Dump of(Platform platform, String database) throws SQLException, IOException {
         var names = platform.rows(
@@ -42,7 +42,7 @@ record Dump(Platform platform, String database, Map<String, String> tables) {
                         .getCopyAPI()
                         .copyIn("COPY %s FROM STDIN".formatted(table.getKey()), new StringReader(table.getValue()));
             }
-            if (database.equals("sagas")) { // as docs/restore.md says
+            if (database.equals("sagas")) { // as described in docs/restore.md
                 statement.execute("UPDATE saga_instance SET wake_at = now() + '1 hour' WHERE wake_at IS NOT NULL");
             }
             connection.commit();

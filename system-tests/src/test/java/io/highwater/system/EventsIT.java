@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Every event of the services is as `docs/asyncapi.yaml` describes it. Orders of all kinds cause them, also one that
-/// comes back and one that is cancelled.
+/// Checks that the services' events match `docs/asyncapi.yaml`, using all kinds of orders, including a returned and a
+/// cancelled one.
 @ExtendWith(PlatformLifecycle.class)
 @Tag("full")
 class EventsIT {
@@ -40,7 +40,7 @@ class EventsIT {
         shop.awaitStatus(shipped, "SHIPPED");
         shop.awaitStatus(outOfStock, "REJECTED");
         shop.awaitStatus(unpaid, "REJECTED");
-        // Too late or not: either way the order ends.
+        // The order finishes whether or not the cancellation was in time.
         shop.awaitStatus(cancelled, "SHIPPED|REJECTED");
 
         Map<String, Long> seen = DescribedEvents.check(platform.kafka()).stream()

@@ -23,9 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Random requests to the REST endpoints and the console, while the processes have the small heaps with which they are
-/// shipped. Each is answered soon and with a status that is right for it, no process ends, and afterwards they take no
-/// memory any more.
+/// Sends random requests to the REST endpoints and the console, whose processes have their small default heaps. Each
+/// request must get a prompt response with a valid status, no process may exit, and no memory may leak.
 ///
 /// `-Dhostile.requests=100000` runs for longer, `-Dhostile.seed=N` sends other requests.
 @ExtendWith(PlatformLifecycle.class)
@@ -34,7 +33,7 @@ class HostileRequestsIT {
     private static final int REQUESTS = Integer.getInteger("hostile.requests", 60);
     private static final long SEED = Long.getLong("hostile.seed", 1);
     private static final Duration SOON = Duration.ofMillis(Long.getLong("hostile.limit.ms", 10_000));
-    /// For classes, pools and caches that the first requests of a kind bring into being.
+    /// Allowed heap growth in bytes, for classes, pools and caches that are initialized on first use.
     private static final long MARGIN = 24 * 1024 * 1024;
 
     private final RunDirectory directory = Platform.running().secured().directory();
@@ -59,7 +58,7 @@ class HostileRequestsIT {
         Optional<JsonNode> listed = UndescribedRoutes.of(service);
         JsonNode description = listed.isPresent() ? listed.get() : descriptionAt(address);
         if (service.equals(ShopServices.INSIGHTS)) {
-            // After a start it answers 503 until it has its state.
+            // After a start, the service responds with 503 until it has restored its state.
             var totals =
                     HttpRequest.newBuilder(URI.create(address + "/insights")).build();
             await().atMost(Duration.ofMinutes(2))
@@ -89,7 +88,7 @@ class HostileRequestsIT {
         return JsonMapper.shared().readTree(send(request.build()).body());
     }
 
-    /// Without garbage, in bytes: the last line of a histogram is `Total`, a count and the bytes.
+    /// Returns the live heap in bytes, from the last line of a class histogram: `Total`, a count and the bytes.
     private static long usedHeap(long process) throws IOException {
         Process histogram = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
@@ -109,7 +108,7 @@ class HostileRequestsIT {
         return http.send(builder.build(), BodyHandlers.ofString());
     }
 
-    /// A simulated failure of the providers, or a rebuild, would hold up other tests.
+    /// Excludes requests that simulate a provider failure or start a rebuild, which would delay other tests.
     private static boolean isHarmless(RandomRest.Case next) {
         return !next.route().contains(" /providers")
                 && (next.isMalformed() || !next.route().endsWith("/rebuild"));

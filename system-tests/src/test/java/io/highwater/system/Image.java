@@ -18,10 +18,10 @@ record Image(Path folder, String jar) {
     private static final Path SOURCES = Path.of(System.getProperty("repository.root"));
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
-    /// One source, and a target in the working directory.
+    /// Matches a `COPY` with one source and a target in the working directory.
     private static final Pattern COPY = Pattern.compile("COPY (?:--\\S+ )*(\\S+) ([^/ ]\\S*)");
 
-    /// Does what the build stage does after Maven.
+    /// Extracts the layers, as the Dockerfile's build stage does after Maven.
     static void extractLayers(Path work) throws IOException, InterruptedException {
         var script = new ProcessBuilder(
                         "bash",
@@ -34,7 +34,7 @@ record Image(Path folder, String jar) {
         run(script);
     }
 
-    /// @param work    where the layers are extracted
+    /// @param work the folder with the extracted layers
     /// @param program a stage of the Dockerfile, or else the argument of the stage `service`
     static Image of(Path work, String program) throws IOException {
         var folder = Files.createTempDirectory(work, program);
@@ -52,7 +52,7 @@ record Image(Path folder, String jar) {
         }
     }
 
-    /// Libraries that the jar names and the image lacks. The JVM passes over them without a word.
+    /// Returns the libraries in the jar's `Class-Path` that the image lacks. The JVM silently ignores them.
     List<String> missingLibraries() throws IOException {
         return libraries().stream()
                 .filter(library -> !Files.exists(folder.resolve(library)))
@@ -66,7 +66,7 @@ record Image(Path folder, String jar) {
         }
     }
 
-    /// The program, with the image's options of the JVM and these.
+    /// Returns the program's command, with the image's JVM options followed by `options`.
     ProcessBuilder command(List<String> options, String... arguments) {
         var command = new ArrayList<>(List.of(JAVA.toString(), "-Xmx256m"));
         command.add(Files.exists(folder.resolve("java.options")) ? "@java.options" : "-XX:TieredStopAtLevel=1");
@@ -79,7 +79,7 @@ record Image(Path folder, String jar) {
                 .redirectOutput(output().toFile());
     }
 
-    /// Of the latest command.
+    /// Returns the output file of the latest command.
     Path output() {
         return folder.resolve("output.log");
     }

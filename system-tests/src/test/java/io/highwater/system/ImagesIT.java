@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Each program starts from exactly the files that its image gets.
+/// Checks that each program starts with exactly the files in its image.
 @Tag("full")
 class ImagesIT {
     @TempDir
@@ -48,7 +48,7 @@ class ImagesIT {
                 .containsPattern("eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]+");
     }
 
-    /// It makes all its beans, and ends before it needs another process.
+    /// The application creates all its beans, and exits before it needs another process.
     @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest
     @ValueSource(

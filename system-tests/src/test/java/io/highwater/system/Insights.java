@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/// The numbers of order-insights, held against the order database.
+/// Compares the figures of order-insights with the order database.
 record Insights(Platform platform) {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final String SALES = """
@@ -24,7 +24,7 @@ record Insights(Platform platform) {
         WHERE h.status IN ('PENDING', 'SHIPPED', 'REJECTED', 'RETURNED')
         """;
 
-    /// For a platform that is less than an hour old.
+    /// Requires a platform that is less than an hour old.
     void assertAgreeWithTheOrderDatabase() {
         var shop = Shop.of(platform).client();
         await().atMost(TIMEOUT)

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Programs that a machine may lack. Their tests are skipped then, before a platform is started for them. On the gate
-/// (`CI` is set) they run, and fail.
+/// Detects optional programs, so that their tests are skipped before a platform is started for them. If `CI` is set,
+/// the tests run anyway and fail.
 final class Installed {
     private Installed() {}
 

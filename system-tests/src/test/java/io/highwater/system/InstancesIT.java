@@ -17,7 +17,7 @@ import org.apache.kafka.common.GroupType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Two instances of each service, from an empty database on. The first ones share a JVM, to start sooner.
+/// Tests two instances of each service, from an empty database. The first instances share a JVM to start faster.
 @Tag("full")
 class InstancesIT {
     private static final int PORT_OFFSET = 5_000;
@@ -85,7 +85,7 @@ class InstancesIT {
         }
     }
 
-    /// The map says "paused" only if no relay reads the source or stands by for it.
+    /// The console's map shows "paused" only if no relay is reading the source or is on standby for it.
     private void pauseAndResumeBothRelays() throws IOException, InterruptedException {
         platform.ask(Ports.CONSOLE, "POST", "/relay/sources/orders/pause?reason=test");
         awaitOnMap(">paused<");

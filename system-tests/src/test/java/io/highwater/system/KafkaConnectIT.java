@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The worker of `up --connect` runs its source and its sink. [ConnectTrials] does the same under kills.
+/// Checks that the worker of `up --connect` runs its source and sink. [ConnectTrials] also kills processes.
 @DisabledIfSystemProperty(named = "platform.connect", matches = "false", disabledReason = "needs Kafka Connect")
 @ExtendWith(PlatformLifecycle.class)
 @Tag("full")

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/// One data directory with `up --light --tiered`, a service that its user starts, one that is added to the list and
-/// a real Zipkin; then without them.
+/// Runs one data directory with `up --light --tiered`, a manually started service, a service added to the list and a
+/// real Zipkin, and then again without them.
 @Tag("full")
 class LightPlatformIT {
     private static final int PORT_OFFSET = 4_000;
@@ -90,7 +90,7 @@ class LightPlatformIT {
             assertThat(platform.log(ProcessLayout.HOST)).doesNotContain("cannot start");
 
             added.remove();
-            // Only what an order needs, to start sooner.
+            // Start only the services that an order needs, to save time.
             platform.up(
                     "--no-class-archives",
                     "--without",
@@ -105,7 +105,7 @@ class LightPlatformIT {
                     .doesNotContain(ProcessLayout.HOST);
             assertThat(shop.client().order(first)).isEqualTo(shipped);
             assertThat(history.of(first)).isNotEmpty().isEqualTo(events);
-            // Its saga may have given up meanwhile.
+            // The order's saga may have timed out in the meantime.
             shop.awaitStatus(second, "SHIPPED|REJECTED");
         }
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// A platform full of unfinished orders moves from the bundled broker to Apache Kafka.
+/// Migrates a platform with unfinished orders from the bundled broker to Apache Kafka.
 @EnabledIfSystemProperty(named = "system.cluster", matches = "apache-kafka", disabledReason = "needs -Pon-apache-kafka")
 @Tag("full")
 class MoveToApacheKafkaIT {
@@ -23,7 +23,7 @@ class MoveToApacheKafkaIT {
     private static final Duration DURATION = Duration.ofMinutes(1);
     private static final int ORDERS_A_SECOND = 3;
 
-    /// Beside the shared platform.
+    /// Port offset relative to the shared platform, which keeps running.
     private static final int PORT_OFFSET = 1_000;
 
     @Test
@@ -49,7 +49,7 @@ class MoveToApacheKafkaIT {
             assertThat(preview.exitCode()).as(preview.output()).isZero();
             assertThat(preview.output()).contains("orders_events", "would stop ", "order-service");
 
-            // Takes only a cluster without records, so the dry run copied none.
+            // The move requires a target without records, so its success proves that the dry run copied none.
             Platform.Result move = platform.runner(
                     Duration.ofMinutes(10),
                     "move",

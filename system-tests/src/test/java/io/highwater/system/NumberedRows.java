@@ -25,7 +25,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.awaitility.Awaitility;
 
-/// Rows with rising numbers in the outbox of the orders, for a topic of their own, and a reader of committed records.
+/// Writes numbered rows for a new topic to the order outbox, and reads the resulting committed records.
 ///
 /// Thread-safety: one thread may write while another reads.
 final class NumberedRows implements AutoCloseable {
@@ -33,7 +33,7 @@ final class NumberedRows implements AutoCloseable {
     private static final int PARTITIONS = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    /// The same numbers make the same rows, so a commit without an answer can be repeated.
+    /// Idempotent insert, so that a commit with an unknown outcome can be retried.
     private static final String INSERT = """
         INSERT INTO outbox_event (id, topic, message_key, type, source, subject, payload, created_at)
         SELECT md5(topic || n)::uuid, topic, n % ?, 'Numbered.v1', '/system-tests', n, n, ?
@@ -98,7 +98,7 @@ final class NumberedRows implements AutoCloseable {
         }
     }
 
-    /// Reads until so many different rows have arrived.
+    /// Reads until `count` distinct rows have arrived.
     void readUntil(int count) {
         var different = new HashSet<>(read);
         long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
@@ -111,7 +111,7 @@ final class NumberedRows implements AutoCloseable {
     }
 
     void assertEachArrivesOnceInTheOrderOfItsKey() {
-        // Whatever a restarted relay repeats comes before these.
+        // Any duplicates from a restarted relay arrive before these rows.
         write(KEYS);
         readUntil(written);
         assertThat(byKey(read.stream()))

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Every event that any service of a platform ever announced: the truth that the topics are held against.
+/// Reads the outboxes of all services of a platform, as the reference for the content of the topics.
 record Outboxes(Platform platform) {
     List<String> eventIds() throws SQLException {
         var ids = new ArrayList<String>();

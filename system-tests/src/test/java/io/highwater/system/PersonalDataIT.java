@@ -52,7 +52,7 @@ class PersonalDataIT {
         var orders = new ArrayList<>(List.of(shop.place(user, "book", 1)));
         await().atMost(TIMEOUT)
                 .until(() -> platform.log(ShopServices.DEAD_LETTER_WORKER).contains(user));
-        // A GET renews the copy in the cache.
+        // A GET refreshes the cached copy.
         await().atMost(TIMEOUT).until(() -> status("GET") == 200 && redis().contains(MAILBOX));
         assertThat(placesWith(NUMBER, MAILBOX, DEVICE))
                 .containsExactlyInAnyOrder(

@@ -29,19 +29,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// A whole platform, started by the runner as its users do.
+/// A complete platform, started through the runner as users start it.
 final class Platform implements AutoCloseable {
-    /// Away from a platform that the developer may be running; those that run beside each other need
-    /// their own.
+    /// Port offset that avoids a developer's running platform. Concurrent platforms need different offsets.
     static final int PORT_OFFSET = Integer.getInteger("platform.port.offset", 3_000);
 
     private static final Duration START = Duration.ofMinutes(15);
     private static final String HEALTH_TIMEOUT_SECONDS = "480";
 
-    /// For repeated runs: the platform stays up after the tests, and the next run finds it.
+    /// Whether the platform keeps running after the tests, for the next run to reuse.
     private static final boolean STAYS = Boolean.getBoolean("platform.stays");
 
-    /// Only tests of the full tier use Kafka Connect, or start a process again from a class archive.
+    /// Whether the full tier runs. Only its tests use Kafka Connect or restart a process from a class archive.
     private static final boolean FOR_FULL_TIER = !"full".equals(System.getProperty("excluded.tags"));
 
     /// `-Dplatform.connect=false` leaves Kafka Connect out, for measurements.
@@ -51,11 +50,11 @@ final class Platform implements AutoCloseable {
     /// `-Dplatform.light=false` gives each application its own JVM from the start.
     private static final boolean LIGHT = !"false".equals(System.getProperty("platform.light"));
 
-    /// These JVMs end before C2 pays off. [ImagesIT] and `-Plong` start the programs with the bytecode verifier.
+    /// Options for JVMs that end before C2 pays off. [ImagesIT] and `-Plong` keep the bytecode verifier on.
     private static final String QUICK_START =
             "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
-    /// A locale where Java has other digits than 0 to 9, which nothing that a program reads may have.
+    /// A locale with non-ASCII digits, which must never appear in machine-readable output.
     private static final String LOCALE = "-Duser.language=ar -Duser.country=EG";
 
     private static final AtomicReference<@Nullable Platform> SHARED = new AtomicReference<>();
@@ -78,7 +77,7 @@ final class Platform implements AutoCloseable {
         this.environment = environment;
     }
 
-    /// The one that all tests share, on the cluster that the build asked for. Started by the first use.
+    /// Returns the platform that all tests share, starting it on the configured cluster on first use.
     static Platform running() {
         Platform shared = Holder.RUNNING;
         if (!STAYS && SHARED.get() == null) {
@@ -88,19 +87,19 @@ final class Platform implements AutoCloseable {
         return shared;
     }
 
-    /// One of a test's own, beside the one that all tests share.
+    /// Starts a separate platform, in addition to the shared one.
     static Platform startOn(Cluster cluster, Path data, int portOffset) {
         return start(data, PORT_OFFSET + portOffset, cluster, false, false);
     }
 
-    /// One of a test's own, on bundled brokers, which the test starts with [#up]. It replaces the shared one, so
-    /// [PlatformClassOrderer] must put the test last.
+    /// Returns a separate platform on bundled brokers, which the test starts with [#up]. It replaces the shared
+    /// one, so [PlatformClassOrderer] must put the test last.
     static Platform stopped(Path data, int portOffset, Map<String, String> environment) {
         closeShared();
         return new Platform(data, PORT_OFFSET + portOffset, new BundledBrokers(), environment);
     }
 
-    /// An empty folder for what a test starts, beside that of the shared platform.
+    /// Returns an empty folder next to the shared platform's data folder.
     static Path emptyFolder(String name) {
         Path folder = Path.of(System.getProperty("platform.data")).resolveSibling(name);
         try {
@@ -125,18 +124,18 @@ final class Platform implements AutoCloseable {
         return cluster;
     }
 
-    /// Client properties of the super user.
+    /// Returns the Kafka client properties of the super user.
     Map<String, Object> kafka() {
         return directory().kafkaClient(directory().ports());
     }
 
-    /// As the super user.
+    /// Connects to the database as the superuser.
     Connection database(String name) throws SQLException {
         return DriverManager.getConnection(
                 databaseUrl(name), directory().secrets().postgresLogin());
     }
 
-    /// Each with spaces between its columns.
+    /// Runs the query and returns each row with spaces between its columns.
     List<String> rows(String database, String query) throws SQLException {
         try (var connection = database(database);
                 var statement = connection.createStatement();
@@ -153,7 +152,7 @@ final class Platform implements AutoCloseable {
         }
     }
 
-    /// With kill -9, as soon as the process runs.
+    /// Waits until the process is running, then kills it with SIGKILL.
     void kill(String process) {
         ProcessHandle handle = await().atMost(Duration.ofMinutes(1))
                 .until(() -> directory().handle(process), Optional::isPresent)
@@ -166,8 +165,8 @@ final class Platform implements AutoCloseable {
         return "jdbc:postgresql://localhost:%s/%s".formatted(directory().ports().of(Ports.POSTGRES), name);
     }
 
-    /// The same platform as users run it, for trials that kill or measure: each application has its own JVM, with the
-    /// usual options.
+    /// Restarts the platform if necessary, so that each application has its own JVM with the default options. Used
+    /// by trials that kill or measure processes.
     Platform separated() {
         if (isQuickStart || directory().layout().light()) {
             isQuickStart = false;
@@ -176,8 +175,8 @@ final class Platform implements AutoCloseable {
         return this;
     }
 
-    /// The same platform after a restart with `--secure`, with all that it has stored. Each application has its own
-    /// JVM, and Connect is left out.
+    /// Restarts the platform with `--secure` if necessary, keeping its data. Each application then has its own JVM,
+    /// and Connect does not run.
     Platform secured() {
         if (!directory().secrets().isSecured() || directory().layout().light()) {
             restart("--secure");
@@ -190,7 +189,7 @@ final class Platform implements AutoCloseable {
         up(option);
     }
 
-    /// The first one, from which the services with JPA start with half of the work.
+    /// Waits for the first class archive, which halves the startup work of the services with JPA.
     void awaitClassArchive() {
         await().alias("the runner has archived the classes of order-service")
                 .failFast(
@@ -201,7 +200,7 @@ final class Platform implements AutoCloseable {
                         || log("platform").contains("archived the classes of order-service"));
     }
 
-    /// Of every process, by the runner's `status`.
+    /// Waits until the runner's `status` reports every process as healthy.
     void awaitHealth() {
         await().alias("every process is back")
                 .atMost(Duration.ofMinutes(5))
@@ -213,12 +212,12 @@ final class Platform implements AutoCloseable {
                 });
     }
 
-    /// One call of the runner, to its end.
+    /// Runs a runner command to completion.
     Result runner(Duration limit, String... arguments) {
         return run(limit, List.of(arguments));
     }
 
-    /// A request to an application, as its operator.
+    /// Sends an HTTP request to an application, as the operator.
     HttpResponse<String> ask(String application, String method, String path) throws IOException, InterruptedException {
         var addresses = Addresses.in(directory());
         var request = HttpRequest.newBuilder(URI.create(addresses.of(application) + path))
@@ -238,7 +237,7 @@ final class Platform implements AutoCloseable {
         }
     }
 
-    /// Stops it and its cluster. The data stays for the curious.
+    /// Stops the platform and its cluster. The data is kept for inspection.
     @Override
     public void close() {
         try (cluster) {
@@ -257,7 +256,7 @@ final class Platform implements AutoCloseable {
         return platform;
     }
 
-    /// Returns what the runner printed.
+    /// Starts the platform and returns the runner's output.
     String up(String... options) {
         var arguments = new ArrayList<>(List.of("up", "--detach", "--health-timeout", HEALTH_TIMEOUT_SECONDS));
         arguments.addAll(List.of(options));
@@ -307,7 +306,7 @@ final class Platform implements AutoCloseable {
         }
     }
 
-    /// For [PlatformLifecycle]: what all tests shared is not needed any more.
+    /// Stops the shared platform, if it is running.
     static void closeShared() {
         Platform shared = SHARED.getAndSet(null);
         if (shared != null) {
@@ -315,7 +314,6 @@ final class Platform implements AutoCloseable {
         }
     }
 
-    /// What a call of the runner printed and how it ended.
     record Result(int exitCode, String output) {}
 
     private static final class Holder {
@@ -323,7 +321,7 @@ final class Platform implements AutoCloseable {
 
         private static Platform startConfigured() {
             Path data = Path.of(System.getProperty("platform.data"));
-            // Only for a run that is broken off: PlatformLifecycle comes first.
+            // Only for an aborted run. Normally PlatformLifecycle stops the platform first.
             Runtime.getRuntime().addShutdownHook(new Thread(Platform::closeShared));
             if (STAYS) {
                 var platform = new Platform(data, PORT_OFFSET, new BundledBrokers());
@@ -331,7 +329,7 @@ final class Platform implements AutoCloseable {
                         ? platform
                         : start(data, PORT_OFFSET, platform.cluster, WITH_CONNECT, LIGHT);
             }
-            // An earlier run has left the build's own folder secured.
+            // An earlier run may have left the build's data folder in secured mode.
             if (data.getParent().endsWith("target")) {
                 emptyFolder(data.getFileName().toString());
             }

@@ -8,8 +8,7 @@ import org.junit.jupiter.api.ClassOrdererContext;
 
 /// Orders the tests so that the shared platform restarts once, and later platforms start from its class archives.
 final class PlatformClassOrderer implements ClassOrderer {
-    /// The place of all classes that are not listed. They find the platform as it started: with Connect, and not
-    /// secured.
+    /// Placeholder for all unlisted classes. They run on the initial platform: with Connect, and not secured.
     private static final Class<?> OTHERS = Object.class;
 
     private static final List<Class<?>> ORDER = List.of(

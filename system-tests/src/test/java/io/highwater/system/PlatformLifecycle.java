@@ -4,8 +4,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
-/// Takes the shared platform down after the last test of the run: in the run, not when the JVM ends,
-/// which Failsafe gives little time.
+/// Stops the shared platform after the last test, rather than at JVM exit, for which Failsafe allows little time.
 final class PlatformLifecycle implements BeforeAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) {

@@ -19,8 +19,8 @@ import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/// Requests to every operation that an OpenAPI description names, with random parameters and bodies: the fields are
-/// right, the values mostly not. Each comes with the statuses that are right for it.
+/// Generates requests for every operation of an OpenAPI description, with valid field names and random, mostly invalid
+/// values. Each request comes with its acceptable status codes.
 final class RandomRest {
     private static final List<String> TEXTS = List.of(
             "",
@@ -57,12 +57,12 @@ final class RandomRest {
 
     private record Operation(String method, String path, JsonNode description) {}
 
-    /// @param route       the method and the path of its operation, with the names of the variables
-    /// @param isMalformed whether it must be refused, whatever the service has stored
+    /// @param route the operation's method and path template
+    /// @param isMalformed whether the request must be rejected, regardless of the service's state
     record Case(String route, HttpRequest request, boolean isMalformed, Set<Integer> rightStatuses) {}
 
-    /// @param address     of the service, `http://host:port`
-    /// @param description its `/v3/api-docs`
+    /// @param address the service's base URL, `http://host:port`
+    /// @param description the service's `/v3/api-docs`
     RandomRest(RandomGenerator random, String address, JsonNode description) {
         this.random = random;
         this.address = address;
@@ -85,7 +85,7 @@ final class RandomRest {
             String place = parameter.path("in").asString();
             String text = text();
             if (place.equals("path")) {
-                // An empty segment would be another route.
+                // An empty path segment would match another route.
                 path = path.replace("{" + name + "}", encoded(text.isEmpty() ? "a" : text));
             } else if (place.equals("query") && (parameter.path("required").asBoolean(false) || random.nextBoolean())) {
                 query.add(name + "=" + encoded(text));
@@ -127,13 +127,13 @@ final class RandomRest {
         return right;
     }
 
-    /// False only where the description leaves no doubt.
+    /// Returns false only if the value certainly violates the schema.
     private static boolean fits(String text, JsonNode schema) {
         return switch (schema.path("format").asString(schema.path("type").asString(""))) {
             case "uuid" -> text.matches("[-0-9a-f]{36}");
             case "integer", "int32", "int64" -> text.matches("-?\\d{1,18}");
             case "boolean" -> text.matches("true|0");
-            // No text of the list is a time.
+            // None of the sample strings is a timestamp.
             case "date-time" -> false;
             default -> true;
         };

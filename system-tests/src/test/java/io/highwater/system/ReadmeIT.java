@@ -25,14 +25,14 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The first `curl` of a README, as it stands there.
+/// Runs the first `curl` command of a README verbatim.
 @ParameterizedClass
 @ValueSource(strings = {"README.md", "build/archives/platform/README.md"})
 @ExtendWith(PlatformLifecycle.class)
 class ReadmeIT {
     private static final Pattern CURL = Pattern.compile("(?m)^curl (.*\\\\\\n)*.*");
 
-    /// The whole command, so that nothing in it goes untested.
+    /// Matches the whole command, so that no part of it is untested.
     private static final Pattern POST =
             Pattern.compile("curl localhost:8081(?<path>/\\S*) -H '(?<header>[\\w-]+): (?<value>[^']*)'"
                     + "(?: |\\\\\\n)+-d '(?<body>[^']*)'");
@@ -49,7 +49,7 @@ class ReadmeIT {
         command = curl.group();
     }
 
-    /// Sent by Java, because a machine may lack curl.
+    /// Sends the request from Java, because curl may not be installed.
     @Test
     void itsRequestPlacesAnOrderWhoseSagaAndNotificationsAreInTheLog() throws IOException, InterruptedException {
         var post = POST.matcher(command);
@@ -97,7 +97,7 @@ class ReadmeIT {
                                 line.matches("notification-service .* e-mail to alice: .*OrderShipped.*SENT.*")));
     }
 
-    /// curl's own settings lead it to the ports of the tests, so the command stays as it is.
+    /// Runs the unmodified command, with a `.curlrc` that redirects it to the test ports.
     private String runInAShell() throws IOException, InterruptedException {
         var directory = platform.directory();
         String token = Addresses.in(directory)

@@ -9,8 +9,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The relay of a running platform, killed with its brokers and database. This takes minutes, so it runs only when it
-/// is named: `-Dit.test=RelayTrials`.
+/// Repeatedly kills the relay, brokers and database of a running platform. It takes minutes, so it runs only with
+/// `-Dit.test=RelayTrials`.
 @ExtendWith(PlatformLifecycle.class)
 class RelayTrials {
     private static final int ROWS = 20_000;
@@ -18,7 +18,7 @@ class RelayTrials {
 
     private final Platform platform = Platform.running().separated();
 
-    /// Each kill comes while rows flow, after those of the kill before have arrived.
+    /// Each kill happens while rows are in flight, after the rows of the previous kill have arrived.
     @Test
     void everyRowArrivesOnceWhileRelayBrokersAndDatabaseAreKilled() throws Exception {
         List<String> victims = platform.directory().processes().stream()

@@ -36,7 +36,7 @@ final class RestPage {
     private final StringBuilder services = new StringBuilder();
     private final Map<String, Integer> headings = new HashMap<>();
 
-    /// By the name of a type of the service that is being added.
+    /// Anchors by type name, for the service that is being added.
     private final Map<String, String> anchors = new HashMap<>();
 
     private String problem = "";
@@ -44,7 +44,7 @@ final class RestPage {
     void add(String service, int port, JsonNode description, RouteAccess access) {
         Map<String, JsonNode> types = sorted(description.at("/components/schemas"));
         problem = fields(types.remove(PROBLEM));
-        // springdoc takes the return type of a route with server-sent events for its body.
+        // springdoc mistakes the return type of a route with server-sent events for its response body.
         types.remove("SseEmitter");
         types.keySet().forEach(name -> anchors.put(name, nextAnchor(name)));
 
@@ -103,7 +103,7 @@ final class RestPage {
         return "| field | value |\n|---|---|\n" + fields("", type);
     }
 
-    /// A list of objects without a name has its fields in the table of its owner.
+    /// Returns the table rows for a type's fields, including the fields of anonymous objects in its arrays.
     private String fields(String prefix, JsonNode type) {
         List<String> required =
                 type.path("required").valueStream().map(JsonNode::asString).toList();
@@ -116,7 +116,7 @@ final class RestPage {
         return rows.toString();
     }
 
-    /// Such as `integer, required, 1 to 1000`.
+    /// Returns a description such as `integer, required, 1 to 1000`.
     private String describe(JsonNode schema, boolean required) {
         var words = new ArrayList<>(List.of(type(schema)));
         words.add(required ? "required" : "");
@@ -164,7 +164,7 @@ final class RestPage {
     private static String range(JsonNode schema, String lower, String upper, String unit) {
         String least = schema.path(lower).asString("");
         String most = schema.path(upper).asString("");
-        // A size of 0 or of the largest int is how Jakarta Validation says "no bound".
+        // Jakarta Validation represents "no bound" as a size of 0 or Integer.MAX_VALUE.
         boolean hasLeast = !least.isEmpty() && (unit.isEmpty() || !least.equals("0"));
         boolean hasMost = !most.isEmpty() && !most.equals(String.valueOf(Integer.MAX_VALUE));
         if (hasLeast) {
@@ -178,7 +178,7 @@ final class RestPage {
         return text.isEmpty() ? "" : "%s `%s`".formatted(label, text);
     }
 
-    /// As GitHub makes it: the second heading with the same words gets `-1`.
+    /// Returns the heading's GitHub anchor. A repeated heading gets the suffix `-1`, `-2` and so on.
     private String nextAnchor(String heading) {
         String words = heading.toLowerCase(Locale.ROOT);
         int earlier = headings.merge(words, 1, Integer::sum) - 1;
@@ -197,7 +197,7 @@ final class RestPage {
         return Stream.of(cells).map(cell -> cell.replace("|", "\\|")).collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
-    /// The order in a description follows reflection, which differs from start to start.
+    /// Sorts the properties, whose order depends on reflection and varies between starts.
     private static Map<String, JsonNode> sorted(JsonNode object) {
         var sorted = new TreeMap<String, JsonNode>();
         object.properties().forEach(property -> sorted.put(property.getKey(), property.getValue()));

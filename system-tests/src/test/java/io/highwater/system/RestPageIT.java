@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// `docs/rest.md` says what the running services say about themselves. `-Drest.page=write` rewrites it.
+/// Checks that `docs/rest.md` matches the running services' OpenAPI descriptions. `-Drest.page=write` rewrites it.
 @ExtendWith(PlatformLifecycle.class)
 @Tag("full")
 class RestPageIT {

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Who may call the routes of a service, by its settings `highwater.rest.*-routes`.
+/// Access rules for a service's routes, from its settings `highwater.rest.*-routes`.
 record RouteAccess(List<String> publicRoutes, List<String> customerRoutes) {
     /// @param module the folder of the service
     static RouteAccess of(Path module) throws IOException {

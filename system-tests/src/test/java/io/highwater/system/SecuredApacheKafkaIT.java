@@ -30,12 +30,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// Every process of the platform gets through TLS, a login and ACLs by the settings that
-/// `docs/running-on-kafka.md` names.
+/// Checks that every process of the platform works with TLS, SASL and ACLs, using the settings in
+/// `docs/running-on-kafka.md`.
 @EnabledIfSystemProperty(named = "system.cluster", matches = "apache-kafka", disabledReason = "needs -Pon-apache-kafka")
 @Tag("full")
 class SecuredApacheKafkaIT {
-    /// Beside the shared platform.
+    /// Port offset relative to the shared platform, which keeps running.
     private static final int PORT_OFFSET = 2_000;
 
     private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
@@ -157,7 +157,7 @@ class SecuredApacheKafkaIT {
         }
     }
 
-    /// The table of permissions, for one user that all processes share.
+    /// Returns the ACLs of the documented permission table, for one user that all processes share.
     private static List<AclBinding> documentedAcls(String user) {
         var acls = new ArrayList<AclBinding>();
         BiConsumer<String, List<AclOperation>> onTopic = (topic, operations) ->
@@ -179,7 +179,7 @@ class SecuredApacheKafkaIT {
                 new AccessControlEntry(user, "*", operation, AclPermissionType.ALLOW));
     }
 
-    /// Client properties as the platform's variables.
+    /// Converts client properties to the platform's environment variables.
     private static Map<String, String> inEnvironment(Map<String, String> client) {
         var environment = new HashMap<String, String>();
         client.forEach((name, value) -> environment.put(

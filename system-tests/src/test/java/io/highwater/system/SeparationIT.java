@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What is an application's own, whether it has a JVM to itself or not.
+/// Checks that applications are isolated from each other, whether or not they share a JVM.
 @ExtendWith(PlatformLifecycle.class)
 class SeparationIT {
     private static final List<String> SERVICES = List.of(
@@ -44,7 +44,7 @@ class SeparationIT {
         var pages = pages("prometheus");
         assertThat(having("highwater_relay_", pages)).containsExactly(Ports.RELAY);
         assertThat(having("hikaricp_", pages)).containsExactlyElementsOf(SERVICES.subList(0, 6));
-        // The names of Kafka's MBeans consist of these.
+        // Client ids must be unique, because the names of Kafka's MBeans are built from them.
         assertThat(pages.values().stream()
                         .flatMap(page -> CLIENT.matcher(page)
                                 .results()

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
-/// Orders that are followed to their end.
+/// Test client that places orders and waits for their outcome.
 record Shop(ShopClient client) {
-    /// For a machine that builds something else meanwhile.
+    /// Timeout that allows for a machine that is busy with another build.
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     static Shop of(Platform platform) {
@@ -25,7 +25,7 @@ record Shop(ShopClient client) {
         return new Retry(TIMEOUT).ask(() -> client.placeOrder(user, sku, quantity, key));
     }
 
-    /// Returns the order once its status is `SHIPPED`, `REJECTED` or whatever is waited for.
+    /// Waits until the order's status matches the pattern, such as `SHIPPED|REJECTED`, and returns the order.
     JsonNode awaitStatus(String order, String status) {
         return await().alias("order %s is %s".formatted(order, status))
                 .atMost(TIMEOUT)

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Two light platforms as two tenants on the three brokers of a secured one. All use the same names of topics, groups
-/// and transactional ids.
+/// Runs two light platforms as tenants on the three brokers of a secured platform. All use the same topic names, group
+/// ids and transactional ids.
 class TenantTrials {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Pattern PASSWORD = Pattern.compile("password of \\S+: (\\w+)");
@@ -28,7 +28,7 @@ class TenantTrials {
                 for (Platform platform : List.of(red, blue, host)) {
                     succeed(platform, "demo");
                 }
-                // An order of another platform in its log would be a finding.
+                // Reconciliation would report an order of another platform in a platform's topics.
                 for (Platform platform : List.of(red, blue, host)) {
                     succeed(platform, "reconcile");
                 }

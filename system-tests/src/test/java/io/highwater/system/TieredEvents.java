@@ -22,7 +22,7 @@ import org.apache.kafka.common.config.TopicConfig;
 record TieredEvents(Platform platform) {
     private static final ConfigResource TOPIC = new ConfigResource(ConfigResource.Type.TOPIC, Topics.ORDERS_EVENTS);
 
-    /// Returns when only the object store has them, without waiting for the platform's minute.
+    /// Shortens the local retention, normally a minute, and waits until the events are only in the object store.
     void moveToTheStore() throws ExecutionException, InterruptedException {
         try (var admin = Admin.create(platform.kafka())) {
             keepOnTheBrokers(admin, Duration.ofMillis(1));
@@ -35,7 +35,7 @@ record TieredEvents(Platform platform) {
         assertThat(platform.directory().root().resolve("object-store")).isDirectoryRecursivelyContaining("glob:**.log");
     }
 
-    /// The bodies, as a new consumer reads them.
+    /// Returns the bodies of the order's events, as a new consumer reads them.
     List<String> of(String order) {
         return TopicRecords.in(platform.kafka()).stream()
                 .filter(event -> event.topic().equals(TOPIC.name()))

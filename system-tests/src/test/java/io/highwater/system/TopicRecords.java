@@ -11,7 +11,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/// What is committed in the topics of a cluster, from the first record to the last.
+/// Reads all committed records in a cluster's topics.
 final class TopicRecords {
     private TopicRecords() {}
 
@@ -35,7 +35,7 @@ final class TopicRecords {
         }
     }
 
-    /// "" where there is none.
+    /// Returns the header's value, or an empty string if it is missing.
     static String header(ConsumerRecord<?, ?> message, String name) {
         var header = message.headers().lastHeader(name);
         return header == null ? "" : new String(header.value(), StandardCharsets.UTF_8);

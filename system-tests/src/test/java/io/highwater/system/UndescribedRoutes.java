@@ -7,9 +7,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The routes of the processes that publish no OpenAPI description, as much of one as [RandomRest] needs.
+/// Minimal OpenAPI descriptions for [RandomRest], for the processes that publish none.
 final class UndescribedRoutes {
-    /// A line is: route | parameters | fields of a JSON body | statuses for a well-formed request. A parameter is
+    /// Line format: route | parameters | fields of a JSON body | statuses for a well-formed request. A parameter is
     /// `name` or `name:format`; one that is not in the path is in the query, and required if it ends with `!`.
     private static final Map<String, String> TABLES =
             Map.of("order-insights", """
@@ -45,7 +45,7 @@ final class UndescribedRoutes {
 
     private UndescribedRoutes() {}
 
-    /// Empty for a service that describes itself.
+    /// Returns the description, or empty for a service that publishes its own.
     static Optional<JsonNode> of(String process) {
         return Optional.ofNullable(TABLES.get(process)).map(table -> {
             ObjectNode description = JsonNodeFactory.instance.objectNode();

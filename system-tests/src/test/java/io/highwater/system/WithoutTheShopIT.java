@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A secured platform of the [Clinic]'s three services, the relay and the console.
+/// Tests a secured platform with the [Clinic]'s three services, the relay and the console.
 @EnabledIf(value = "io.highwater.system.Installed#hasChromium", disabledReason = "needs the package chromium")
 @Tag("full")
 class WithoutTheShopIT {
@@ -44,7 +44,7 @@ class WithoutTheShopIT {
             assertThat(platform.rows("postgres", "SELECT rolname FROM pg_roles WHERE rolcanlogin"))
                     .contains("meetings", "venue", "pharmacy")
                     .doesNotContain("orders", "inventory", "payments", "sagas", "notifications");
-            // The commands go by the list that the platform has started with.
+            // Runner commands use the service list that the platform was started with.
             Files.writeString(clinic.list(), "half: {edited");
 
             var scaled = CompletableFuture.supplyAsync(

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What an operator is told about a platform: by health, by metrics and by the console.
+/// Reads what a platform reports to operators: health, metrics and the console.
 final class Witnesses implements AutoCloseable {
     static final List<String> SERVICES = List.of(
             ShopServices.ORDER,
@@ -35,7 +35,7 @@ final class Witnesses implements AutoCloseable {
             Ports.RELAY,
             ShopServices.INSIGHTS);
 
-    /// A service waits three seconds for its database before it says that it is down.
+    /// Request timeout, above the three seconds that a service waits for its database before it reports DOWN.
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final Pattern STOP = Pattern.compile("data-stop=\"(\\w+)\" data-stop-name=\"([^\"]*)\"");
@@ -49,7 +49,7 @@ final class Witnesses implements AutoCloseable {
         brokers = platform.directory().ports().brokers();
     }
 
-    /// One line for each component of a service that is not up, as `process component status details`.
+    /// Returns a line for each service component that is not up, as `process component status details`.
     List<String> health() {
         var findings = new ArrayList<String>();
         ask(SERVICES, service -> addresses.of(service) + "/actuator/health")
@@ -76,7 +76,7 @@ final class Witnesses implements AutoCloseable {
                 .toList();
     }
 
-    /// The page of metrics of each service and broker; empty for a process that does not answer.
+    /// Returns the metrics page of each service and broker, or empty for a process that does not respond.
     Map<String, Optional<String>> metrics() {
         return ask(
                 Stream.concat(SERVICES.stream(), brokers.stream()).toList(),
@@ -85,7 +85,7 @@ final class Witnesses implements AutoCloseable {
                         : addresses.of(process) + "/actuator/prometheus");
     }
 
-    /// The links that a page of the console blames, each as `kind name`.
+    /// Returns the links that a console page reports as broken, each as `kind name`.
     List<String> console(String page) throws IOException, InterruptedException {
         return STOP.matcher(send(Ports.CONSOLE, "GET", page, ""))
                 .results()
@@ -94,9 +94,9 @@ final class Witnesses implements AutoCloseable {
                 .toList();
     }
 
-    /// As an operator.
+    /// Sends a request as the operator and returns the response body.
     ///
-    /// @throws IOException also for an answer that is no success
+    /// @throws IOException if the request fails or the status is not 2xx
     String send(String process, String method, String path, String json) throws IOException, InterruptedException {
         var request = request(addresses.of(process) + path)
                 .timeout(Duration.ofMinutes(1))
@@ -109,7 +109,7 @@ final class Witnesses implements AutoCloseable {
         return answer.body();
     }
 
-    /// All at once, because several may be silent.
+    /// Queries the processes concurrently, because several may time out.
     private Map<String, Optional<String>> ask(List<String> processes, Function<String, String> url) {
         var asked = new TreeMap<String, CompletableFuture<Optional<String>>>();
         for (String process : processes) {

@@ -35,7 +35,7 @@ final class Zipkin implements AutoCloseable {
                 .start();
     }
 
-    /// Makes applications send their spans here.
+    /// Returns the environment that makes applications send their spans to this Zipkin.
     Map<String, String> environment() {
         return Map.of("OTEL_EXPORTER_ZIPKIN_ENDPOINT", api + "/spans");
     }
@@ -47,7 +47,7 @@ final class Zipkin implements AutoCloseable {
                 .until(() -> get("/services").isArray());
     }
 
-    /// Of all traces.
+    /// Returns the spans of all traces.
     List<Span> spans() throws IOException {
         return get("/traces?limit=10000")
                 .valueStream()
@@ -67,7 +67,7 @@ final class Zipkin implements AutoCloseable {
         process.destroyForcibly().onExit().join();
     }
 
-    /// @param parent empty for the root of a trace
+    /// @param parent id of the parent span; empty for the root of a trace
     record Span(String trace, String id, String parent, String service, String name, boolean failed) {
         static Span of(JsonNode json) {
             return new Span(
