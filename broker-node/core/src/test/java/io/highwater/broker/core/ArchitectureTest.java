@@ -17,7 +17,7 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// The rules that make the core testable and reproducible; breaking one breaks the build.
+/// Enforces the architecture rules that keep the core testable and deterministic.
 class ArchitectureTest {
     private static final JavaClasses CORE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -39,7 +39,7 @@ import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.junit.jupiter.api.Test;
 
-/// Apache Kafka's own readers must understand what we write.
+/// Checks that Apache Kafka's own classes can read the records that Highwater writes.
 class KafkaFormatTest {
     @Test
     void kafkaReadsOurGroups() {

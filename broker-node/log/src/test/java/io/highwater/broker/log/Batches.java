@@ -17,31 +17,30 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Batches as producers send them, and what a consumer makes of them.
+/// Builds record batches as producers send them, and decodes them as a consumer does.
 public final class Batches {
-    /// Tests leave their small buffers to the garbage collector.
+    /// Allocator without leak detection: tests leave their small buffers to the garbage collector.
     public static final ByteBufAllocator ALLOCATOR = new UnpooledByteBufAllocator(true, true);
 
-    /// Epoch of the coordinator that ends transactions here.
+    /// Coordinator epoch in the transaction markers.
     public static final int COORDINATOR_EPOCH = 3;
 
     private Batches() {}
 
-    /// A record as a consumer sees it.
+    /// A decoded record.
     public record Seen(long offset, long timestamp, String value) {}
 
-    /// A batch with one record for each value.
+    /// Returns a batch with one record for each value.
     public static ByteBuf of(long timestamp, String... values) {
         return fill(new RecordBatchBuilder(Compression.NONE), timestamp, values);
     }
 
-    /// A batch of an idempotent producer.
     public static ByteBuf idempotent(long producerId, int epoch, int sequence, String... values) {
         return fill(
                 new RecordBatchBuilder(Compression.NONE).producer(producerId, (short) epoch, sequence), 1_000, values);
     }
 
-    /// A batch that belongs to a transaction; each value is its own key as well.
+    /// Returns a transactional batch in which each value is also the record's key.
     public static ByteBuf transactional(long producerId, int sequence, String... values) {
         return fill(
                 new RecordBatchBuilder(Compression.NONE)
@@ -51,7 +50,7 @@ public final class Batches {
                 values);
     }
 
-    /// The end of a producer's transaction.
+    /// Returns a control batch that commits or aborts the producer's transaction.
     public static ByteBuf marker(long producerId, ControlRecordType type) {
         return new RecordBatchBuilder(Compression.NONE)
                 .producer(producerId, (short) 0, RecordBatch.NO_SEQUENCE)
@@ -61,7 +60,7 @@ public final class Batches {
                 .build(ALLOCATOR);
     }
 
-    /// A batch whose header and checksum are right and whose compressed records are garbage.
+    /// Returns a batch with a valid header and checksum, but corrupt compressed records.
     public static ByteBuf unreadable(long timestamp, String... values) {
         var bytes = fill(new RecordBatchBuilder(Compression.GZIP), timestamp, values);
         for (var position = RecordBatch.HEADER_SIZE; position < bytes.writerIndex(); position++) {
@@ -78,7 +77,7 @@ public final class Batches {
         return builder.build(ALLOCATOR);
     }
 
-    /// The bytes of a read; gives its share of the file back.
+    /// Returns the bytes of a read result, and releases its reference to the file.
     public static ByteBuf bytes(Records records) {
         return switch (records) {
             case FileRecords file -> {
@@ -92,7 +91,7 @@ public final class Batches {
         };
     }
 
-    /// The records of all whole batches, after a check of their checksums.
+    /// Returns the records of all complete batches, after verifying their checksums.
     public static List<Seen> records(ByteBuf bytes) {
         var seen = new ArrayList<Seen>();
         for (var batch : RecordBatches.of(bytes)) {
@@ -129,12 +128,10 @@ public final class Batches {
         }
     }
 
-    /// Everything in a log.
     public static List<Seen> readAll(PartitionLog log) {
         return readAll(log, log.logStartOffset(), 1 << 20, Long.MAX_VALUE);
     }
 
-    /// The first batch of a buffer.
     public static RecordBatch first(ByteBuf bytes) {
         return new RecordBatch(bytes, bytes.readerIndex());
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.broker.protocol.record.ControlRecordType;
 import org.junit.jupiter.api.Test;
 
-/// Nothing is deleted or trusted on the strength of a write that found no room.
+/// Checks that the log neither deletes nor trusts data on the basis of a write that failed on a full disk.
 class FullDiskTest {
     private static final long PRODUCER = 7;
     private static final long LATER_MS = 1_000_000;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Batches that become much larger when they are decompressed than compaction has memory for.
+/// Tests compaction of batches whose decompressed size far exceeds the cleaner's memory.
 class LargeBatchCompactionTest {
     private static final int MEMORY = 1 << 16;
     private static final int LARGE = 16 * MEMORY;
@@ -69,7 +69,7 @@ class LargeBatchCompactionTest {
         append(log, Compression.NONE, "traffic", "");
         LogFixture.flush(log);
 
-        // The map holds a fifth of them.
+        // The offset map holds a fifth of the keys.
         for (long cleanedUpTo = 0; cleanedUpTo < 10_000; ) {
             cleanedUpTo = compact(log, cleanedUpTo).endOffset();
         }
@@ -125,7 +125,7 @@ class LargeBatchCompactionTest {
         }
     }
 
-    /// One batch in a segment of its own. Returns its time.
+    /// Appends one batch in a new segment and returns its timestamp.
     private long append(PartitionLog log, Compression codec, String... keysAndValues) {
         fixture.nowMs += 2_000;
         var batch = new RecordBatchBuilder(codec);

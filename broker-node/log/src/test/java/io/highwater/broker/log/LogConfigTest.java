@@ -34,7 +34,7 @@ class LogConfigTest {
                 .hasMessageContaining("segment.ms must be at least 1");
     }
 
-    /// Settings of topics that the controller, the leader and its followers read.
+    /// Topic settings that are read by the controller, the leader or its followers rather than by the log.
     private static final Set<String> OF_REPLICAS = Set.of(
             "errors.deadletterqueue.group.enable",
             "min.insync.replicas",

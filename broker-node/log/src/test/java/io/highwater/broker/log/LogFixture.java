@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// One log on a simulated disk, and a clock.
+/// Test fixture with one log on a simulated disk, and a clock.
 final class LogFixture {
     static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     static final Path DIRECTORY = Path.of("/data/orders-0");
@@ -59,7 +59,7 @@ final class LogFixture {
         return append(log, Batches.of(nowMs, values));
     }
 
-    /// One batch for each.
+    /// Opens a log and appends one batch for each given leader epoch.
     PartitionLog openWithEpochs(int... epochs) {
         var log = open();
         for (int epoch : epochs) {
@@ -69,7 +69,7 @@ final class LogFixture {
         return log;
     }
 
-    /// Flips bits in the leader epoch of a batch in the first segment, whose batches have one size.
+    /// Flips bits in the leader epoch of a batch in the first segment, whose batches must be of equal size.
     void flipEpoch(int batch, int bits) {
         var bytes = disk.readAll(file(0, ".log"));
         var segment = Unpooled.wrappedBuffer(bytes);
@@ -78,7 +78,7 @@ final class LogFixture {
         disk.tamper(file(0, ".log"), bytes);
     }
 
-    /// For a log that nothing has damaged.
+    /// Asserts that neither recovery nor a scrub reports a damaged segment.
     void scrubFindsNothing(PartitionLog log) {
         assertThat(reported)
                 .as("what recovery has reported")

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Random histories of one log beside a list of records that does the same in the plainest way.
+/// Applies random operations to a log and compares it with a simple in-memory model.
 ///
 /// `-Dsim.seed=7` replays one seed, `-Dsim.seeds=5000` runs many.
 class LogModelTest {
@@ -56,7 +56,7 @@ class LogModelTest {
         private final SplittableRandom random;
         private final LogFixture fixture = new LogFixture();
         private final TreeMap<Long, Seen> records = new TreeMap<>();
-        /// Base offset of every batch, and the epoch that wrote it.
+        /// Leader epoch of each batch, by base offset.
         private final TreeMap<Long, Integer> batches = new TreeMap<>();
 
         private PartitionLog log;
@@ -128,13 +128,13 @@ class LogModelTest {
             }
         }
 
-        /// The same idempotent batch twice in a row is in the log once.
+        /// Appends the same idempotent batch twice, and checks that it is stored once.
         private void retry() {
             var first = log.append(
                     Batches.idempotent(900 + epoch, 0, sequence, "once"), epoch, AppendOrigin.CLIENT, fixture.nowMs);
             var known = !first.isAccepted();
             if (known) {
-                // A truncation took back what this producer had sent; its next epoch starts anew.
+                // A truncation removed this producer's batches. The next epoch uses a new producer.
                 return;
             }
             note(1_000, "once");

@@ -70,7 +70,7 @@ class LogRecoveryTest {
         assertThat(reopened.offsetOfMaxTimestamp()).contains(new OffsetAndTimestamp(0, 1_000, 0));
     }
 
-    /// The index is read at its first use, and built anew from a file that turns out to be damaged as well.
+    /// The index is loaded on first use, and rebuilt from a segment that is damaged as well.
     @Test
     void anAppendThatComesUponDamageLeavesNothingBehind() {
         var log = fixture.with("index.interval.bytes", 100).open();
@@ -221,7 +221,7 @@ class LogRecoveryTest {
 
         log.truncateTo(11, fixture.nowMs).run();
 
-        // With the eleventh on its way, the sixth has been acknowledged: a producer has five under way at most.
+        // A producer has at most five batches in flight, so the sixth is acknowledged before the eleventh is sent.
         for (var i = 7; i < 11; i++) {
             assertThat(fixture.append(log, Batches.idempotent(7, 0, i, "v" + i)).duplicate())
                     .isTrue();
@@ -316,7 +316,7 @@ class LogRecoveryTest {
         for (var bit = start * 8; bit < whole.length * 8; bit++) {
             var inBatch = bit / 8 - start;
             if (inBatch >= LEADER_EPOCH_POSITION && inBatch < LEADER_EPOCH_END) {
-                // Behind the recovery point, a higher epoch looks like a new leader.
+                // After the recovery point, a higher epoch is indistinguishable from a new leader.
                 continue;
             }
             var damaged = whole.clone();

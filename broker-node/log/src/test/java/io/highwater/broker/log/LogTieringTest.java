@@ -16,7 +16,7 @@ class LogTieringTest {
         return new LogFixture().with("remote.storage.enable", true).with("local.retention.bytes", 0);
     }
 
-    /// Five closed segments, each with one batch of the same producer in an epoch of its own.
+    /// Returns a log of five closed segments, each with one batch of the same producer in a new leader epoch.
     private static PartitionLog filled(LogFixture fixture) {
         var log = fixture.open();
         for (var i = 0; i < 5; i++) {
@@ -50,7 +50,7 @@ class LogTieringTest {
             try {
                 beginAt(log, log.tiering().auxState(4));
             } catch (SimulatedCrash _) {
-                // What the test is about.
+                // Expected: the injected crash.
             }
             fixture.disk.crash(new Random(step));
 

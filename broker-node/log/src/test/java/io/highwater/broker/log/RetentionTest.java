@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Retention drops nothing that a limit does not allow to drop, with whatever timestamps producers send.
+/// Checks that retention deletes only records beyond its limits, for any timestamps that producers send.
 ///
 /// `-Dsim.seed=7` replays one seed, `-Dsim.seeds=5000` runs many.
 class RetentionTest {
@@ -21,7 +21,7 @@ class RetentionTest {
 
     /// A batch in the log.
     ///
-    /// @param countedMs its timestamp, or its arrival if that was earlier: the future does not count
+    /// @param countedMs the batch's timestamp, or its append time if the timestamp was in the future
     private record Stored(long offset, long nextOffset, long countedMs, int bytes) {}
 
     @ParameterizedTest
@@ -100,7 +100,7 @@ class RetentionTest {
         assertThat(log.logStartOffset()).isEqualTo(10);
     }
 
-    /// How topics are emptied: `retention.bytes=0` for a moment.
+    /// Operators empty a topic by briefly setting `retention.bytes=0`.
     @Test
     void noBytesKeepNothing() {
         var fixture = new LogFixture().with("retention.ms", -1).with("retention.bytes", 0);

@@ -113,7 +113,7 @@ class ScrubTest {
         }
     }
 
-    /// Without a seal, as Apache Kafka writes it, a checkpoint may be wrong itself.
+    /// A checkpoint without a checksum, as Apache Kafka writes it, may itself be the damaged file.
     @ParameterizedTest
     @ValueSource(strings = {"2\n2 0\n6 3", "3\n2 0\n3 1\n6 3", "3\n2 0\n3 2\n7 3", "1\n2 0"})
     void aWrongCheckpointIsReportedAndCostsNoRecord(String entries) {
@@ -124,7 +124,7 @@ class ScrubTest {
         assertThat(Batches.readAll(log)).hasSize(7);
     }
 
-    /// Apache Kafka also notes epochs without records.
+    /// Apache Kafka also checkpoints epochs without records.
     @ParameterizedTest
     @ValueSource(strings = {"0", "1\n6 3", "5\n1 0\n2 0\n3 2\n6 3\n9 7"})
     void aCheckpointMayLackEarlyEpochsAndHaveEmptyOnes(String entries) {
@@ -138,7 +138,7 @@ class ScrubTest {
         return fixture.open(new LogState(0, 7, true));
     }
 
-    /// Apache Kafka gave none to the batches that it converted from older formats.
+    /// Apache Kafka wrote no leader epoch into batches that it converted from older formats.
     @Test
     void aBatchWithoutAnEpochIsNoDamage() {
         var log = fixture.openWithEpochs(0, 0, 0, 0, 0, 0);

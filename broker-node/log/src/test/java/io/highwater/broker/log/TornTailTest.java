@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The log's end is cut off, or has one wrong bit, at every single byte behind the last flush: what is left is always a
-/// prefix with everything that was flushed, and the log goes on from there.
+/// Truncates the log, or flips one bit, at every byte after the last flush. Recovery must always leave a prefix that
+/// contains all flushed records and accepts further appends.
 ///
 /// `-Dsim.seed=7` replays one seed, `-Dsim.seeds=500` runs many.
 class TornTailTest {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What a log knows about transactions.
+/// Tests how a log tracks transactions.
 class TransactionsTest {
     private final LogFixture fixture =
             new LogFixture().with("segment.bytes", 400).with("retention.ms", -1);
@@ -26,7 +26,7 @@ class TransactionsTest {
                 .isTrue();
     }
 
-    /// Offsets 0 to 6: 1 begins at 0 and aborts at 4; 2 begins at 1 and commits at 3; 3 begins at 5.
+    /// Appends offsets 0 to 6. Producer 1 spans 0 to 4 (abort), 2 spans 1 to 3 (commit), and 3 is open from 5.
     private void appendThreeTransactions() {
         append(Batches.transactional(1, 0, "a"));
         append(Batches.transactional(2, 0, "b"));

@@ -16,7 +16,7 @@ import com.tngtech.archunit.lang.ArchRule;
         packages = "io.highwater.broker.protocol",
         importOptions = {DoNotIncludeTests.class, ArchitectureTest.WithoutGenerator.class})
 class ArchitectureTest {
-    /// The generator is on the class path of the build and has rules of its own.
+    /// Excludes the code generator, which is on the build's class path and has its own rules.
     static final class WithoutGenerator implements ImportOption {
         @Override
         public boolean includes(Location location) {

@@ -16,7 +16,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The packages of the broker, and which of them may use which.
+/// Enforces the allowed dependencies between the broker's packages.
 @AnalyzeClasses(packages = "io.highwater.broker", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String SETTINGS = "io.highwater.broker.settings..";
@@ -186,8 +186,8 @@ class ArchitectureTest {
                 "");
     }
 
-    /// @param packages below `part` from the ground up: each imports only those before it. The empty name is
-    ///     `part` itself.
+    /// @param packages subpackages of `part`, lowest layer first; each may import only those before it. The empty
+    ///     name is `part` itself.
     private static void requireOrder(JavaClasses all, String part, String... packages) {
         var above = new ArrayList<String>();
         for (String subpackage : List.of(packages).reversed()) {
@@ -314,8 +314,7 @@ class ArchitectureTest {
             .should()
             .haveSimpleNameEndingWith("Exception");
 
-    /// At no level: every package is a slice of its own. [Main] keeps its released name, and only calls the command
-    /// line.
+    /// Forbids cycles between any packages. [Main] is exempt: it keeps its released name and only calls the CLI.
     @ArchTest
     static final ArchRule NO_CYCLES = slices().matching("io.highwater.broker.(**)")
             .should()

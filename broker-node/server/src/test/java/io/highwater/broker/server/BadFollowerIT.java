@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A socket takes the place of the third replica and fetches badly, while the other two nodes go on.
+/// Tests a misbehaving follower: a plain socket replaces the third replica, while the other two nodes keep running.
 @Timeout(60)
 @Tag("full")
 class BadFollowerIT {
@@ -82,7 +82,7 @@ class BadFollowerIT {
 
             theOthersGoOn();
 
-            // The batch that the limit would cut off may be left out.
+            // The batch that would exceed the limit may be omitted.
             assertThat(bytes(answer(follower))).isBetween((RECORDS - 1) * RECORD_BYTES, RECORDS * RECORD_BYTES);
         }
     }

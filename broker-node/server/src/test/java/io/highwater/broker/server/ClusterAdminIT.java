@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The cluster as its operator sees it: quorum, features, producers, directories, leaders and what may be done.
+/// Tests cluster administration: quorum, features, producers, log directories, leaders and authorized operations.
 class ClusterAdminIT {
     @TempDir
     static Path directory;

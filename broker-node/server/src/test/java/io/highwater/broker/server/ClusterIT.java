@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three nodes that decide together.
+/// Tests a cluster of three voters.
 @Tag("full")
 class ClusterIT {
     @TempDir
@@ -38,7 +38,7 @@ class ClusterIT {
 
     private static RunningCluster cluster;
 
-    /// For nodes of a single test.
+    /// Folder for the nodes that a single test starts.
     @TempDir
     private Path folder;
 
@@ -108,7 +108,7 @@ class ClusterIT {
         }
     }
 
-    /// The others have let go of the epochs that it knows.
+    /// The other nodes' logs have dropped the epochs that the stopped node has.
     @Test
     void aNodeThatStoppedBeforeTheOthersTookASnapshotCatchesUpWhenAllStartTogether()
             throws ExecutionException, InterruptedException {
@@ -172,8 +172,8 @@ class ClusterIT {
         }
     }
 
-    /// Otherwise no candidate could ask it for its vote, and a joining node would look for the leader at the old
-    /// address.
+    /// Without the new address, no candidate could request this voter's vote, and a joining node would look for the
+    /// leader at the old address.
     @Test
     void aVoterThatHasMovedSaysWhereItIs() throws ExecutionException, InterruptedException {
         List<Integer> ports = ReservedPorts.take(3);
@@ -207,7 +207,7 @@ class ClusterIT {
     @Test
     void aNodeThatLostItsMetadataGetsItsVoteBack() throws ExecutionException, InterruptedException, IOException {
         try (Admin admin = cluster.admin(1)) {
-            // The log names the disks as soon as all voters have been seen together.
+            // The directory ids are written to the metadata log once all voters have been online together.
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> voters(admin).stream().noneMatch(voter -> voter.equals(Uuid.ZERO_UUID)));
             Uuid former = directoryOf(admin, 3);
@@ -288,7 +288,7 @@ class ClusterIT {
         Path partition = directory.resolve("node-3/kept-0");
         await().until(() -> Files.exists(partition));
         cluster.stop(3);
-        // As after a crash.
+        // Simulate a crash.
         Path cleanShutdown = partition.resolveSibling(".kafka_cleanshutdown");
         Files.delete(cleanShutdown);
 
@@ -316,7 +316,7 @@ class ClusterIT {
         return BrokerConfig.of(settings);
     }
 
-    /// Clients spread their questions, and a node may know a moment later than the one that decided.
+    /// Waits for the topics, because the client may query a node whose metadata lags behind the controller.
     private static void awaitTopics(Admin admin, String... names) {
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(
@@ -329,7 +329,7 @@ class ClusterIT {
         }
     }
 
-    /// One decision after the other.
+    /// Creates the topics one at a time, through the given node.
     private static void create(int asked, String... topics) throws ExecutionException, InterruptedException {
         try (Admin admin = cluster.admin(asked)) {
             for (String topic : topics) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Nodes that do not belong to a cluster are told so, and the cluster does not mind them.
+/// Checks that nodes that do not belong to a cluster are rejected with a reason, and do not disturb it.
 @Tag("full")
 class ClusterRefusalsIT {
     @TempDir
@@ -44,7 +44,7 @@ class ClusterRefusalsIT {
                 .hasMessageContaining("another id");
     }
 
-    /// A configuration was copied, and the others say of its node that it leads already.
+    /// A node starts with a copied configuration, and the other nodes report its id as the current leader.
     @Test
     void aSecondNodeWithTheIdOfTheLeaderIsRefused() throws ExecutionException, InterruptedException {
         int leader;

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A bit flips in each kind of file that a node writes. The node says so, and serves its records as before unless they
-/// are what was hit. `DamagedJournalTest` does the same for the journal, and [DamagedMetadataIT] for metadata records.
+/// Flips a bit in each kind of file that a node writes. The node must report it and still serve all undamaged records.
+/// `DamagedJournalTest` covers the journal, and [DamagedMetadataIT] the metadata records.
 @Tag("full")
 class DamagedFilesIT {
     private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
@@ -39,7 +39,7 @@ class DamagedFilesIT {
     private static final String FIRST = "00000000000000000000";
     private static final int RECORDS = 30;
 
-    /// In a batch, outside of its checksum.
+    /// Position of the leader epoch in a batch, which the checksum does not cover.
     private static final int EPOCH_POSITION = 12;
 
     private static final Map<String, String> SETTINGS = Map.of(
@@ -85,7 +85,7 @@ class DamagedFilesIT {
 
     @Test
     void checkpointsAndIndexesAreRepaired() throws Exception {
-        // As the first compaction would leave it.
+        // Write the checkpoint that the first compaction would create.
         Files.write(
                 directory.resolve("cleaner-offset-checkpoint"),
                 CheckpointFile.encode(List.of("__transaction_state 0 0")));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A disk that gives back something else than was written to the metadata log: that is no torn end of a crash.
+/// Tests corruption of the metadata log on disk, which must not be mistaken for a torn tail after a crash.
 @Tag("full")
 class DamagedMetadataIT {
     private static final String LOG = "__cluster_metadata-0/00000000000000000000.log";
@@ -37,7 +37,7 @@ class DamagedMetadataIT {
             throws ExecutionException, InterruptedException, IOException {
         try (var cluster = new RunningCluster(directory, 3, Map.of());
                 Admin admin = cluster.admin(1)) {
-            // The log names the disks as soon as all voters have been seen together.
+            // The directory ids are written to the metadata log once all voters have been online together.
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> voters(admin).stream()
                             .noneMatch(voter -> voter.replicaDirectoryId().equals(Uuid.ZERO_UUID)));
@@ -106,7 +106,7 @@ class DamagedMetadataIT {
         admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
     }
 
-    /// Changes one bit of a topic's name.
+    /// Flips one bit of a topic's name in the metadata log.
     private static void damage(Path node, String topic) throws IOException {
         Path log = node.resolve(LOG);
         int position = new String(Files.readAllBytes(log), ISO_8859_1).indexOf(topic);

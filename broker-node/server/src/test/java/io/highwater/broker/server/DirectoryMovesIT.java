@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The moment in which a replica is closed in one log directory and opened in another.
+/// Tests the step of a move in which a replica is closed in one log directory and opened in another.
 @Tag("full")
 class DirectoryMovesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -70,7 +70,7 @@ class DirectoryMovesIT {
         }
     }
 
-    /// The next start keeps the copy, so it would lose what the former log took meanwhile.
+    /// The next start keeps the copy, so records appended to the old log in the meantime would be lost.
     @Test
     void aCopyWhoseNewNameCannotBeForcedIsOfflineUntilTheNextStart() throws Exception {
         try (RunningBroker broker = brokerWithARecord()) {
@@ -87,7 +87,7 @@ class DirectoryMovesIT {
         }
     }
 
-    /// A socket takes the place of the follower, which does not ask while the leader's log is closed.
+    /// A plain socket replaces the follower, and does not fetch while the leader's log is closed.
     @Test
     void aFollowerHearsOfNewRecordsAfterItsLeaderHasMoved() throws Exception {
         Path home = folder.resolve("<node>");
@@ -140,7 +140,7 @@ class DirectoryMovesIT {
         return FetchResponse.read(follower.receive(0, (short) 1), FETCH_VERSION);
     }
 
-    /// Of two empty directories, the partition gets the first.
+    /// Starts a broker with two log directories and one record, which is stored in the first.
     private RunningBroker brokerWithARecord() {
         var settings = Map.of(
                 "log.dirs",
@@ -156,7 +156,7 @@ class DirectoryMovesIT {
         return closed().and(file -> file.startsWith(folder.resolve("one")));
     }
 
-    /// What a move does while its partition is closed.
+    /// Matches the disk operations of a move while its partition is closed.
     private static Predicate<Path> closed() {
         return TroubledDisk.by(ReplicaManager.class).and(TroubledDisk.by("DirectoryMove"));
     }

@@ -34,14 +34,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Producers have filled the disk of a node with default settings, up to its reserve.
+/// Tests a node with default settings whose disk producers have filled up to the reserve.
 @Tag("full")
 class DiskReserveIT {
     private static final String TOPIC = "large";
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
     private static final int RESERVE_BYTES = 1 << 20;
 
-    /// Far below the minutes that retention and the deletion of files usually take.
+    /// Timeout far below the minutes that retention and file deletion usually take.
     private static final Duration SOON = Duration.ofSeconds(30);
 
     @TempDir
@@ -59,7 +59,7 @@ class DiskReserveIT {
         admin = cluster.admin(1);
         producer = producer(Map.of("retries", 0, "enable.idempotence", false, "linger.ms", 0));
         join(admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1))).all());
-        // The state of an idempotent producer must be written down before its segment may go.
+        // An idempotent producer's state must be persisted before its segment can be deleted.
         try (var idempotent = producer(Map.of())) {
             idempotent.send(new ProducerRecord<>(TOPIC, "first")).get();
         }

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A disk that fills up in the middle of a load.
+/// Tests a disk that fills up under load.
 @Tag("full")
 class FullDiskIT {
     private static final String TOPIC = "filling";
@@ -138,7 +138,7 @@ class FullDiskIT {
         }
     }
 
-    /// A broker that wants to join waits for room; it does not take the controller for dead.
+    /// A registering broker must wait for disk space, instead of treating the controller as dead.
     @Test
     void aBrokerThatCannotBeTakenInHearsWhy() throws IOException {
         try (var cluster = new RunningCluster(folder, 1, Map.of(), disk);
@@ -174,12 +174,12 @@ class FullDiskIT {
                 .errorCode());
     }
 
-    /// Takes all the room that is left.
+    /// Creates a file that occupies all remaining disk space.
     private Path fillUp() throws IOException {
         return Files.write(folder.resolve("rest"), new byte[disk.room()]);
     }
 
-    /// Asks for a topic that lives on node 2, where there is room.
+    /// Requests a topic on node 2, whose disk has free space.
     private static CreatableTopicResult create(RawClient client, int number) throws IOException {
         short version = CreateTopicsRequest.HIGHEST_VERSION;
         var topic = new CreatableTopic()
@@ -198,9 +198,9 @@ class FullDiskIT {
                 .getFirst();
     }
 
-    /// Decisions that find no room are refused with the reason, and may be taken later.
+    /// Checks that metadata changes on a full disk are rejected with the reason.
     ///
-    /// @return a topic that was refused
+    /// @return a topic whose creation was rejected, and can be retried later
     private static NewTopic decideUntilRefused(RunningBroker broker) throws InterruptedException {
         try (var admin = broker.admin()) {
             int refused = untilRefused(
@@ -225,7 +225,7 @@ class FullDiskIT {
         return new NewTopic("no-room-" + number, 1, (short) 1);
     }
 
-    /// The last page of the file may have room for some more decisions.
+    /// Repeats the change until it is rejected. The file's last page may still have space for a few more.
     private static int untilRefused(IntFunction<KafkaFuture<Void>> decision) throws InterruptedException {
         for (int number = 0; number < 200; number++) {
             try {
@@ -240,7 +240,7 @@ class FullDiskIT {
         throw new AssertionError("a full disk took 200 decisions");
     }
 
-    /// The last page of the file may have room for some more commits.
+    /// Commits offsets until one is rejected. The file's last page may still have space for a few more.
     private static long commitUntilRefused(RunningBroker broker) throws InterruptedException {
         for (long offset = 2; offset < 500; offset++) {
             try {
@@ -256,7 +256,7 @@ class FullDiskIT {
         commit(broker, offset, 10_000);
     }
 
-    /// @param patienceMs how long a refused commit is tried again
+    /// @param patienceMs how long a rejected commit is retried
     private static void commit(RunningBroker broker, long offset, int patienceMs)
             throws ExecutionException, InterruptedException {
         try (var admin = Admin.create(Map.of(
@@ -269,7 +269,7 @@ class FullDiskIT {
         }
     }
 
-    /// Writes until three in a row were not acknowledged, then small ones until not even those are.
+    /// Writes large records until two in a row fail, then does the same with small ones.
     private static void fill(RunningBroker broker, List<String> acknowledged) {
         for (int size : new int[] {100_000, 100}) {
             try (var producer = broker.producer(IMPATIENT)) {

@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.TaggedFields;
 import org.apache.kafka.common.protocol.types.Type;
 
-/// Writes requests of one API and version from its specification, in shapes that no client sends.
+/// Generates requests for one API version from its schema, in shapes that no real client sends.
 final class HostileBytes {
     private static final long[] SMALL = {0, 0, 0, 1, 1, 2, 3, 4, -1, 10_000};
     private static final long[] EXTREME = {
@@ -36,7 +36,7 @@ final class HostileBytes {
         Long.MIN_VALUE
     };
 
-    /// What real requests have in fields of these names, so that the others get past the first checks.
+    /// Realistic values by field name, so that a request passes the first checks and its other fields are reached.
     private static final Map<String, List<String>> TEXTS = Map.of(
             "entity_type", List.of("client-id"),
             "key", List.of("producer_byte_rate", "target"),
@@ -61,10 +61,10 @@ final class HostileBytes {
         ORDINARY,
         EXTREME_NUMBERS,
         LONGEST_NAMES,
-        /// As many as a request may have.
+        /// The maximum number of array entries that a request may have.
         REPEATED_ENTRIES,
         DISTINCT_ENTRIES,
-        /// Far more.
+        /// Far more array entries than a request may have.
         HUGE_ARRAY
     }
 
@@ -74,9 +74,9 @@ final class HostileBytes {
         this.topicIds = topicIds;
     }
 
-    /// A whole frame with its size.
+    /// Returns a size-prefixed request.
     ///
-    /// @param topicIds to choose from where a request has an id
+    /// @param topicIds candidates for the request's UUID fields
     static ByteBuf frame(ApiKeys api, short version, Shape shape, List<Uuid> topicIds, RandomGenerator random) {
         var bytes = new HostileBytes(random, shape, topicIds);
         bytes.out.writeInt(0).writeShort(api.id).writeShort(version).writeInt(1);
@@ -129,7 +129,7 @@ final class HostileBytes {
         });
     }
 
-    /// One array of a request is long. Arrays in structs get their turn when the outer one does not.
+    /// Writes an array. At most one array per request is long, either an outer or a nested one.
     private void array(String field, Type element, boolean isCompact) {
         boolean hasInnerArray = element instanceof Schema struct
                 && Arrays.stream(struct.fields()).anyMatch(one -> one.def.type.isArray());
@@ -165,7 +165,7 @@ final class HostileBytes {
             return 10_000;
         }
         long[] numbers = shape == Shape.EXTREME_NUMBERS ? EXTREME : SMALL;
-        // Creating 10,000 partitions is ordinary work, and takes its time.
+        // Creating 10,000 partitions is a valid request, and slow.
         long number = numbers[random.nextInt(numbers.length)];
         return number == 10_000 && (field.equals("num_partitions") || field.equals("count")) ? 5 : number;
     }
@@ -176,7 +176,7 @@ final class HostileBytes {
     }
 
     private void text(String field, boolean isCompact, boolean isNullable) {
-        // The default quota would be that of every client, and another cluster id is refused at once.
+        // A null entity name would set every client's quota, and a wrong cluster id is rejected immediately.
         if (isNullable && !field.equals("entity_name") && (field.equals("cluster_id") || random.nextInt(3) == 0)) {
             stringLength(-1, isCompact);
             return;
@@ -184,7 +184,7 @@ final class HostileBytes {
         List<String> texts = TEXTS.getOrDefault(field, NAMES);
         String text = texts.get(random.nextInt(texts.size()));
         if (serial >= 0 && !TEXTS.containsKey(field)) {
-            // No topic can have this name, so that the run does not create thousands.
+            // An invalid topic name, so that the run does not create thousands of topics.
             text += "/" + serial;
         }
         if (shape == Shape.LONGEST_NAMES && random.nextInt(3) > 0) {

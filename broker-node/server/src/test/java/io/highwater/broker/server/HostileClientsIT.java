@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Bytes that no good client sends. The broker answers with an error or closes the connection, and goes on serving.
+/// Sends malformed input. The broker must respond with an error or close the connection, and keep serving.
 @Tag("full")
 class HostileClientsIT {
     private static final short PRODUCE_VERSION = 9;
@@ -264,7 +264,7 @@ class HostileClientsIT {
             for (int number = 0; number < 2 * MOST_CONNECTIONS; number++) {
                 clients.add(new RawClient(broker.port()));
             }
-            // Which of them are refused is open: the broker's threads take up connections side by side.
+            // The broker accepts connections in parallel, so it is undefined which ones are rejected.
             assertThat(clients.stream().filter(HostileClientsIT::isServed).count())
                     .isPositive()
                     .isLessThanOrEqualTo(MOST_CONNECTIONS);
@@ -321,7 +321,7 @@ class HostileClientsIT {
         return request;
     }
 
-    /// Operations that are alive in this process.
+    /// Counts the pending fetch operations on this process's heap.
     private static long waitingFetches() throws JMException {
         var histogram = (String) ManagementFactory.getPlatformMBeanServer()
                 .invoke(
@@ -366,7 +366,7 @@ class HostileClientsIT {
                 .isZero();
     }
 
-    /// As when its first batch came in under another leader. Here it is one that asks for less.
+    /// Simulates a first batch that was appended under another leader by sending it with `acks=1`.
     @Test
     void aProducerThatTheLogKnowsNeedNotBeginAgain() throws Exception {
         long producer = 4_713;

@@ -43,11 +43,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A controller and a broker with heaps of 128 MB get every API in every [HostileBytes.Shape]: on both kinds of
-/// listeners, before and after a login, with and without rights.
+/// Sends every API in every [HostileBytes.Shape] to a controller and a broker with 128 MB heaps: on both listener
+/// types, before and after authentication, with and without permissions.
 ///
-/// `-Dhostile.rounds=N` goes through them N times, each with other callers and contents; `-Dhostile.seed=N` sends
-/// others.
+/// `-Dhostile.rounds=N` runs N rounds with different users and contents; `-Dhostile.seed=N` changes the requests.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
 class HostileClusterIT {
@@ -59,14 +58,14 @@ class HostileClusterIT {
             + " username=admin password=\"admin\" user_admin=\"admin\" user_guest=\"guest\";";
     private static final String STRANGER = "";
 
-    /// Those with rights reach the most code.
+    /// Users in rotation. `admin` appears most often, because authorized requests reach the most code.
     private static final List<String> CALLERS = List.of("admin", "guest", "admin", STRANGER, "admin");
 
-    /// They wait for other clients or get no answer.
+    /// APIs that may wait for other clients or send no response.
     private static final Set<ApiKeys> WAITING =
             EnumSet.of(ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.SHARE_FETCH, ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP);
 
-    /// For classes, and for the topics that the run creates.
+    /// Allowed heap growth, for loaded classes and the topics that the run creates.
     private static final long MARGIN_BYTES = 12 * 1024 * 1024;
 
     private final List<Integer> ports = ReservedPorts.take(3);
@@ -221,7 +220,7 @@ class HostileClusterIT {
                 .until(() -> TestTopics.createIfMissing(admin, wanted), Objects::nonNull);
     }
 
-    /// A caller with the rights of a node may start an election. What is forwarded waits for its end.
+    /// Waits for an active controller. A user with a node's rights can start an election, which delays forwarding.
     private void awaitController() {
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
@@ -241,7 +240,7 @@ class HostileClusterIT {
         return List.copyOf(served);
     }
 
-    /// Sends it to both kinds of listeners.
+    /// Sends the frame to the client listener and to the controller listener.
     private void ask(ApiKeys api, ByteBuf frame, String user, String what) throws IOException {
         for (int port : List.of(clientPort, controllerPort)) {
             try (RawClient client = connect(port, user)) {
@@ -274,7 +273,7 @@ class HostileClusterIT {
         try {
             client.write(bytes);
         } catch (SocketException _) {
-            // The node has closed the connection, which it may.
+            // The node is allowed to close the connection.
         }
     }
 
@@ -308,7 +307,7 @@ class HostileClusterIT {
         }
     }
 
-    /// Except for the groups, ACLs and other things that the requests have rightly made.
+    /// Asserts that memory is released, except for the groups, ACLs and other state that valid requests created.
     private static void memoryReturns(NodeProcess node, long before) throws IOException {
         holdsNothingForConnections(node);
         assertThat(node.liveBytes()).isLessThan(before + MARGIN_BYTES + (long) node.metric("highwater_limit_used"));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node whose records were acknowledged from its journal.
+/// Tests a node whose records were acknowledged once they were in its journal.
 @Tag("full")
 class JournalIT {
     private static final String TOPIC = "journaled";
@@ -88,7 +88,7 @@ class JournalIT {
                 try {
                     Files.copy(file, to.resolve(from.relativize(file)));
                 } catch (NoSuchFileException _) {
-                    // A temporary file of a checkpoint.
+                    // A checkpoint's temporary file has disappeared.
                 }
             }
         }

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three nodes with the default settings.
+/// Tests leader balancing on three nodes with default settings.
 @Tag("full")
 class LeaderBalanceIT {
-    /// Well below `leader.imbalance.check.interval.seconds`.
+    /// Timeout well below `leader.imbalance.check.interval.seconds`.
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test

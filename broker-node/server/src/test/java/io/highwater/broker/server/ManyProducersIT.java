@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A client that begins a new idempotent producer for each message, in many partitions.
+/// Tests a client that creates a new idempotent producer for each record, across many partitions.
 @Tag("full")
 class ManyProducersIT {
     private static final String TOPIC = "many";
@@ -38,7 +38,7 @@ class ManyProducersIT {
     private static final int PARTITIONS = 50;
     private static final int ROUNDS = 20;
     private static final int LIMIT = 200;
-    /// Far from the ids that the broker gives out.
+    /// First producer id, far above the ids that the broker allocates.
     private static final long FIRST_ID = 1_000_000;
 
     private static final short PRODUCE_VERSION = 9;
@@ -118,7 +118,7 @@ class ManyProducersIT {
         }
     }
 
-    /// One message to each partition, each of another producer.
+    /// Returns a request with one record per partition, each from a different producer.
     private static ProduceRequest request(long firstProducerId) {
         var topic = new ProduceRequest.TopicProduceData().name(TOPIC);
         for (int index = 0; index < PARTITIONS; index++) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// An operator replaces the disks of all voters, guided by `/ready`.
+/// Replaces the disks of all voters one by one, using `/ready` as an operator would.
 @Tag("full")
 class NewDisksIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -26,7 +26,7 @@ class NewDisksIT {
         var settings =
                 new HashMap<>(Map.of("highwater.http.port", "0", "highwater.cluster.id", "MkU3OEVBNTcwNTJENDM2Qg"));
         try (var cluster = new RunningCluster(directory, 3, settings)) {
-            // As after a move from Apache Kafka, only the disks know the id.
+            // As after a migration from Apache Kafka, the cluster id is stored only on the disks.
             settings.remove("highwater.cluster.id");
             try (Admin admin = cluster.admin(1)) {
                 admin.createTopics(List.of(new NewTopic("kept", 1, (short) 3)))

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/// A node in a JVM of its own, with the heap that it is shipped with.
+/// A node in a separate JVM, with the heap size that it is shipped with.
 final class NodeProcess implements AutoCloseable {
     private static final Path TOOLS = Path.of(System.getProperty("java.home"), "bin");
 
@@ -21,7 +21,7 @@ final class NodeProcess implements AutoCloseable {
     private final int httpPort = ReservedPorts.take();
     private Process process;
 
-    /// Returns at once.
+    /// Starts the node without waiting until it is ready.
     NodeProcess(Path directory, Map<String, String> values) throws IOException {
         this(directory, values, Map.of());
     }
@@ -60,7 +60,7 @@ final class NodeProcess implements AutoCloseable {
         process = builder.start();
     }
 
-    /// The AWS SDK finds nothing of the developer's, and asks neither an instance's metadata nor one of Amazon's hosts.
+    /// Returns variables that keep the AWS SDK from the developer's files, instance metadata and AWS hosts.
     private Map<String, String> withoutAws() {
         String noFile = settings.resolveSibling("none").toString();
         return Map.of(
@@ -75,7 +75,7 @@ final class NodeProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /// The lines of its log that have this text.
+    /// Returns the log lines that contain the text.
     List<String> logged(String text) throws IOException {
         try (var lines = Files.lines(log)) {
             return lines.filter(line -> line.contains(text))
@@ -84,7 +84,7 @@ final class NodeProcess implements AutoCloseable {
         }
     }
 
-    /// The sum of the series that begin so.
+    /// Returns the sum of the metric series with the given prefix.
     double metric(String beginning) throws IOException {
         try (var page = URI.create("http://127.0.0.1:%s/metrics".formatted(httpPort))
                 .toURL()
@@ -97,7 +97,7 @@ final class NodeProcess implements AutoCloseable {
         }
     }
 
-    /// What is on its heap after a collection, in bytes.
+    /// Returns the used heap after a garbage collection, in bytes.
     long liveBytes() throws IOException {
         var jcmd = new ProcessBuilder(
                         TOOLS.resolve("jcmd").toString(), Long.toString(process.pid()), "GC.class_histogram")

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// OffsetFetch up to version 7, which names one group at the top level of the request.
+/// Tests OffsetFetch up to version 7, which has a single group at the top level of the request.
 @Tag("full")
 class OldOffsetFetchIT {
     @TempDir

@@ -29,7 +29,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A program that is older than the cluster's metadata.
+/// Tests a broker that is older than the cluster's metadata version.
 class OldVersionIT {
     private static final String FEATURE = "metadata.version";
 
@@ -73,7 +73,7 @@ class OldVersionIT {
                 .hasMessageContaining("start a newer one");
     }
 
-    /// As a newer program would have written it.
+    /// Writes the metadata version to the log, as a newer broker would.
     private void agreeOn(short level) {
         var partition = new TopicPartition("__cluster_metadata", 0);
         PartitionLog log = PartitionLog.open(

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Brokers with a controller of their own, without logins: each kind of listener serves what is its own, and the
-/// brokers' settings count where Apache Kafka's do.
+/// Tests brokers with a dedicated controller, without authentication. Each listener type serves only its own APIs, and
+/// broker settings apply wherever they do in Apache Kafka.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
 class OwnControllerIT {
@@ -116,7 +116,7 @@ class OwnControllerIT {
             ask(CONTROLLER, ApiKey.VOTE, 0, vote(Integer.MAX_VALUE, CONTROLLER));
         }
 
-        // The controller waits for the leader that was named, and the brokers look for the next one.
+        // The controller times out on the bogus leader, and the brokers then discover the next one.
         await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
                 .untilAsserted(() -> TestTopics.createIfMissing(admin, new NewTopic("afterwards", 1, (short) 2)));

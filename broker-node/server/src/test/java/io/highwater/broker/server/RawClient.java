@@ -17,7 +17,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 
-/// A socket and nothing that would protect the broker from it.
+/// A plain socket client that sends any bytes, without a client library's validation.
 public final class RawClient implements AutoCloseable {
     final Socket socket;
     final DataInputStream input;
@@ -47,7 +47,7 @@ public final class RawClient implements AutoCloseable {
         write(frame(key, version, correlationId, request));
     }
 
-    /// The bytes of a request, its size first.
+    /// Returns a size-prefixed request.
     public static ByteBuf frame(ApiKey key, short version, int correlationId, Message request) {
         var writer = new MessageWriter(Unpooled.buffer());
         writer.writeInt(0);

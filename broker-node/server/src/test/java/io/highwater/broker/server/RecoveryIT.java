@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What was acknowledged is there after the process was killed, and what was written is there after it was stopped.
+/// Checks that acknowledged records survive a kill, and that all written records survive a clean stop.
 @Tag("full")
 class RecoveryIT {
     @TempDir
     Path directory;
 
-    /// The process that is killed: starts a broker and says where it listens.
+    /// The process to be killed. Starts a broker and writes its address to a file.
     static final class Victim {
         private Victim() {}
 
@@ -101,7 +101,7 @@ class RecoveryIT {
         }
     }
 
-    /// The next start reads what is in force, not every decision that led to it.
+    /// The next start then loads the current metadata instead of replaying every record.
     @Test
     void aStopLeavesASnapshotWhenMuchWasDecided() throws ExecutionException, InterruptedException, IOException {
         try (var broker = new RunningBroker(directory);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node returns after the voters have changed, and its log has no address of the leader.
+/// Tests a node that restarts after the voters have changed, so that its log lacks the leader's address.
 @Tag("full")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ReplacedVotersIT {
@@ -51,8 +51,8 @@ class ReplacedVotersIT {
         }
     }
 
-    /// A quorum of one is not in the log before its first change, so the observer returns once without any voters, and
-    /// once with outdated ones.
+    /// A single-voter set is not in the log before its first change, so the observer restarts once without any
+    /// voters and once with outdated ones.
     @Test
     void anObserverWhoseVotersAreAllGoneAsksTheBrokersThatItKnew() {
         try (var first = start(1, Map.of());
@@ -89,7 +89,7 @@ class ReplacedVotersIT {
                 directory -> admin.removeRaftVoter(id, directory).all()));
     }
 
-    /// The quorum takes one change at a time, and none during an election.
+    /// Retries a voter change, because the quorum accepts one at a time and none during an election.
     private static void until(Admin admin, int id, boolean isVoter, Function<Uuid, KafkaFuture<Void>> change) {
         await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
             QuorumInfo quorum = quorum(admin);

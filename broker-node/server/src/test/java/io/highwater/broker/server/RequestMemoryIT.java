@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Many clients that begin a large request and do not end it.
+/// Tests the memory limit with many clients that start a large request and never finish it.
 @Tag("full")
 class RequestMemoryIT {
     private static final int LIMIT = 2 << 20;
@@ -59,7 +59,7 @@ class RequestMemoryIT {
         try {
             client.write(begin);
         } catch (IOException _) {
-            // The broker has cut the client off.
+            // The broker has closed the connection.
         }
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Disks and manifests that go back in time, as Apache Kafka's clients and an operator see it.
+/// Tests disks and tiered storage manifests that revert to an older state, as seen by clients and operators.
 @Tag("full")
 class RestoreIT {
     @TempDir
@@ -125,7 +125,7 @@ class RestoreIT {
         cluster.stop(1);
         cluster.close();
         delete(directory.resolve("node-2/orders-0"));
-        // As after a power failure, node 3 cannot prove that it has lost nothing.
+        // Simulate a power failure: node 3 cannot prove that its log is complete.
         Files.delete(directory.resolve("node-3/.kafka_cleanshutdown"));
         Files.deleteIfExists(directory.resolve("node-3/.highwater_running"));
         cluster.start(List.of(2, 3));
@@ -151,7 +151,7 @@ class RestoreIT {
         cluster.stop(1);
         copy(directory.resolve("node-1"), directory.resolve("backup"));
         cluster.startAll();
-        // Or a segment could be closed after a few records.
+        // With the short local retention, a segment could be rolled after a few records.
         orders.set("local.retention.ms=-2");
         orders.write(150);
         orders.tier();

@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// A broker in this process with a port of its own, and real clients for it.
+/// An in-process broker on its own port, with factories for real Kafka clients.
 final class RunningBroker implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

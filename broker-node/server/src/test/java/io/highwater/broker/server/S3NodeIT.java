@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node with the AWS SDK: its credentials, its heap, and stores that refuse.
+/// Tests a node that uses the AWS SDK: its credentials, heap usage, and stores that reject requests.
 @Tag("full")
 class S3NodeIT {
     private final String address = "127.0.0.1:" + ReservedPorts.take();
@@ -88,7 +88,7 @@ class S3NodeIT {
 
     @Test
     void aSegmentLargerThanTheHeapGoesUpAndComesBack() throws Exception {
-        // With fixed keys, none of this may count. It would stop the SDK, or lead it elsewhere.
+        // With static credentials, these variables must be ignored. They would break or redirect the SDK.
         var variables = Map.of(
                 "AWS_CONFIG_FILE",
                         Files.writeString(directory.resolve("config"), "[default]\n  region = eu-west-1")

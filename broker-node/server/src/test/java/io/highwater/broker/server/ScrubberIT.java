@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A bit that flips in a closed segment while the node runs.
+/// Tests a bit flip in a closed segment while the node is running.
 @Tag("full")
 class ScrubberIT {
     private static final TopicPartition PARTITION = new TopicPartition("cold", 0);
@@ -70,7 +70,7 @@ class ScrubberIT {
         }
     }
 
-    /// Two of three replicas are damaged at different places, the leader among them.
+    /// Two of three replicas, including the leader, are damaged at different positions.
     @Test
     void whatHasRottedIsFetchedAnewFromReplicasThatHaveIt()
             throws ExecutionException, InterruptedException, IOException {

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// How a node with logins starts, starts again, or says why it cannot.
+/// Tests the start and restart of a node with authentication, and its errors when it cannot start.
 @Tag("full")
 class SecuredStartIT {
     private static final Map<String, String> SECURED = Map.of(
@@ -116,7 +116,7 @@ class SecuredStartIT {
         assertThat(ours.serverKey()).isEqualTo(kafkas.serverKey());
     }
 
-    /// A denial must fit every version of its response.
+    /// An authorization error must be serializable in every version of its response.
     @Test
     void everyRequestOfAUserWithoutRightsIsAnswered() throws Exception {
         var messages = new RandomMessages(new Random(1), List.of("a", "b"));
@@ -131,7 +131,7 @@ class SecuredStartIT {
                     Message request = switch (messages.request(key)) {
                         case ProduceRequest produce -> produce.acks((short) 1);
                         case FetchRequest fetch -> fetch.maxWaitMs(0);
-                        // Topics by id have a name that is null, which these versions cannot say.
+                        // A topic requested by id has a null name, which these response versions cannot represent.
                         case MetadataRequest _ when version == 10 || version == 11 -> new MetadataRequest();
                         case Message other -> other;
                     };
@@ -148,7 +148,7 @@ class SecuredStartIT {
         }
     }
 
-    /// Requests right behind a login wait for its outcome.
+    /// Requests that are pipelined after the SASL message wait for the result of the authentication.
     @ParameterizedTest
     @ValueSource(strings = {"a 'b", "wrong"})
     void anOldClientSendsItsLoginWithoutHeaders(String password) throws Exception {

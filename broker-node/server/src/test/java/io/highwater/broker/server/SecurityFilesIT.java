@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Keys, JAAS files and formatted folders as people really have them: each works, or the start names the cause.
+/// Tests real-world keys, JAAS files and formatted directories: each works, or the start fails with the cause.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
 class SecurityFilesIT {
@@ -71,7 +71,7 @@ class SecurityFilesIT {
                 Map.of(
                         "listeners", "SSL://127.0.0.1:0",
                         "ssl.client.auth", "required",
-                        // Line breaks as an environment variable often has them.
+                        // Escaped line breaks, as is common in environment variables.
                         "ssl.keystore.key", key("node").replace("\n", "\\n"),
                         "ssl.keystore.certificate.chain", certificate("node"),
                         "ssl.truststore.certificates", trusted.toString()))) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Java share consumers on one node. Each test has a topic and a group of the same name.
+/// Tests Java share consumers on one node. Each test has a topic and a group of the same name.
 class ShareGroupsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Map<String, String> TAKES_DEAD_LETTERS = Map.of("errors.deadletterqueue.group.enable", "true");
@@ -251,7 +251,7 @@ class ShareGroupsIT {
         return member.poll(TIMEOUT).iterator().next();
     }
 
-    /// The next value with its delivery count.
+    /// Acknowledges the next record, and returns its value and delivery count.
     private static String take(KafkaShareConsumer<String, String> member, AcknowledgeType type) {
         var record = next(member);
         member.acknowledge(record, type);

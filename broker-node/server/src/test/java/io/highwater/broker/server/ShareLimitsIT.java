@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Clients that take records and do not finish them, on a node with a heap of 128 MB.
+/// Tests share consumers that acquire records and never acknowledge them, on a node with a 128 MB heap.
 @Tag("full")
 class ShareLimitsIT {
     private static final int GROUPS = 1_000;

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The disk of node 3 hangs, while the node lives and counts as in sync. It leads no partition.
+/// Tests a follower with a hanging disk: node 3 stays alive and in sync, and leads no partition.
 @Timeout(60)
 @Tag("full")
 class SlowFollowerIT {
@@ -54,11 +54,11 @@ class SlowFollowerIT {
     private static final String RECODED = "recoded";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /// One partition for each shard and each of two leaders.
+    /// Assignment with one partition for each shard of each of two leaders.
     private static final Map<Integer, List<Integer>> CACHED_REPLICAS =
             Map.of(0, List.of(1, 3), 1, List.of(1, 3), 2, List.of(2, 3), 3, List.of(2, 3));
 
-    /// The leader has memory for two such requests.
+    /// Record size at which the leader's request memory holds two requests.
     private static final int RECORD_BYTES = 400_000;
 
     private static final int WAITING_REQUESTS = 4;
@@ -67,7 +67,7 @@ class SlowFollowerIT {
 
     private final List<KafkaProducer<byte[], byte[]>> producers = new ArrayList<>();
 
-    /// The ways of a batch into the log.
+    /// The code paths by which a batch reaches the log.
     enum Way {
         AT_ONCE("plain", Map.of()),
         THROUGH_ANOTHER_THREAD(RECODED, Map.of()),
@@ -75,7 +75,7 @@ class SlowFollowerIT {
 
         final String topic;
 
-        @SuppressWarnings("ImmutableEnumChecker") // Map.of
+        @SuppressWarnings("ImmutableEnumChecker") // Map.of is immutable
         final Map<String, Object> settings;
 
         Way(String topic, Map<String, Object> settings) {
@@ -118,7 +118,7 @@ class SlowFollowerIT {
         cluster.close();
     }
 
-    /// Without waiting: after a failure, the producers may hold records that nothing will acknowledge.
+    /// Closes the producers without waiting: after a failure, their records may never be acknowledged.
     @AfterEach
     void heal() {
         DISK.heal();
@@ -207,7 +207,7 @@ class SlowFollowerIT {
         assertThat(answer).succeedsWithin(TIMEOUT);
     }
 
-    /// Its empty log then begins at an offset that no flush has reached, and no append asks for one.
+    /// The follower's empty log then starts at an offset that no flush has reached, and no append triggers a flush.
     @Test
     void itJoinsAPartitionWhoseFirstRecordsAreDeleted() throws Exception {
         var partition = new TopicPartition(SHORTENED, 0);
@@ -234,7 +234,7 @@ class SlowFollowerIT {
         }
     }
 
-    /// On a socket, because the admin client hides these errors behind its retries.
+    /// Uses a raw request, because the admin client hides these errors by retrying.
     private static ErrorCode deleteFirstRecord(int node, Duration timeout) throws IOException {
         var topic = new DeleteRecordsRequest.DeleteRecordsTopic()
                 .name(DELETED)
@@ -260,7 +260,7 @@ class SlowFollowerIT {
         return producer.send(new ProducerRecord<>(topic, new byte[RECORD_BYTES]));
     }
 
-    /// Holds up the fsyncs of node 3, except those of internal topics, whose names begin with an underscore.
+    /// Blocks the fsyncs of node 3, except those of internal topics, whose names begin with an underscore.
     private static final class HangingDisk extends ForwardingDisk {
         private volatile CompletableFuture<Void> healed = CompletableFuture.completedFuture(null);
 

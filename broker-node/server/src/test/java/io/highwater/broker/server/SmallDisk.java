@@ -14,27 +14,27 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/// A folder that is full at a given size. As on a real disk that fills up, a write stores what there is room for and
-/// then fails. Files that others put there take room as well.
+/// A disk that limits the total size of a folder, including files written by others. As on a real full disk, a write
+/// stores as much as fits and then fails.
 ///
-/// Mounting a small file system would need rights that few machines give to a build.
+/// Mounting a small file system would need privileges that few builds have.
 final class SmallDisk extends ForwardingDisk {
     private final Path folder;
     private final long bytes;
 
-    /// @param bytes the sum of all files below `folder`, at most
+    /// @param bytes maximum total size of the files below `folder`
     SmallDisk(Path folder, long bytes) {
         super(new SystemDisk());
         this.folder = folder;
         this.bytes = bytes;
     }
 
-    /// How many bytes there is room for.
+    /// Returns the free space in bytes.
     int room() {
         return Math.toIntExact(Math.max(0, bytes - used(folder.toFile())));
     }
 
-    /// The same disk, which tells its size, so that a broker keeps a reserve on it.
+    /// Returns a view of this disk that reports its size, so that a broker keeps a reserve on it.
     Disk measurable() {
         return new ForwardingDisk(this) {
             @Override

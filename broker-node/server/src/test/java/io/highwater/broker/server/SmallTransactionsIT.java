@@ -25,15 +25,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a transaction of one record costs on three nodes, in requests.
+/// Counts the requests that a single-record transaction needs on three nodes.
 @Tag("full")
 class SmallTransactionsIT {
     private static final TopicPartition EVENTS = new TopicPartition("events", 0);
     private static final Pattern REQUESTS = Pattern.compile("highwater_requests_total\\{api=\"(\\w+)\"} (\\S+)");
     private static final int TRANSACTIONS = 100;
-    /// Two followers for each of: partition added, record, decision, marker.
+    /// Fetches per transaction: two followers for each of four appends (added partition, record, decision, marker).
     private static final int FETCHES = 8;
-    /// Without records, four followers of partitions and two of the metadata are answered four times a second at most.
+    /// When idle, four partition followers and two metadata followers each fetch at most four times a second.
     private static final int IDLE_FETCHES_A_SECOND = 24;
 
     @Test
@@ -63,14 +63,14 @@ class SmallTransactionsIT {
             before.forEach((api, count) -> made.merge(api, -count, Long::sum));
             long idle = IDLE_FETCHES_A_SECOND * (System.nanoTime() - beganNs) / 1_000_000_000;
             assertThat(made.get("Fetch")).isPositive().isLessThanOrEqualTo(FETCHES * TRANSACTIONS + idle + 10);
-            // The margin is for a client that tries again after a stall of the machine.
+            // The margin allows for client retries after the machine stalls.
             assertThat(List.of("Produce", "AddPartitionsToTxn", "EndTxn", "WriteTxnMarkers"))
                     .allSatisfy(api ->
                             assertThat(made.getOrDefault(api, 0L)).as(api).isLessThan(TRANSACTIONS + 10));
         }
     }
 
-    /// Returns when the record can be read, so that no transaction shares a trip with the next.
+    /// Commits one record and waits until it is readable, so that no two transactions share a round trip.
     private static void transact(KafkaProducer<String, String> producer, Admin admin) throws Exception {
         producer.beginTransaction();
         var sent = producer.send(new ProducerRecord<>(EVENTS.topic(), "event"));

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What cannot load or go on is tried again or goes offline, and `/health` names it.
+/// Checks that a component that cannot load or make progress is retried or goes offline, and that `/health` reports it.
 @Tag("full")
 class StallsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -51,7 +51,7 @@ class StallsIT {
     @TempDir
     private Path folder;
 
-    /// Each stores something in its only partition, and knows it again after a restart.
+    /// The coordinator types. Each stores state in its only partition and must reload it after a restart.
     enum Coordinator {
         GROUP("__consumer_offsets-0") {
             @Override
@@ -130,7 +130,7 @@ class StallsIT {
         }
     }
 
-    /// Told that it is still loading, clients would never look for the coordinator on another node.
+    /// If the coordinator kept reporting that it is loading, clients would never look for it on another node.
     @Test
     void aCoordinatorWhoseDiskGoesOnFailingIsOfflineAndSendsItsClientsAway() throws Exception {
         try (RunningBroker broker = brokerWith(Coordinator.GROUP)) {
@@ -169,7 +169,7 @@ class StallsIT {
         }
     }
 
-    /// It had everything until then, so its leader would take it back and wait for it as long as a replica may lag.
+    /// The replica was caught up, so its leader could add it to the ISR again and wait for the maximum replica lag.
     @Test
     void producersDoNotWaitForAReplicaThatIsOffline() throws Exception {
         try (var cluster = new RunningCluster(folder, 3, Map.of("replica.lag.time.max.ms", "600000"), disk);
@@ -181,7 +181,7 @@ class StallsIT {
             admin.createTopics(List.of(new NewTopic(ORDERS.topic(), Map.of(0, List.of(1, 2, 3)))))
                     .all()
                     .get();
-            // Costs this partition only, and not the node with its one directory.
+            // This error takes only the partition offline, not the node with its single directory.
             disk.fail(
                     1,
                     on(3).and(TroubledDisk.by(FollowerRole.class)),
@@ -194,7 +194,7 @@ class StallsIT {
         }
     }
 
-    /// A follower of the quorum reads in a callback what was committed while it opened partitions.
+    /// A quorum follower uses a callback to read the metadata that was committed while it opened partitions.
     @Test
     void aNodeThatCannotReadItsMetadataEnds() throws Exception {
         try (var cluster = new RunningCluster(folder, 3, Map.of(), disk);
@@ -221,7 +221,7 @@ class StallsIT {
         return file -> file.toString().contains("node-" + node);
     }
 
-    /// With two log directories, so that the node outlives the failure of one.
+    /// Starts a broker with two log directories, so that it survives the failure of one.
     private RunningBroker brokerWith(Coordinator coordinator) throws Exception {
         var settings = Map.of(
                 "log.dirs",
@@ -251,7 +251,7 @@ class StallsIT {
                 .untilAsserted(() -> assertThat(page(node, "/health")).contains(expected));
     }
 
-    /// The status code and the body.
+    /// Returns the HTTP status code and body.
     private static String page(Broker node, String path) throws IOException, InterruptedException {
         try (var client = HttpClient.newHttpClient()) {
             var uri = URI.create("http://127.0.0.1:" + node.httpPort().orElseThrow() + path);

@@ -16,17 +16,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Requests of any API whose fields all point at one target. Each list has one entry.
+/// Builds requests of any API whose fields all refer to one target. Each list has one entry.
 ///
-/// @param name    of the topic, the group and the transactional id
-/// @param topicId zero to name the topic by its name where a request can do both
+/// @param name the topic name, group id and transactional id
+/// @param topicId zero to identify the topic by name where a request supports both
 record TargetedRequests(String name, Uuid topicId, long producerId, String memberId) {
     private static final Pattern NAMES = Pattern.compile(
             "(?i)name|topic|key|coordinatorKeys|groups(Names)?|.*(topicName|groupId|transactionalId|resourceName)(s|Filter)?");
     private static final Pattern LEFT_OUT =
             Pattern.compile("forgottenTopicsData|acknowledgementBatches|.*Filters?|assignments|configs|cursor");
 
-    /// Values without which a request is refused before its names are looked at.
+    /// Field values without which a request is rejected before its names are resolved.
     private static final Map<String, Object> VALUES = Map.ofEntries(
             Map.entry("acks", (short) -1),
             Map.entry("replicaId", -1),
@@ -58,7 +58,7 @@ record TargetedRequests(String name, Uuid topicId, long producerId, String membe
                 .newInstance();
         fill(request, () -> RawClient.frame(key, version, 0, request));
         if (request instanceof ShareAcknowledgeRequest acknowledgement) {
-            // In the order of their versions, these go on with the session that ShareFetch has opened.
+            // Sent in version order, these requests continue the session that ShareFetch has opened.
             var accepted = new ShareAcknowledgeRequest.AcknowledgementBatch().acknowledgeTypes(List.of((byte) 1));
             acknowledgement
                     .shareSessionEpoch(version)
@@ -71,7 +71,7 @@ record TargetedRequests(String name, Uuid topicId, long producerId, String membe
         return request;
     }
 
-    /// @param write throws when the request has a field that its version lacks
+    /// @param write serializes the request, and throws if it has a field that its version lacks
     private void fill(Object struct, Runnable write) throws ReflectiveOperationException {
         Class<?> type = struct.getClass();
         var setters = Stream.of(type.getMethods())
@@ -102,7 +102,7 @@ record TargetedRequests(String name, Uuid topicId, long producerId, String membe
         }
     }
 
-    /// Null leaves the default.
+    /// Returns the value for a field, or null to keep its default.
     private @Nullable Object value(String field, Class<?> type) throws ReflectiveOperationException {
         if (VALUES.containsKey(field)) {
             return VALUES.get(field);

@@ -32,8 +32,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// A cluster with logins and an authorizer, and clients for its users. A user's password is its name. Closes the
-/// clients too.
+/// A cluster with authentication and an authorizer, and clients for its users, which are closed with it. A user's
+/// password equals its name.
 final class TenantCluster implements AutoCloseable {
     static final String OPERATOR = "operator";
     static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -70,7 +70,7 @@ final class TenantCluster implements AutoCloseable {
                         Map.entry("listener.name.plaintext.plain.sasl.jaas.config", login(OPERATOR) + known + ";")));
     }
 
-    /// Creates a tenant whose administrator has its name, and returns its prefix when all nodes know it.
+    /// Creates a tenant and an administrator of that name, waits until all nodes have it, and returns its prefix.
     String create(String tenant) {
         configure(Map.of(TenantKeys.of(tenant, "state"), "active", TenantKeys.ofUser(tenant), "admin:" + tenant));
         for (int id = 1; id <= size; id++) {
@@ -146,7 +146,7 @@ final class TenantCluster implements AutoCloseable {
         return all;
     }
 
-    /// A connection that has logged in.
+    /// Returns a connection that is authenticated as the user.
     RawClient connect(String user, int node) throws IOException {
         var client = new RawClient(nodes.port(node));
         ask(client, new SaslHandshakeRequest().mechanism("PLAIN"), 1);
@@ -165,7 +165,7 @@ final class TenantCluster implements AutoCloseable {
                 key.id(), client.receive(1, key.responseHeaderVersion((short) version)), (short) version);
     }
 
-    /// Of the first node, by its name and labels.
+    /// Returns the value of a metric series of node 1, given its name and labels.
     double metric(String series) throws IOException, InterruptedException {
         return nodes.page(1, "metrics")
                 .lines()

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Every version of every API, with the names and ids of another tenant.
+/// Sends every version of every API with the names and ids of another tenant.
 @Tag("full")
 class TenantIsolationIT {
     private static final String VICTIM = "victim";
@@ -129,7 +129,7 @@ class TenantIsolationIT {
                 .doesNotContainAnyElementsOf(withoutRule);
     }
 
-    /// Two new tenants send the same requests: one about the victim, and one about what has never existed.
+    /// Two new tenants send the same requests: one for the victim's resources, the other for nonexistent ones.
     @ParameterizedTest
     @EnumSource
     void anotherTenantsResourcesDoNotExist(Naming naming) throws Exception {
@@ -214,7 +214,7 @@ class TenantIsolationIT {
 
     private static List<String> answers(String tenant, TargetedRequests target) throws Exception {
         cluster.create(tenant);
-        // Topics of its own would hide the victim's names.
+        // Prevent topic creation: the tenant's own topics would shadow the victim's names.
         cluster.set(tenant, "max.partitions", 0);
         List<String> answers = askAll(tenant, target, _ -> true);
         cluster.set(tenant, "state", "deleted");

@@ -65,7 +65,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Two tenants that use the same names, with Apache Kafka's clients.
+/// Tests two tenants that use the same names, with Apache Kafka's clients.
 @Tag("full")
 class TenantsIT {
     private static final String RED = "red";

@@ -10,8 +10,8 @@ import org.apache.kafka.common.errors.TopicExistsException;
 final class TestTopics {
     private TestTopics() {}
 
-    /// Returns the topic's id. Clients and forwarding brokers repeat a request whose response was lost, so in a
-    /// disturbed cluster even the first call can find the topic that it has created itself.
+    /// Creates the topic unless it exists, and returns its id. Clients and forwarding brokers retry after a lost
+    /// response, so in an unstable cluster even the first call can find a topic that it has created itself.
     static Uuid createIfMissing(Admin admin, NewTopic topic) throws ExecutionException, InterruptedException {
         try {
             return admin.createTopics(List.of(topic)).topicId(topic.name()).get();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tiered storage on MinIO: new replicas, and a store that cannot be used.
+/// Tests tiered storage on MinIO with new replicas and with an unusable store.
 @Tag("full")
 class TieredClusterIT {
     @AutoClose

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/// One node with its default store, through Apache Kafka's clients.
+/// Tests tiered storage on one node with the default store, through Apache Kafka's clients.
 @Tag("full")
 class TieredStorageIT {
     @TempDir
@@ -94,7 +94,7 @@ class TieredStorageIT {
         assertThat(topic.read(0)).isEqualTo(numbers(0, 720));
     }
 
-    /// Two fetches that wait take longer than a read is given.
+    /// Two fetches that wait for `fetch.max.wait.ms` would exceed the test's read timeout.
     @Test
     void aFetchDoesNotWaitForItsLeastBytesWhileMoreIsThere() throws Exception {
         topic.write(450);
@@ -142,7 +142,7 @@ class TieredStorageIT {
         assertThat(readAsShareGroup(259, Map.of())).isEqualTo(numbers(250, 260));
     }
 
-    /// Two fetches that wait take longer than a read is given.
+    /// Two fetches that wait for `fetch.max.wait.ms` would exceed the test's read timeout.
     @Test
     void aShareFetchDoesNotWaitForItsLeastBytesWhileMoreIsThere() throws Exception {
         topic.write(450);
@@ -230,7 +230,7 @@ class TieredStorageIT {
             Path object = objects(suffix).get(1);
             byte[] sound = Files.readAllBytes(object);
             byte[] damaged = sound.clone();
-            // In a batch, this is its offset, which its own checksum leaves out.
+            // In a batch, this byte is part of the base offset, which the batch's checksum does not cover.
             damaged[6] ^= 1;
             Files.write(object, damaged);
             assertThatThrownBy(() -> topic.read(0)).hasMessageContaining("corrupt");

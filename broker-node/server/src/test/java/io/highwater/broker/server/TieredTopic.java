@@ -24,8 +24,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ConditionFactory;
 
-/// A topic of one partition with small segments, and the clients for it. Record `n` has the key `n` and a timestamp
-/// that is `n` milliseconds after [#beginMs].
+/// A single-partition topic with small segments, and its clients. Record `n` has the key `n` and a timestamp that is
+/// `n` milliseconds after [#beginMs].
 final class TieredTopic implements AutoCloseable {
     static final Map<String, String> NODE =
             Map.of("remote.log.storage.system.enable", "true", "remote.log.manager.task.interval.ms", "50");
@@ -47,7 +47,7 @@ final class TieredTopic implements AutoCloseable {
         return await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(20));
     }
 
-    /// Without tiering.
+    /// Creates the topic with tiering disabled.
     TieredTopic create(Integer... replicas) throws Exception {
         var topic = new NewTopic(partition.topic(), Map.of(0, List.of(replicas)));
         admin.createTopics(List.of(topic.configs(Map.of("segment.bytes", "1048576", "min.insync.replicas", "1"))))
@@ -56,7 +56,7 @@ final class TieredTopic implements AutoCloseable {
         return this;
     }
 
-    /// Returns when only the store has the records.
+    /// Enables tiering and waits until the records are only in the remote store.
     void tier() throws Exception {
         set("remote.storage.enable=true", "local.retention.ms=1");
         awaitCold();
@@ -87,7 +87,7 @@ final class TieredTopic implements AutoCloseable {
         return new KafkaProducer<>(client(settings), new StringSerializer(), new StringSerializer());
     }
 
-    /// A hundred fill a segment.
+    /// Writes records of 10 kB, about 100 to a segment.
     void write(int count) {
         try (var producer = producer(Map.of("batch.size", 50_000))) {
             write(producer, count);
@@ -102,17 +102,17 @@ final class TieredTopic implements AutoCloseable {
         producer.flush();
     }
 
-    /// The keys of the committed records from an offset to the end.
+    /// Returns the keys of the committed records from `offset` to the log end.
     List<Integer> read(long offset) throws Exception {
         return read(offset, offset(OffsetSpec.latest()), Map.of("fetch.max.wait.ms", 50));
     }
 
-    /// Likewise, until the consumer has come to `end` or beyond.
+    /// Returns the keys of the committed records from `offset` until at least `end`.
     List<Integer> read(long offset, long end, Map<String, Object> fetchSettings) {
         return read(offset, end, fetchSettings, new ArrayList<>());
     }
 
-    /// Likewise into `keys`, which outlast a failure.
+    /// Collects the keys in `keys`, where they remain available if the read fails.
     List<Integer> read(long offset, long end, Map<String, Object> fetchSettings, List<Integer> keys) {
         var settings = client(fetchSettings);
         settings.putAll(Map.of("isolation.level", "read_committed", "auto.offset.reset", "none"));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Topics are made, grown, described and deleted; whatever is asked wrongly is refused by its name.
+/// Tests creating, expanding, describing and deleting topics, and the error for each invalid request.
 class TopicAdminIT {
     @TempDir
     static Path directory;

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// A real disk on which a test lets files fail to open, to be read, written or forced.
+/// A real disk with fault injection for opening, reading, writing and forcing files.
 public final class TroubledDisk extends ForwardingDisk {
     public static final int FOR_EVER = Integer.MAX_VALUE;
 
@@ -29,12 +29,12 @@ public final class TroubledDisk extends ForwardingDisk {
         return new DirectoryFaultException("use", file, 0, new IOException("Input/output error"));
     }
 
-    /// Whatever this class does with any file.
+    /// Matches any file operation that has the class on its call stack.
     public static Predicate<Path> by(Class<?> caller) {
         return by(caller.getSimpleName());
     }
 
-    /// As above, for a class that its package keeps to itself.
+    /// Matches by simple class name, for a package-private caller.
     public static Predicate<Path> by(String caller) {
         return _ -> StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(frame -> frame.getClassName().endsWith("." + caller)));
@@ -49,7 +49,7 @@ public final class TroubledDisk extends ForwardingDisk {
         trouble = new Trouble(0, _ -> false, TroubledDisk::ioError);
     }
 
-    /// How many operations have failed since [#fail].
+    /// Returns the number of operations that have failed since [#fail].
     public int failures() {
         return failures.get();
     }

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The table against Apache Kafka's own definitions.
+/// Compares the settings table with Apache Kafka's own definitions.
 class KafkaOracleTest {
     private static final String ALONE = "a single node without a configuration file is useful at once";
     private static final String QUICK = "a cluster notices a dead node sooner";
 
-    /// Settings whose type or default is another one than in Apache Kafka, and why.
+    /// Settings whose type or default differs from Apache Kafka's, with the reason.
     private static final Map<String, String> DIFFERENT = Map.ofEntries(
             entry("node.id", ALONE),
             entry("process.roles", ALONE),
@@ -52,13 +52,13 @@ class KafkaOracleTest {
             entry("socket.send.buffer.bytes", "the system sizes the buffers of each connection"),
             entry("socket.receive.buffer.bytes", "the system sizes the buffers of each connection"));
 
-    /// Keys of brokers that Apache Kafka has elsewhere or not at all.
+    /// Broker settings that Apache Kafka defines elsewhere or not at all.
     private static final Set<String> ADDED = Set.of(
             "flush.mode",
-            // Of Apache Kafka's authorizer.
+            // Defined by Apache Kafka's authorizer.
             "super.users",
             "allow.everyone.if.no.acl.found",
-            // Only set while brokers run.
+            // Only set dynamically.
             "leader.replication.throttled.rate",
             "follower.replication.throttled.rate",
             "replica.alter.log.dirs.io.max.bytes.per.second");
@@ -90,14 +90,14 @@ class KafkaOracleTest {
                 ClientMetricsConfigs.configDef().configKeys().values());
     }
 
-    /// Every key of Apache Kafka with ours; one that we do not know fails here.
+    /// Pairs each Apache Kafka key with Highwater's setting, and fails if one is missing.
     private static Stream<Case> cases(SettingTable ours, Collection<ConfigDef.ConfigKey> kafkas) {
         assertThat(ours.names())
                 .containsAll(kafkas.stream().map(key -> key.name).toList());
         return kafkas.stream().map(key -> new Case(ours.find(key.name).orElseThrow(), key));
     }
 
-    /// Without the keys for Apache Kafka's own tests, which it hides from users.
+    /// Returns the keys, except the internal ones that Apache Kafka hides from users.
     private static Map<String, ConfigDef.ConfigKey> published(ConfigDef definition) {
         var keys = new TreeMap<>(definition.configKeys());
         keys.values().removeIf(key -> key.internalConfig);
@@ -152,7 +152,7 @@ class KafkaOracleTest {
         return all;
     }
 
-    /// Kafka changes these for one broker at a time.
+    /// Returns whether Apache Kafka updates the setting per broker rather than cluster-wide.
     private static boolean isOfOneBroker(String name) {
         return name.startsWith("ssl.")
                 || name.startsWith("sasl.")

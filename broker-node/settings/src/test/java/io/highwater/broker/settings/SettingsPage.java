@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the table of settings as a page for people.
+/// Generates the reference page of the broker's settings.
 final class SettingsPage {
     private static final String BEGINNING = """
         # Settings of the broker

@@ -13,16 +13,15 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The same histories in every run; [Explore] runs new ones.
+/// Runs a fixed set of simulation seeds; [Explore] runs new ones.
 ///
-/// `-Dsim.seed=7` runs one history, and `-Dsim.seeds=5000` those of the first 5000 seeds.
+/// `-Dsim.seed=7` runs one seed, and `-Dsim.seeds=5000` the first 5000.
 @Tag("full")
 class ClusterSimulationTest {
     private static final String ONLY = "sim.seed";
     private static final int FIRST_SEEDS = 40;
 
-    /// Seeds that have found a bug. A history changes with the timing of the broker, so each bug has a test of its own,
-    /// too.
+    /// Seeds that have found a bug. Each bug also has its own test, because a run changes with the broker's timing.
     private static final Map<Long, String> FINDERS = Map.ofEntries(
             Map.entry(1_798_299_626_591L, "a coordinator whose log could not be read once was never loaded"),
             Map.entry(29L, "a new leader of the quorum named the high watermark that it had at its start"),
@@ -52,8 +51,8 @@ class ClusterSimulationTest {
 
     private static final List<Simulation.Outcome> OUTCOMES = new ArrayList<>();
 
-    /// One at a time. Two histories can meet at a monitor of the JDK, and [Fibers] abandons the fiber that is next in
-    /// line there. Every thread behind it then waits for ever.
+    /// Runs the seeds sequentially. Parallel runs can contend for a JDK monitor; if [Fibers] abandons the fiber
+    /// that is next in line for it, all threads behind that fiber block forever.
     @BeforeAll
     static void runTheHistories() {
         seeds().distinct().sorted().forEach(seed -> OUTCOMES.add(Simulation.run(seed, false)));
@@ -64,7 +63,7 @@ class ClusterSimulationTest {
         if (only != null) {
             return LongStream.of(only);
         }
-        // A mutation is found only by a history in which nothing is wrong without it.
+        // The mutations' seeds must pass without the mutation, or their failure would prove nothing.
         LongStream known = LongStream.concat(FINDERS.keySet().stream().mapToLong(seed -> seed), MutationTest.seeds());
         return LongStream.concat(LongStream.range(0, Integer.getInteger("sim.seeds", FIRST_SEEDS)), known);
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Some histories of each workload, for every build. [ClusterSimulationTest] has many others.
+/// Runs a few seeds of each workload in every build. [ClusterSimulationTest] runs many more.
 class FewHistoriesTest {
     @ParameterizedTest
     @ValueSource(longs = {40, 41, 42, 43, 50})

@@ -25,20 +25,19 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/// A bug put back into the production code: the class is compiled anew with another text and runs in a world of its
-/// own.
+/// A bug injected into production code: the class is recompiled from changed source and runs in its own class loader.
 ///
-/// @param lesson   what others learned from this bug
-/// @param file     source, from the root of the broker's modules on
-/// @param original the right code; must be in the file exactly once
-/// @param mutant   the wrong code
-/// @param seed     of a history that shows the bug. If the timing of the broker changes, a later one must show it
+/// @param lesson description of the bug
+/// @param file source file, relative to the root of the broker's modules
+/// @param original the correct code, which must occur exactly once in the file
+/// @param mutant the faulty code
+/// @param seed a seed that exposes the bug; if the broker's timing changes, a later seed must expose it
 record Mutation(String lesson, String file, String original, String mutant, long seed) {
     private static final String OURS = "io.highwater.";
     private static final Path MODULES =
             Path.of(System.getProperty("modules", "..")).toAbsolutePath().normalize();
 
-    /// Runs seeds until one fails, each as [Simulation#run] does; returns how many it took, -1 when none failed.
+    /// Runs seeds with [Simulation#run] until one fails. Returns the number of seeds tried, or -1 if none failed.
     int seedsUntilFound(int limit) {
         var world = new World(compile());
         try {
@@ -67,7 +66,7 @@ record Mutation(String lesson, String file, String original, String mutant, long
         return Compiled.of(file, source.replace(original, mutant));
     }
 
-    /// Classes in memory.
+    /// Holds the compiled classes in memory.
     private static final class Compiled extends ForwardingJavaFileManager<JavaFileManager> {
         private final Map<String, ByteArrayOutputStream> classes = new HashMap<>();
 
@@ -98,7 +97,7 @@ record Mutation(String lesson, String file, String original, String mutant, long
             }
         }
 
-        /// Where the classes around us come from, however the tests are run.
+        /// Builds the class path from the locations of loaded classes, so that it works with any test runner.
         private static String classPath() {
             return Stream.of(
                             io.highwater.broker.settings.Settings.class,
@@ -141,7 +140,7 @@ record Mutation(String lesson, String file, String original, String mutant, long
         }
     }
 
-    /// Loads our classes anew, the mutated ones in place of the right ones; libraries are shared.
+    /// Reloads Highwater's classes, substituting the mutated ones. Libraries are shared.
     private static final class World extends ClassLoader {
         private final Map<String, byte[]> mutated;
 

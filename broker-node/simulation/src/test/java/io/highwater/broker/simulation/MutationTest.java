@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Puts bugs back that brokers have had, and wants the simulation to notice each of them. A checker that finds nothing
-/// proves nothing until it has found something. Bugs that show rarely are for the tests of the rules themselves.
+/// Verifies the simulation's checks by injecting known broker bugs, each of which it must detect. Bugs that rarely show
+/// are left to the unit tests.
 ///
-/// The mutations run one at a time, for the reason that [ClusterSimulationTest] gives.
+/// The mutations run one at a time, for the reason given in [ClusterSimulationTest].
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("full")
 class MutationTest {
@@ -23,7 +23,7 @@ class MutationTest {
     private static final String SERVER = "server/src/main/java/io/highwater/broker/server/";
     private static final String RUNTIME = SERVER + "runtime/";
 
-    /// On a task of its own, where no handler catches it.
+    /// Code that throws in a separate task, where no handler catches the error.
     private static final String ALARM = "shard.execute(() -> { throw new AssertionError(); });";
 
     static Stream<Mutation> mutations() {
@@ -259,7 +259,7 @@ class MutationTest {
                         141));
     }
 
-    /// Shows that the seeds of two rare bugs still lead to the accidents that they have found.
+    /// Returns mutations that check that the seeds of two rare bugs still reach the faulty situations.
     static Stream<Mutation> mutationsOfAccidents() {
         Stream<Mutation> fullDisks = LongStream.of(102_526, 113_272, 702_646)
                 .mapToObj(seed -> new Mutation(
@@ -277,7 +277,7 @@ class MutationTest {
         return Stream.concat(fullDisks, Stream.of(replacedVoter));
     }
 
-    /// Not bugs but alarms, in code that no client can tell to have run.
+    /// Returns probes, not bugs: they throw to prove that the simulation reaches code invisible to clients.
     static Stream<Mutation> probes() {
         return Stream.of(
                 new Mutation(

@@ -12,7 +12,7 @@ import io.highwater.broker.protocol.message.BrokerHeartbeatResponse;
 import io.highwater.broker.protocol.message.UnregisterBrokerRequest;
 import org.junit.jupiter.api.Test;
 
-/// Brokers come, are heard, fall silent, leave and come back.
+/// Tests the broker lifecycle: registration, heartbeats, session expiry, shutdown and restart.
 class BrokerLifeTest {
     private static final long TIMEOUT = ControllerSettings.DEFAULTS.sessionTimeoutMs();
     private static final long GRACE = ControllerSettings.DEFAULTS.disconnectGraceMs();
@@ -272,7 +272,7 @@ class BrokerLifeTest {
                         partition -> partition.leader() == partition.replicas().getFirst());
     }
 
-    // ---- the cluster
+    // ---- helpers
 
     private void hearAll(long nowMs) {
         cluster.image.brokers().keySet().forEach(id -> hear(id, nowMs));

@@ -30,9 +30,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClientQuotasTest {
     private final Cluster cluster = new Cluster(1);
 
-    // ---- which quota holds
+    // ---- quota precedence
 
-    /// Every level hides those below it, and clients that share a quota are named by the parts that it looks at.
+    /// Each level overrides the lower ones. Clients that share a quota are identified by that level's entity types.
     @Test
     void theNarrowestQuotaHolds() {
         set("user=<default>", 6);
@@ -115,7 +115,7 @@ class ClientQuotasTest {
         assertThat(cluster.log).hasSize(before);
     }
 
-    // ---- refusals
+    // ---- invalid requests
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -191,7 +191,7 @@ class ClientQuotasTest {
         assertThat(cluster.image.quotas().isEmpty()).isTrue();
     }
 
-    // ---- descriptions
+    // ---- describing quotas
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -247,7 +247,7 @@ class ClientQuotasTest {
         assertThat(describe(false, user, ip).errorMessage()).contains("combines ip with user");
     }
 
-    // ---- partitions under a quota
+    // ---- controller mutation quota
 
     @Test
     void topicsBeyondTheQuotaAreRefusedOneByOne() {
@@ -301,7 +301,7 @@ class ClientQuotasTest {
                 .isEqualTo(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
     }
 
-    // ---- vocabulary
+    // ---- helpers
 
     private void set(String entity, double producerByteRate) {
         set(entity, "producer_byte_rate", producerByteRate);
@@ -326,7 +326,7 @@ class ClientQuotasTest {
                 cluster.controller.alterClientQuotas(cluster.image, request, host -> host.startsWith("10.")));
     }
 
-    /// An entity as `type=name` between commas; `<default>` is the default.
+    /// @param entity comma-separated `type=name` pairs, where the name `<default>` is the default entity
     private static AlterClientQuotasRequest.EntryData entry(String entity, String key, double value) {
         var entry = new AlterClientQuotasRequest.EntryData();
         for (var part : entity.isEmpty() ? new String[0] : entity.split(",")) {

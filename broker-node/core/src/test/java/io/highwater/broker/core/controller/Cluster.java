@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/// A controller with its image and its log, for tests: commits every decision at once.
+/// Test fixture with a controller, its metadata image and its log. Commits every result immediately.
 final class Cluster {
     final List<MetadataRecord> log = new ArrayList<>();
     final Controller controller;
@@ -45,7 +45,7 @@ final class Cluster {
         commit(controller.registerBroker(image, registration(id), log.size()));
     }
 
-    /// Of a new process.
+    /// Returns the registration request of a new broker process.
     BrokerRegistrationRequest registration(int id) {
         var request = new BrokerRegistrationRequest()
                 .brokerId(id)
@@ -60,20 +60,20 @@ final class Cluster {
         return request;
     }
 
-    /// Of the process that is registered; it has caught up and wants to be used.
+    /// Returns a heartbeat of the registered broker, which has caught up and requests to be unfenced.
     BrokerHeartbeatRequest heartbeat(int id) {
         var broker = image.brokers().get(id);
         var epoch = broker == null ? -1 : broker.epoch();
         return new BrokerHeartbeatRequest().brokerId(id).brokerEpoch(epoch).currentMetadataOffset(log.size());
     }
 
-    /// The leader asks for these replicas in sync.
+    /// Proposes the given ISR on behalf of the leader.
     ErrorCode alterIsr(String topic, int partition, Integer... isr) {
         var response = commit(controller.alterPartition(image, alterPartition(topic, partition, isr), (short) 3));
         return ErrorCode.of(response.topics().getFirst().partitions().getFirst().errorCode());
     }
 
-    /// As the leader writes it now.
+    /// Returns an AlterPartition request with the current leader and partition epochs.
     AlterPartitionRequest alterPartition(String topic, int partition, Integer... isr) {
         var now = topic(topic).partitions().get(partition);
         var wanted = new AlterPartitionRequest.PartitionData()

@@ -32,14 +32,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Whatever happens to a cluster in whatever order, some things hold. A seed is one history.
+/// Checks the controller's invariants over random sequences of cluster events, one sequence per seed.
 class ClusterHistoryTest {
     private static final int SEEDS = 150;
     private static final int STEPS = 120;
     private static final int BROKERS = 5;
     private static final List<String> TOPICS = List.of("one", "two", "three");
 
-    /// What the processes themselves know.
+    /// Broker epoch of each running broker process, by broker id.
     private final Map<Integer, Long> alive = new TreeMap<>();
 
     private Random random = new Random(0);
@@ -94,7 +94,7 @@ class ClusterHistoryTest {
         configure("two", "unclean.leader.election.enable", "true");
     }
 
-    // ---- what can happen
+    // ---- events
 
     private void happen() {
         nowMs += random.nextInt(400);
@@ -118,7 +118,7 @@ class ClusterHistoryTest {
         cluster.controller.disconnected(broker, nowMs);
     }
 
-    /// A new process; while one is alive, it must be turned away.
+    /// Registers a new broker process, which must be rejected while the previous one is running.
     private void start(int broker) {
         var known = cluster.image.brokers().get(broker);
         var registration = cluster.registration(broker)
@@ -184,7 +184,7 @@ class ClusterHistoryTest {
         cluster.commit(cluster.controller.alterPartitionReassignments(cluster.image, request));
     }
 
-    /// Some followers catch up, some fall behind.
+    /// Changes each ISR randomly: some followers catch up and some fall behind.
     private void replicate() {
         for (var topic : cluster.image.topics()) {
             for (var partition : topic.partitions()) {
@@ -225,7 +225,7 @@ class ClusterHistoryTest {
         cluster.commit(cluster.controller.incrementalAlterConfigs(cluster.image, request));
     }
 
-    // ---- what must hold
+    // ---- invariants
 
     private void check(MetadataImage before) {
         for (var topic : cluster.image.topics()) {

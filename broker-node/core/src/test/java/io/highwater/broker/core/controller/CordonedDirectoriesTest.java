@@ -15,7 +15,7 @@ import io.highwater.broker.protocol.metadata.RegisterBrokerRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Brokers say which of their log directories take no new replicas (KIP-1066).
+/// Tests cordoned log directories, which receive no new replicas (KIP-1066).
 class CordonedDirectoriesTest {
     private final Cluster cluster = new Cluster(3);
 
@@ -45,7 +45,7 @@ class CordonedDirectoriesTest {
                 .isEqualTo(cluster.image);
     }
 
-    /// Apache Kafka 3.9 and 4.2 read the newest version of a record that their level has.
+    /// Apache Kafka 3.9 and 4.2 read record versions only up to the newest one of their metadata version.
     @Test
     void recordsAreWrittenForTheLevelOfTheCluster() {
         var registration = new MetadataRecord(new RegisterBrokerRecord(), (short) 4);

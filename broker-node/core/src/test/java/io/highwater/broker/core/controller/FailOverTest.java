@@ -17,7 +17,7 @@ import io.highwater.broker.protocol.message.IncrementalAlterConfigsRequest.Alter
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Which replica may lead when brokers die: never one that may lack committed records, unless the topic allows it.
+/// Tests leader election when brokers fail. A replica that may lack committed records needs an unclean election.
 class FailOverTest {
     private final Cluster cluster = new Cluster(3);
 
@@ -206,7 +206,7 @@ class FailOverTest {
         assertThat(cluster.alterIsr("orders", 0, leader, others.getLast())).isEqualTo(ErrorCode.INELIGIBLE_REPLICA);
     }
 
-    // ---- the cluster
+    // ---- helpers
 
     private ErrorCode answer(io.highwater.broker.protocol.message.AlterPartitionRequest request) {
         var response = cluster.commit(cluster.controller.alterPartition(cluster.image, request, (short) 3));
@@ -226,7 +226,7 @@ class FailOverTest {
         cluster.controller.disconnected(broker, 0);
     }
 
-    /// @param knowsItsEpoch whether the former process ended in order
+    /// @param knowsItsEpoch whether the previous process shut down cleanly
     private void comeBack(int broker, boolean knowsItsEpoch) {
         var former = cluster.image.brokers().get(broker).epoch();
         register(cluster.registration(broker).previousBrokerEpoch(knowsItsEpoch ? former : -1));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// When a broker that was away leads again. Each of three brokers is the preferred leader of two partitions.
+/// Tests when a restarted broker regains leadership. Each of three brokers is the preferred leader of two partitions.
 class LeaderRebalanceScheduleTest {
     private static final long HEARTBEAT_MS = 250;
     private static final long INTERVAL_MS = ControllerSettings.DEFAULTS.balanceIntervalMs();
@@ -153,7 +153,7 @@ class LeaderRebalanceScheduleTest {
         }
     }
 
-    /// How many of its own partitions it leads.
+    /// Returns how many of its preferred partitions the broker leads.
     private long led(int broker) {
         return preferring(broker).stream()
                 .filter(partition -> partition.leader() == broker)

@@ -94,7 +94,7 @@ class ReplicaPlacerTest {
         assertThat(difference(leaders(partitions()))).isLessThanOrEqualTo(2);
     }
 
-    /// In random clusters, with unequal racks and with brokers that join later.
+    /// Uses random clusters, with unequal racks and with brokers that join later.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void noReplicaAndNoLeadershipCouldBeWhereThereAreFewer(long seed) {
@@ -115,7 +115,7 @@ class ReplicaPlacerTest {
         }
     }
 
-    /// @param first of the partitions that were placed last: no earlier one moves
+    /// @param first index of the first newly placed partition; earlier partitions cannot move
     private void assertEven(int first) {
         var placed = partitions().subList(first, partitions().size());
         var racks = racks(cluster.image.brokers().keySet()).size();
@@ -148,7 +148,7 @@ class ReplicaPlacerTest {
                 .collect(Collectors.toSet());
     }
 
-    /// No broker has two more than another one to which one could go, be it by way of others.
+    /// Asserts that no move or chain of moves could shift load to a broker whose load is lower by two or more.
     private void assertNoneIsBetter(Map<Integer, Integer> load, BiPredicate<Integer, Integer> canMove) {
         for (var from : load.keySet()) {
             var reached = new LinkedHashSet<>(List.of(from));

@@ -190,7 +190,7 @@ class TenantsTest {
         return cluster.image.tenants().named(name).orElseThrow();
     }
 
-    /// Returns the text of the error. A null value removes the key.
+    /// Sets the key, or removes it if the value is null, and returns the error message.
     private static @Nullable String set(Cluster cluster, String key, @Nullable String value) {
         var change = new IncrementalAlterConfigsRequest.AlterableConfig()
                 .name(key)

@@ -99,7 +99,7 @@ class TopicChangesTest {
                 .getFirst();
     }
 
-    // ---- growing
+    // ---- adding partitions
 
     @Test
     void topicCanGrowAndKeepsItsReplicationFactor() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Brokers 1, 2 and 3 have led in the epochs 0, 1 and 2, and have all lost power.
+/// Tests unclean recovery after brokers 1, 2 and 3 have led in epochs 0, 1 and 2, and have all lost power.
 class UncleanRecoveryTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
@@ -34,7 +34,7 @@ class UncleanRecoveryTest {
         List.of(1, 2, 3).forEach(this::stop);
     }
 
-    /// A log has the epoch of each record, and `|` at its high watermark. `-` is an expired record.
+    /// Log notation: a digit is a record's leader epoch, `|` the high watermark and `-` an expired record.
     @ParameterizedTest
     @CsvSource({
         "the last leader has a new disk,          |0,     |0001, |,     2",

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// A client of the classic protocol that gives everything up before it joins. As a leader, it deals out `events`.
+/// A classic-protocol consumer that revokes all partitions before it joins. As group leader, it assigns `events`.
 final class ClassicConsumer {
     String id = "";
 
@@ -55,7 +55,7 @@ final class ClassicConsumer {
                 (short) 3, new ConsumerProtocolAssignment().assignedPartitions(List.of(topic)), (short) 3);
     }
 
-    /// Acts on an answer, or sends the next request.
+    /// Handles a response, or sends the next request.
     void step() {
         if (waitingFor == 0) {
             waitingFor = needsJoin ? join() : heartbeat();
@@ -71,7 +71,7 @@ final class ClassicConsumer {
         }
     }
 
-    /// The connection has broken.
+    /// Drops the pending response, as if the connection had failed.
     void missAnswer() {
         waitingFor = 0;
     }

@@ -31,7 +31,7 @@ class ConsumerGroupTest {
         host.topics.put("events", 4);
     }
 
-    // ---- epochs and hand-over
+    // ---- epochs and reconciliation
 
     @Test
     void theFirstMemberGetsEverythingWithItsFirstAnswer() {
@@ -77,7 +77,7 @@ class ConsumerGroupTest {
         first.beat();
         second.beat();
 
-        // Each of them loses its answer, and does not say so.
+        // Each member loses a response, unknown to the coordinator.
         first.ask(first.request());
         first.beat();
         first.beat();
@@ -471,7 +471,7 @@ class ConsumerGroupTest {
         assertThat(second.error(second.request())).isEqualTo(ErrorCode.GROUP_MAX_SIZE_REACHED);
     }
 
-    /// Two partitions each, at epoch 3.
+    /// Joins both members, which end up with two partitions each at epoch 3.
     private void both() {
         first.beat();
         second.beat();

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Consumers of both protocols come, go, hang and lose answers in any order, while appends take time or fail, topics
-/// change, and the coordinator is loaded anew from a compacted log. No partition may have two owners meanwhile, and in
-/// the end each has one. Seeds are chosen as in [GroupInterleavingsTest].
+/// Consumers of both protocols join, leave, hang and lose responses in random order, while appends are delayed or fail,
+/// topics change and the coordinator is reloaded from a compacted log. No partition may ever have two owners, and
+/// finally each must have one. Seeds are chosen as in [GroupInterleavingsTest].
 class ConsumerInterleavingsTest {
     private static final int STEPS = 500;
 
@@ -33,13 +33,13 @@ class ConsumerInterleavingsTest {
     private final List<ClassicConsumer> classic = new ArrayList<>();
     private final Map<NewConsumer, Long> waiting = new HashMap<>();
 
-    /// Clients that were removed and do not know it yet. No coordinator can keep them from reading.
+    /// Clients that have not yet noticed their removal from the group. No coordinator can stop them from consuming.
     private final Set<Object> zombies = new HashSet<>();
 
     private Random random;
     private int started;
 
-    /// Fewer by default, because each loads Apache Kafka's coordinator several times.
+    /// Returns fewer seeds by default, because each run loads Apache Kafka's coordinator several times.
     static LongStream seeds() {
         return GroupInterleavingsTest.seeds().limit(Long.getLong("core.seeds", 50));
     }
@@ -156,7 +156,7 @@ class ConsumerInterleavingsTest {
         }
     }
 
-    /// An append that was under way may have reached the next coordinator.
+    /// Moves the group to a new coordinator, whose log may include a pending append.
     private void failOver() {
         if (!host.pendingAppends.isEmpty() && random.nextBoolean()) {
             host.log.addAll(host.pendingAppends.element().records());
@@ -169,7 +169,7 @@ class ConsumerInterleavingsTest {
         host.restart();
     }
 
-    /// From now on all clients behave and the log works.
+    /// Stops injecting client and log faults, and lets the group stabilize.
     private void settle() {
         host.appendsComplete = true;
         host.completeAppends();
@@ -188,7 +188,7 @@ class ConsumerInterleavingsTest {
         }
     }
 
-    // ---- what must hold
+    // ---- invariants
 
     private void checkOwners() {
         var members = new HashSet<String>();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What every request and every timer does in every state: one table, so that no combination is forgotten.
+/// Tests every request and timer in every group state, in one table so that no combination is missed.
 class EveryRequestInEveryStateTest {
     private static final String WAITS = "WAITS";
 

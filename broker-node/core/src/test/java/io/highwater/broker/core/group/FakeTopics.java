@@ -13,7 +13,7 @@ final class FakeTopics implements Topics {
     private final Map<String, Topic> byName = new TreeMap<>();
     private long version;
 
-    /// Creates a topic, or gives it more partitions.
+    /// Creates a topic, or changes its partition count.
     void put(String name, int partitions) {
         version++;
         byName.put(name, new Topic(name, named(name).map(Topic::id).orElse(new Uuid(7, version)), partitions));
@@ -28,7 +28,7 @@ final class FakeTopics implements Topics {
         return byName.keySet().stream().filter(name -> name.matches(regex)).toList();
     }
 
-    /// As in `events-0`.
+    /// Returns a partition name such as `events-0`.
     String label(Uuid id, int partition) {
         return withId(id).map(Topic::name).orElse("deleted") + "-" + partition;
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What fits into the memory for groups of a node with a heap of 128 MB, and what happens at the limit.
+/// Tests how many groups fit into a node with a 128 MB heap, and the behavior at the memory limit.
 class GroupCapacityTest {
     private final GroupHost host = new GroupHost();
 
@@ -133,7 +133,7 @@ class GroupCapacityTest {
         host.restart();
     }
 
-    /// Joins, commits all partitions and leaves; false if the join is refused.
+    /// Joins, commits offsets for all partitions and leaves. Returns false if the join is rejected.
     private boolean runJob(String group) {
         var job = new NewConsumer(host, "job");
         var joined = job.ask(job.request().groupId(group));

@@ -40,8 +40,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
-/// Hosts a coordinator as a shard would: executes effects, keeps time, a log and timers. Checks on the way that every
-/// request is answered at most once.
+/// Hosts a group coordinator in place of a shard: executes its effects and provides a clock, a log and timers. Also
+/// asserts that every request gets at most one response.
 final class GroupHost {
     static final String GROUP = "orders";
     static final short NEWEST_JOIN = 9;
@@ -73,7 +73,7 @@ final class GroupHost {
         run(coordinator.onLoaded(nowMs));
     }
 
-    /// A new coordinator over the same log, as after a restart.
+    /// Replaces the coordinator with a new one that replays the log.
     void restart() {
         coordinator = new GroupCoordinator(
                 settings, _ -> consumerSettings, topics, memory, new Random(42 + nextToken), now -> now + clockAheadMs);
@@ -92,7 +92,7 @@ final class GroupHost {
                 .ownedBy(record.owner());
     }
 
-    /// Leaves the last record of each key, as the cleaner does.
+    /// Keeps only the last record of each key, like the log cleaner.
     void compact(boolean keepsTombstones) {
         var last = new LinkedHashMap<Message, GroupRecord>();
         log.forEach(record -> last.putLast(record.key(), record));
@@ -141,7 +141,7 @@ final class GroupHost {
         run(coordinator.onAppendFailed(pendingAppends.remove().appendId(), error, nowMs));
     }
 
-    /// Lets time pass; timers fire in order.
+    /// Advances the clock and fires the due timers in order.
     void pass(long ms) {
         var untilMs = nowMs + ms;
         var due = nextTimer(untilMs);
@@ -187,7 +187,7 @@ final class GroupHost {
         return new JoinGroupRequestProtocol().name(name).metadata(subscription(topics));
     }
 
-    /// What a consumer sends: version, topics, no user data.
+    /// Returns a serialized consumer subscription: version, topics and no user data.
     static byte[] subscription(String... topics) {
         var buffer = ByteBuffer.allocate(256);
         buffer.putShort((short) 1).putInt(topics.length);
@@ -206,14 +206,14 @@ final class GroupHost {
         return context.token();
     }
 
-    /// Joins as a new member with the handshake and returns its id and the waiting join.
+    /// Joins a new member with the MEMBER_ID_REQUIRED handshake, and returns its id and the pending join.
     Joining enter() {
         var refused = joinResponse(join(joinRequest(""), NEWEST_JOIN));
         assertThat(refused.errorCode()).isEqualTo(ErrorCode.MEMBER_ID_REQUIRED.code());
         return new Joining(refused.memberId(), join(joinRequest(refused.memberId()), NEWEST_JOIN));
     }
 
-    /// Takes only the first step of entering: the group now waits for a member that has only an id.
+    /// Sends only the first JoinGroup and returns the member id. The group then waits for that pending member.
     String enterLater() {
         return joinResponse(join(joinRequest(""), NEWEST_JOIN)).memberId();
     }
@@ -238,12 +238,12 @@ final class GroupHost {
         return context.token();
     }
 
-    /// A group of this many members in Stable, with the leader first.
+    /// Creates a Stable group of the given size and returns the member ids, with the leader first.
     List<String> stableGroup(int size) {
         var members = new ArrayList<String>();
         var joins = new HashMap<String, Long>();
         for (var i = 0; i < size; i++) {
-            // A member that is in already joins again when the next one comes.
+            // Existing members rejoin whenever a new member joins.
             var entered = enter();
             for (var member : members) {
                 joins.put(member, join(joinRequest(member), NEWEST_JOIN));
@@ -318,7 +318,7 @@ final class GroupHost {
         return ErrorCode.of(response.topics().getFirst().partitions().getFirst().errorCode());
     }
 
-    /// A commit of a tool, without a member.
+    /// Commits an offset without group membership, as an admin tool does.
     ErrorCode commitSimple(String topic, int partition, long offset) {
         return commitNow(commitRequest("", -1, topic, partition, offset), 9);
     }
@@ -365,7 +365,7 @@ final class GroupHost {
         return (OffsetDeleteResponse) reply(context.token());
     }
 
-    // ---- answers
+    // ---- responses
 
     boolean isAnswered(long token) {
         return replies.containsKey(token);

@@ -27,9 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Lets several clients do anything in any order, with appends that take time or fail, and checks what must hold
-/// however they interleave. A failing seed is in the name of the test; run it again with `-Dcore.seed=<seed>`.
-/// `-Dcore.seeds=<count>` tries more of them.
+/// Checks the coordinator's invariants while several clients send random requests and appends are delayed or fail. The
+/// test name shows the seed: `-Dcore.seed=<seed>` replays it, and `-Dcore.seeds=<count>` runs more seeds.
 class GroupInterleavingsTest {
     private static final int CLIENTS = 5;
     private static final int STEPS = 400;
@@ -110,7 +109,7 @@ class GroupInterleavingsTest {
         }
     }
 
-    /// From now on all clients behave and the log works: the group must come to rest.
+    /// Stops injecting client and log faults, and lets the group stabilize.
     private void settle() {
         host.appendsComplete = true;
         host.completeAppends();
@@ -124,7 +123,7 @@ class GroupInterleavingsTest {
         clients.forEach(Client::readAnswers);
     }
 
-    // ---- what must hold
+    // ---- invariants
 
     private void checkGroup() {
         var described = host.coordinator.describeGroup(GROUP, (short) 5);
@@ -150,14 +149,14 @@ class GroupInterleavingsTest {
                 .as("members of the last generation")
                 .hasSize(described.members().size());
         assertThat(joined).extracting(client -> client.protocol).containsOnly(described.protocolData());
-        // A static leader that came back has another id in the same generation.
+        // A restarted static leader has a new member id in the same generation.
         assertThat(joined.stream()
                         .map(client -> client.leader.replaceFirst("(instance-\\d).*", "$1"))
                         .distinct())
                 .as("leaders")
                 .hasSize(1);
         for (var client : joined) {
-            // A static member that came back keeps the assignment that was made for its former id.
+            // A restarted static member keeps the assignment of its previous member id.
             var owner = client.instanceId == null ? client.memberId : client.instanceId;
             assertThat(new String(client.assignment, StandardCharsets.UTF_8))
                     .as("assignment of %s", client.memberId)
@@ -190,7 +189,7 @@ class GroupInterleavingsTest {
         assertThat(generations).as("generations in the log").isSorted();
     }
 
-    /// A consumer as the coordinator sees it, with a lively imagination about when to do what.
+    /// A simulated consumer that sends requests in random order.
     private final class Client {
         private final String instanceId;
         private String memberId = "";
@@ -274,7 +273,7 @@ class GroupInterleavingsTest {
             syncs.clear();
         }
 
-        /// What a good client does next.
+        /// Sends the next request of a well-behaved client.
         void behave() {
             if (!joins.isEmpty() || !syncs.isEmpty()) {
                 return;

@@ -19,7 +19,7 @@ import org.apache.kafka.coordinator.group.metrics.GroupCoordinatorMetrics;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
 import org.apache.kafka.timeline.SnapshotRegistry;
 
-/// Apache Kafka's coordinator, loaded from our records. It throws when their order or content breaks its rules.
+/// Loads Highwater's records into Apache Kafka's group coordinator, which throws if their order or content is invalid.
 final class KafkaCoordinator {
     private static final GroupCoordinatorConfig CONFIG = GroupCoordinatorConfig.fromProps(Map.of());
     private static final GroupCoordinatorMetrics METRICS = new GroupCoordinatorMetrics();
@@ -57,7 +57,7 @@ final class KafkaCoordinator {
         return loaded;
     }
 
-    /// The state, epochs and members of a consumer group, in the words of [#summary].
+    /// Returns the consumer group's state, epochs and members, in the format of [#summary].
     static String load(List<GroupRecord> log) {
         var group = replay(log)
                 .consumerGroupDescribe(List.of(GroupHost.GROUP), Long.MAX_VALUE)
@@ -91,7 +91,7 @@ final class KafkaCoordinator {
                         .toString();
     }
 
-    /// Replaying starts no timers and no tasks.
+    /// Returns a no-op stub, which suffices because replay starts no timers or tasks.
     private static <T> T unused(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, _, _) -> null));
     }

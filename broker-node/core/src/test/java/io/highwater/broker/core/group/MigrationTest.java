@@ -212,7 +212,7 @@ class MigrationTest {
         assertThat(KafkaCoordinator.load(host.log)).contains(old.id, "modern");
     }
 
-    /// Enough for a whole rebalance.
+    /// Runs enough steps for a complete rebalance.
     private static void steps(ClassicConsumer consumer) {
         IntStream.range(0, 8).forEach(_ -> consumer.step());
     }

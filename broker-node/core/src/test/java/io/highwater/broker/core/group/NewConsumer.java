@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A client of the consumer protocol. It sends what has changed, and everything after an error, as real ones do.
+/// A client of the `consumer` group protocol. Like a real one, it sends only changed fields, except after an error.
 final class NewConsumer {
     static final int REBALANCE_TIMEOUT_MS = 60_000;
 
@@ -24,7 +24,7 @@ final class NewConsumer {
     String regex = "";
     int epoch;
 
-    /// What it was last told to have, and what it uses.
+    /// The last assignment received; `owned` holds the partitions in use.
     Set<Partition> assigned = Set.of();
 
     Set<Partition> owned = Set.of();
@@ -68,7 +68,7 @@ final class NewConsumer {
         return context.token();
     }
 
-    /// Sends a request without acting on its answer.
+    /// Sends a request and returns the response without applying it.
     ConsumerGroupHeartbeatResponse ask(ConsumerGroupHeartbeatRequest request) {
         return (ConsumerGroupHeartbeatResponse) host.reply(send(request));
     }
@@ -77,7 +77,7 @@ final class NewConsumer {
         return ErrorCode.of(ask(request).errorCode());
     }
 
-    /// Hears an answer, but gives nothing up yet.
+    /// Applies a response, but does not revoke any partition yet.
     void hear(ConsumerGroupHeartbeatResponse response) {
         var assignment = response.assignment();
         switch (ErrorCode.of(response.errorCode())) {
@@ -111,7 +111,7 @@ final class NewConsumer {
         missAnswer();
     }
 
-    /// One heartbeat, and what it asks for.
+    /// Sends a heartbeat and applies the resulting assignment.
     ConsumerGroupHeartbeatResponse beat() {
         var response = ask(request());
         hear(response);
@@ -119,7 +119,7 @@ final class NewConsumer {
         return response;
     }
 
-    /// Does the host's part for a regular expression.
+    /// Resolves a pending regular expression, as the coordinator's host would.
     void resolve() {
         host.coordinator
                 .regexToResolve(GroupHost.GROUP, id, host.nowMs)

@@ -10,8 +10,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Any client of an open controller listener can name a far epoch, and a leader that does not exist. Skipped epochs
-/// are no lost elections, so the waits stay short.
+/// Any client of an unauthenticated controller listener can send a much higher epoch and a nonexistent leader. Skipped
+/// epochs must not count as lost elections, so that the timeouts stay short.
 class EpochLeapTest {
     private static final RaftSettings SETTINGS = RaftSettings.DEFAULT;
     private static final ReplicaKey VOTER = new ReplicaKey(1, Uuid.ZERO);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The quorum in trouble, from many seeds; `-Dsim.seed=N` replays one, `-Dsim.seeds=N` tries more.
+/// Simulates a Raft quorum with injected faults. `-Dsim.seed=N` replays one seed, `-Dsim.seeds=N` runs more.
 class QuorumSimulationTest {
     static LongStream seeds() {
         Long one = Long.getLong("sim.seed");
@@ -55,7 +55,7 @@ class QuorumSimulationTest {
         assertThat((long) changes).isGreaterThanOrEqualTo(seeds().count() / 2);
     }
 
-    /// On a machine that has no time, answers come when the candidate has given up already.
+    /// On an overloaded machine, votes arrive after the candidate's election timeout.
     @ParameterizedTest
     @MethodSource("seeds")
     void votersThatAnswerTooLateFindALeaderAllTheSame(long seed) {
@@ -65,7 +65,7 @@ class QuorumSimulationTest {
         assertThat(quorum.findLeader(200, 20_000)).isLessThan(12);
     }
 
-    /// There a leader that lives needs longer for an answer than a follower usually waits for it.
+    /// On an overloaded machine, a healthy leader responds later than a follower's usual timeout.
     @ParameterizedTest
     @MethodSource("seeds")
     void aLeaderThatIsSlowAsEverybodyElseIsKept(long seed) {
@@ -74,7 +74,7 @@ class QuorumSimulationTest {
         assertThat(quorum.findLeader(800, 60_000)).isLessThan(12);
     }
 
-    /// A check that finds nothing proves nothing until it has found something.
+    /// Verifies the safety check itself with a deliberate bug.
     @Test
     void votesThatAreNotWrittenDownAreNoticed() {
         assertThat(LongStream.range(0, 200).anyMatch(QuorumSimulationTest::votesTwice))

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// A log with a page cache: what was not flushed may be gone, or partly gone, after a crash.
+/// A Raft log with a simulated page cache: a crash loses some or all of the unflushed entries.
 final class SimulatedLog implements RaftLog {
     private final List<Entry> entries = new ArrayList<>();
     private LogPosition snapshot = new LogPosition(0, 0);
@@ -14,12 +14,12 @@ final class SimulatedLog implements RaftLog {
     private long durableEnd;
     private long flushing = -1;
 
-    /// A record: of an application, of a leader that took over, or a set of voters.
+    /// An application record, a leader change or a voter set.
     record Entry(int epoch, Object value) {}
 
     record LeaderChange(int leaderId) {}
 
-    /// Entries on their way; each counts as a byte.
+    /// Entries in transit, each counted as one byte.
     record Entries(List<Entry> entries) implements Records {
         @Override
         public int sizeInBytes() {
@@ -27,7 +27,7 @@ final class SimulatedLog implements RaftLog {
         }
     }
 
-    /// A part of a snapshot on its way.
+    /// A snapshot chunk in transit.
     record SnapshotBytes(int sizeInBytes, VoterSet voters) implements Records {}
 
     @Override
@@ -165,7 +165,7 @@ final class SimulatedLog implements RaftLog {
         return durableEnd;
     }
 
-    /// The machine went down: of what was not flushed some front part survives.
+    /// Simulates a power failure: only a random prefix of the unflushed entries survives.
     void crash(RandomGenerator random) {
         long end = end().offset();
         long kept = end > durableEnd ? random.nextLong(durableEnd, end + 1) : end;

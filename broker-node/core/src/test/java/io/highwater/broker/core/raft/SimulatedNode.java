@@ -6,8 +6,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// One process of the quorum and its disk: carries out the effects of its [Raft], in the order in which they
-/// come.
+/// A simulated quorum process with its disk. Executes the effects of its [Raft] in order.
 final class SimulatedNode {
     private ReplicaKey key;
     private final SimulatedQuorum quorum;
@@ -67,7 +66,7 @@ final class SimulatedNode {
         log.crash(random);
     }
 
-    /// Of a node that is down.
+    /// Replaces the disk of a stopped node with an empty one or with its previous one.
     void changeDisk(Uuid newId, boolean prefersFormer) {
         Disk next = prefersFormer && formerDisk != null
                 ? formerDisk
@@ -80,12 +79,12 @@ final class SimulatedNode {
         quorum.check().lostDisk(key.id());
     }
 
-    /// Whether its disk has, for good, a set of voters that names their disks.
+    /// Returns whether the node has durably stored a committed voter set with directory ids.
     boolean remembersDisks() {
         return remembersDisks;
     }
 
-    /// Whether these are the voters according to this node, and nothing can make it forget them.
+    /// Returns whether the node is running and has durably stored exactly this voter set.
     boolean knows(VoterSet voters) {
         return raft != null && log.isDurable() && raft.voters().equals(voters);
     }
@@ -94,7 +93,7 @@ final class SimulatedNode {
         pausedUntilMs = ms;
     }
 
-    /// Hands the event over, after a pause if there is one; drops it when the process has ended since.
+    /// Delivers the event, delayed while the node is paused. Drops it if the target process has ended.
     void deliver(RaftEvent event, int toIncarnation) {
         if (raft == null || incarnation != toIncarnation) {
             return;

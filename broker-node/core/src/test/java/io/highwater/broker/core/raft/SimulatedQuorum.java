@@ -11,9 +11,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// Five nodes, three of them voters at first, in virtual time: messages are delayed, lost, doubled and
-/// overtake each other, links break one way or both, processes crash and stand still, snapshots take the
-/// place of the log, disks are replaced and put back, and voters come and go. The seed decides everything.
+/// Five nodes, initially three of them voters, in virtual time. Messages are delayed, lost, duplicated and reordered,
+/// links fail in one or both directions, processes crash and pause, snapshots replace the log, disks are replaced and
+/// restored, and voters are added and removed. A run is deterministic for its seed.
 final class SimulatedQuorum {
     private static final int NODES = 5;
     private static final int VOTERS = 3;
@@ -33,7 +33,7 @@ final class SimulatedQuorum {
     private long tokenCount;
     private long valueCount;
     private long sentCount;
-    /// How much longer a message is under way on machines that have no time.
+    /// Additional message latency that simulates overloaded machines.
     private int slownessMs;
     private boolean isCalm;
     private boolean forgetsVotes;
@@ -74,7 +74,7 @@ final class SimulatedQuorum {
         return settings;
     }
 
-    /// A bug to be found: votes are not written down.
+    /// Injects a bug that the safety check must detect: votes are not persisted.
     SimulatedQuorum forgettingVotes() {
         forgetsVotes = true;
         return this;
@@ -88,7 +88,7 @@ final class SimulatedQuorum {
         return check;
     }
 
-    /// The voters according to the configuration of a node: it knows its own disk only.
+    /// Returns the voter set in a node's configuration, which has only that node's directory id.
     VoterSet configured(ReplicaKey self) {
         return configured.voter(self.id()).isEmpty() ? configured : configured.with(new Voter(self, List.of()));
     }
@@ -97,7 +97,7 @@ final class SimulatedQuorum {
         tasks.add(new Task(Math.max(ms, nowMs), taskCount++, action));
     }
 
-    /// Disks change without a wait for their votes. That may end the quorum, but never its safety.
+    /// Replaces disks without waiting for voters to recover. The quorum may lose availability, never safety.
     void runRecklessly(long troubleMs) {
         isReckless = true;
         runInTrouble(troubleMs);
@@ -113,8 +113,8 @@ final class SimulatedQuorum {
         runUntil(troubleMs);
     }
 
-    /// Trouble for a while, then calm: by its end there is a leader, every node has all records and every voter its
-    /// vote.
+    /// Runs with faults, then without. Finally there must be a leader, every node must have all records, and every
+    /// voter must be able to vote.
     void run(long troubleMs, long calmMs) {
         runInTrouble(troubleMs);
         isCalm = true;
@@ -126,7 +126,7 @@ final class SimulatedQuorum {
         requireSilence(3_000);
     }
 
-    /// Where nothing is new, every follower asks the leader once, and waits for as long as a fetch may.
+    /// Asserts that an idle quorum sends about one long-polling fetch per follower and maximum fetch wait.
     private void requireSilence(long withinMs) {
         long before = sentCount;
         runUntil(nowMs + withinMs);
@@ -138,9 +138,9 @@ final class SimulatedQuorum {
                 usual);
     }
 
-    /// Nothing breaks, but every message takes its time.
+    /// Runs without faults, but with the given latency for every message.
     ///
-    /// @return how many epochs it took until one node led them all
+    /// @return the number of epochs until all nodes had the same leader
     int findLeader(int messageMs, long withinMs) {
         isCalm = true;
         slownessMs = messageMs;
@@ -192,7 +192,7 @@ final class SimulatedQuorum {
         });
     }
 
-    // The network
+    // Network
 
     void send(SimulatedNode from, int to, RaftRequest request) {
         var question = new Question(from, from.incarnation(), to, request);
@@ -253,7 +253,7 @@ final class SimulatedQuorum {
         return !isCalm && random.nextInt(30) == 0 ? random.nextInt(2_500) : usualMs;
     }
 
-    // What happens
+    // Faults and other events
 
     private void trouble() {
         SimulatedNode node = anyNode();
@@ -311,7 +311,7 @@ final class SimulatedQuorum {
         });
     }
 
-    /// A node comes back with an empty disk, or with its former one. One may, once the others know that disks vote.
+    /// Gives a node an empty disk or its previous one, once all nodes have the voters' directory ids.
     private void changeDisk() {
         SimulatedNode node = anyNode();
         boolean isSafe = isReckless
@@ -326,7 +326,7 @@ final class SimulatedQuorum {
         }
     }
 
-    /// Whether each voter has the disk that it votes with, and all know that.
+    /// Returns whether each voter's directory id is in the committed voter set, and all nodes have that set.
     private boolean isWhole() {
         return check.committedVoters()
                 .filter(this::haveTheirDisks)
@@ -340,7 +340,7 @@ final class SimulatedQuorum {
                 .allMatch(key -> node(key.id()).key().matches(key));
     }
 
-    /// While a voter waits for its vote, all others are needed.
+    /// Adds or removes a voter. Unless reckless, does so only if no other voter is waiting to regain its vote.
     private void changeVoters() {
         SimulatedNode subject = anyNode();
         for (SimulatedNode node : nodes.values()) {
@@ -383,7 +383,7 @@ final class SimulatedQuorum {
         return disksChanged;
     }
 
-    /// How much was committed: a run in which nothing happens proves nothing.
+    /// Returns the committed end offset, so that a test can check that the run made progress.
     long committedEnd() {
         return check.committedEnd();
     }

@@ -3,10 +3,10 @@ package io.highwater.broker.core.replication;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A log in memory that starts at offset 0: one record is an epoch and a value.
+/// An in-memory log that starts at offset 0. Each record is an epoch and a value.
 final class ListLog implements ReplicaLog {
     private final List<Entry> entries = new ArrayList<>();
-    /// A leader that has begun an epoch without writing in it yet.
+    /// Epoch that the leader has started but may not have written in yet, or -1.
     private int startedEpoch = -1;
 
     record Entry(int epoch, long value) {}

@@ -31,7 +31,7 @@ class PartitionFollowerTest {
         assertThat(follower.highWatermark()).isEqualTo(5);
     }
 
-    /// KAFKA-18991: it truncated what was acknowledged.
+    /// KAFKA-18991: a response from another epoch made a follower truncate acknowledged records.
     @Test
     void answersOfAnotherEpochAreNotBelieved() {
         var asked = new PartitionFollower(6, 0).next(log);
@@ -48,7 +48,7 @@ class PartitionFollowerTest {
         assertThat(follower.on(asked, new LeaderAnswer.Records(5, 0), log)).isEqualTo(new Ignore());
     }
 
-    /// KAFKA-14704: the answer that says "truncate" says nothing about the high watermark.
+    /// KAFKA-14704: a response with a diverging epoch must not update the high watermark.
     @Test
     void truncatesToWhereTheLeaderLeftTheEpoch() {
         assertThat(follower.on(follower.next(log), new LeaderAnswer.Diverging(3, 4), log))

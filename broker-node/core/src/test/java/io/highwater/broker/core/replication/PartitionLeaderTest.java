@@ -230,7 +230,7 @@ class PartitionLeaderTest {
         assertThat(idle.on(new Tick(6 * LAG_MS))).isEmpty();
     }
 
-    /// KAFKA-13091: the controller may refuse, and elect the one that was to leave.
+    /// KAFKA-13091: the controller may reject the ISR change and elect the replica that was to be removed.
     @Test
     void untilItIsDecidedWhoLeavesStillCounts() {
         leader.on(new Appended(10, 0));

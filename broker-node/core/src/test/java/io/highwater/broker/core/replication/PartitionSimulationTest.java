@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// One partition in trouble, from many seeds; `-Dsim.seed=N` replays one, `-Dsim.seeds=N` tries more.
+/// Simulates one partition with injected faults. `-Dsim.seed=N` replays one seed, `-Dsim.seeds=N` runs more.
 class PartitionSimulationTest {
     static LongStream seeds() {
         Long one = Long.getLong("sim.seed");

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The controller as far as one partition needs it: the living brokers, the leader, the in-sync
-/// replicas, and the eligible ones that are not in sync (KIP-966). It never fails; messages to and from it do.
+/// A minimal controller for one partition. Tracks the live brokers, the leader, the ISR and the eligible leader
+/// replicas (KIP-966). It never fails, but messages to and from it can.
 final class SimulatedController {
     static final int NOBODY = -1;
 
@@ -28,7 +28,7 @@ final class SimulatedController {
         this.inSync = new TreeSet<>(replicas);
     }
 
-    /// What every node is told.
+    /// The metadata that is sent to every node.
     record Image(int leader, PartitionState state, Map<Integer, Long> living) {}
 
     Image image() {
@@ -56,7 +56,7 @@ final class SimulatedController {
         }
     }
 
-    /// @return whether the proposal is accepted
+    /// Applies an ISR proposal if it is valid, and returns whether it was accepted.
     boolean alter(ReplicationEffect.Propose proposal) {
         boolean current = proposal.leaderEpoch() == leaderEpoch
                 && proposal.partitionEpoch() == partitionEpoch

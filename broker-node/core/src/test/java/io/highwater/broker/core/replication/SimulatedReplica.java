@@ -6,19 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One node's replica: its log, which outlives the process, and what it believes to be.
+/// A simulated replica: its log, which survives restarts, and its role as leader or follower.
 final class SimulatedReplica {
     static final long MAX_LAG_MS = 500;
     private static final int MIN_IN_SYNC = 2;
 
     final int id;
     final ListLog log = new ListLog();
-    /// Counts the lives of the process: messages to an earlier one are lost.
+    /// Incarnation number of the process. Messages to an earlier incarnation are dropped.
     int life;
     boolean running;
     long brokerEpoch;
     boolean lostItsTail;
-    /// The high watermark up to which the log was compared with what was acknowledged.
+    /// The high watermark up to which the log was compared with the acknowledged records.
     long checkedUpTo;
 
     @Nullable
@@ -36,7 +36,7 @@ final class SimulatedReplica {
         this.id = id;
     }
 
-    /// @param kept how much of the log survives
+    /// @param kept offset up to which the log survives
     void crash(long kept) {
         running = false;
         life++;
@@ -46,11 +46,11 @@ final class SimulatedReplica {
         follower = null;
         partitionEpoch = -1;
         leaderEpoch = -1;
-        // The checkpoint of the high watermark is written now and then.
+        // The high watermark is checkpointed only periodically.
         highWatermark = Math.min(highWatermark / 2, kept);
     }
 
-    /// @return what the leader wants done
+    /// Applies the controller's metadata and returns the leader's resulting effects.
     List<ReplicationEffect> learn(SimulatedController.Image image, long nowMs) {
         PartitionState state = image.state();
         if (state.partitionEpoch() < partitionEpoch
@@ -99,7 +99,7 @@ final class SimulatedReplica {
         return follower == null ? highWatermark : follower.highWatermark();
     }
 
-    /// What a fetch is answered, with the records.
+    /// A fetch response with its records.
     record Answer(LeaderAnswer answer, List<Entry> records, List<ReplicationEffect> effects) {}
 
     Answer answer(int from, long fromBrokerEpoch, FollowerFetch fetch, int maxRecords, long nowMs) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The log has batches of ten records without an end.
+/// Tests a share partition over an unbounded log with ten records per batch.
 class SharePartitionTest {
     private static final SharePartitionKey KEY = new SharePartitionKey("queue", new Uuid(1, 2), 0);
 
@@ -163,7 +163,7 @@ class SharePartitionTest {
         return decision.result().state();
     }
 
-    /// The ranges with their delivery counts.
+    /// Acquires records and returns their offset ranges with the delivery counts.
     private String fetch(long session, int maxRecords, boolean isStrict) {
         var demand = new FetchBudget(session, maxRecords, isStrict);
         var acquired = new ArrayList<ShareFetchResponse.AcquiredRecords>();

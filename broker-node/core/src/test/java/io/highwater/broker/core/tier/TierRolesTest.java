@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What the simulation of a cluster does not reach: unclean elections, changed settings, and limits.
+/// Tests cases that the cluster simulation does not cover: unclean elections, changed settings and limits.
 class TierRolesTest {
     private static final int EPOCH = 2;
 
     private final Log log = new Log();
     private final TierLeader leader = new TierLeader(EPOCH);
 
-    /// Segments of ten records, a byte each. The epoch before has written all up to `epochStart`.
+    /// A log with segments of ten one-byte records. Offsets before `epochStart` belong to the previous epoch.
     private static final class Log implements TieredLog {
         Policy policy = new Policy(true, true, -1, -1);
         long start;
@@ -97,7 +97,7 @@ class TierRolesTest {
         return next(leader);
     }
 
-    /// With the comparisons answered.
+    /// Returns the role's next step, after completing any comparison steps.
     private TierStep next(TierRole role) {
         TierStep step = role.next(log, 100);
         if (step instanceof TierStep.Compare compare) {

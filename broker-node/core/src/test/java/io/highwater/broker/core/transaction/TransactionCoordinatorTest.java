@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What takes too long to bring about with a client: the last epoch, expiry, full tables.
+/// Tests states that take too long to reach with a client: epoch exhaustion, expiry and full tables.
 class TransactionCoordinatorTest {
     private static final TransactionSettings SETTINGS = new TransactionSettings(10_000, 10_000);
     private static final List<TopicPartition> PARTITIONS = List.of(new TopicPartition("t", 0));
@@ -116,7 +116,7 @@ class TransactionCoordinatorTest {
         assertThat(add("id", live)).isEqualTo(ErrorCode.NONE);
     }
 
-    /// One of 50 coordinators with a heap of 128 MB, and its part of the ids of a week.
+    /// Simulates one of 50 coordinators in a 128 MB heap, with its share of a week's transactional ids.
     @Test
     @Tag("full")
     void theIdsOfAFlinkJobWithACheckpointOfEightTasksEveryTenSecondsFit() {
@@ -227,7 +227,7 @@ class TransactionCoordinatorTest {
         return effects.endings().stream().map(TransactionEffects.Ending::marker).toList();
     }
 
-    /// The records are committed, no marker is written.
+    /// Fails over to a new coordinator after the records are committed, but before any marker is written.
     private void failOver() {
         log.addAll(coordinator.takeEffects().records());
         coordinator = newCoordinator();

@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class LogDirectoryTest {
-    /// But not for the state of a log.
+    /// Free bytes that suffice for the clean shutdown marker, but not for a log's state.
     private static final int ROOM_FOR_THE_MARKER = 90;
 
     private static final Path PATH = Path.of("/data");

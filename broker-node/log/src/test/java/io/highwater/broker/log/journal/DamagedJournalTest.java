@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A power loss takes all that the segments had not forced, and the journal is not what it was either.
+/// Tests recovery from a damaged journal after a power failure has discarded all unforced segment data.
 class DamagedJournalTest {
     private static final Path DIRECTORY = Path.of("/data");
     private static final Path FILE = DIRECTORY.resolve(".highwater_journal.0");
@@ -28,7 +28,7 @@ class DamagedJournalTest {
     private static final Path PAYMENTS = DIRECTORY.resolve("payments-0/0.log");
     private static final JournalSettings SETTINGS = new JournalSettings(16 * Disk.BLOCK_BYTES, 7, Collection::forEach);
 
-    /// Header, entry, name and one byte.
+    /// Size of a frame: header, entry, name and one byte of data.
     private static final int FRAME_BYTES = 24 + 14 + 14 + 1;
 
     private SimulatedDisk files;
@@ -112,7 +112,7 @@ class DamagedJournalTest {
         assertThat(findings).singleElement().asString().contains("hold other records");
     }
 
-    /// Returns the journal's file, with four frames.
+    /// Simulates a crash and returns the content of the journal file, which has four frames.
     private byte[] crashed() {
         files = new SimulatedDisk();
         disk = new ForwardingDisk(files) {

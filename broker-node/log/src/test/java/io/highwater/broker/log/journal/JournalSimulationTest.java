@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Segments share a small journal while they are appended to, cut, replaced and deleted, on a disk that fills up and
-/// loses power at a random operation. What was committed must be there afterwards, and nothing that was dropped.
+/// Appends to, truncates, replaces and deletes segments that share a small journal, on a disk that fills up and loses
+/// power at a random operation. Recovery must restore all committed data and no dropped data.
 ///
 /// `-Dsim.seed=7` replays one seed, `-Dsim.seeds=5000` runs many.
 class JournalSimulationTest {
@@ -46,13 +46,13 @@ class JournalSimulationTest {
         assertThat(commits).isPositive();
     }
 
-    /// One segment and what must be true of it.
+    /// One segment and its expected state.
     private static final class Segment {
         final Path path;
         LogFile file;
         byte[] written = new byte[0];
         int promised;
-        /// Whether the file may still hold what is being dropped.
+        /// Whether the file may still hold data that is being dropped.
         boolean isDropping;
 
         int generation;
@@ -107,7 +107,7 @@ class JournalSimulationTest {
             machine.setFreeBytes(AMPLE_BYTES);
             machine.createDirectories(DIRECTORY);
             var bytes = 2L * Disk.BLOCK_BYTES * random.nextInt(1, 6);
-            // The same salt in each life is the worst case.
+            // Reusing the salt after each restart is the worst case.
             journal = Journal.open(machine, DIRECTORY, new JournalSettings(bytes, 7, Collection::forEach));
             disk = journal.disk();
             for (var segment : segments) {
@@ -209,7 +209,7 @@ class JournalSimulationTest {
             segment.isDropping = false;
         }
 
-        /// As compaction does.
+        /// Replaces the segment's file by renaming another, as compaction does.
         private void replace(Segment segment) {
             var cleaned = segment.path.resolveSibling("0.log.cleaned");
             disk.write(cleaned, new byte[0]);

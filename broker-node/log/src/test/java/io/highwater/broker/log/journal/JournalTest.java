@@ -31,7 +31,7 @@ class JournalTest {
     private static final Path DIRECTORY = Path.of("/data");
     private static final int MEBIBYTE = 1 << 20;
     private static final Path SEGMENT = DIRECTORY.resolve("orders-0/0.log");
-    /// Each lap has room for two frames.
+    /// A journal in which each lap holds two frames.
     private static final JournalSettings SMALL = new JournalSettings(4 * Disk.BLOCK_BYTES, 7, Collection::forEach);
 
     private final SimulatedDisk disk = new SimulatedDisk();
@@ -189,7 +189,7 @@ class JournalTest {
         assertThat(disk.readAll(SEGMENT)).asString(UTF_8).isEqualTo("theirs");
     }
 
-    /// An empty segment that has had its first force.
+    /// Creates an empty segment and forces it once.
     private static LogFile segment(Disk on, Path path) {
         on.createDirectories(path.getParent());
         var file = on.open(path);
@@ -204,7 +204,7 @@ class JournalTest {
         return Tail.of(file).orElseThrow();
     }
 
-    /// Counts the new bytes of a force, or of those that run in parallel.
+    /// Tracks the most bytes written by one force, or by one group of parallel forces.
     private static final class WeighedForces extends ForwardingDisk implements JournalSettings.Parallel {
         private final Map<Path, Long> forcedBytes = new HashMap<>();
         private long total;

@@ -1,6 +1,6 @@
 package io.highwater.broker.log.store;
 
-/// The machine stops in the middle of a disk operation. Not a [DirectoryFaultException]: no code may handle it.
+/// A simulated crash during a disk operation. It is not a [DirectoryFaultException], because no code may handle it.
 public final class SimulatedCrash extends RuntimeException {
     private static final long serialVersionUID = 1;
 }

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 class SystemDiskTest {
-    /// The JDK reports a full disk in words only, and they are the C library's.
+    /// The JDK reports a full disk only in the exception message, which comes from the C library.
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void whatTheOperatingSystemSaysOfAFullDiskIsUnderstood() {
-        // The device that answers every write with ENOSPC.
+        // /dev/full fails every write with ENOSPC.
         try (LogFile file = new SystemDisk().open(Path.of("/dev/full"))) {
             assertThatThrownBy(() -> file.write(Unpooled.copyLong(1), 0)).isInstanceOf(DiskFullException.class);
         }

@@ -12,7 +12,7 @@ import org.apache.kafka.common.protocol.types.Type;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A field that a version does not have is refused or dropped exactly where Kafka does the same.
+/// Checks that a field that a version lacks is rejected or ignored exactly as in Apache Kafka.
 class AbsentFieldTest {
     static List<MessageClasses> messages() {
         return MessageClasses.all();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Numbers, versions and headers of the APIs are Kafka's.
+/// Checks that API keys, versions and header versions match Apache Kafka's.
 class ApiKeyTest {
     @Test
     void livingApisAreTheSameAsKafkas() {

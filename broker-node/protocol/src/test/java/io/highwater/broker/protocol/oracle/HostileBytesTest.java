@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Bytes from outside may be anything: the answer is a message or a MalformedMessageException, and never memory for a
-/// length that is only announced.
+/// Checks that parsing arbitrary bytes yields a message or a `MalformedMessageException`, and never allocates memory
+/// for a length that is only declared.
 @Tag("full")
 class HostileBytesTest {
     private static final int ROUNDS = Integer.getInteger("protocol.hostile", 40);

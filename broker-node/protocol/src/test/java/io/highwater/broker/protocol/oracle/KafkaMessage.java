@@ -8,7 +8,7 @@ import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.protocol.types.Schema;
 
-/// Reads and writes with Kafka's own classes.
+/// Reads and writes messages with Apache Kafka's classes.
 final class KafkaMessage {
     private KafkaMessage() {}
 
@@ -34,8 +34,7 @@ final class KafkaMessage {
         return buffer.array();
     }
 
-    /// Kafka keeps tagged fields that it does not know and would write them again: a wrong tag of ours must not pass as
-    /// one of those.
+    /// Fails on unknown tagged fields. Kafka would preserve them in a round trip, which would hide a wrong tag.
     private static void refuseUnknownFields(Object message) throws ReflectiveOperationException {
         for (Field field : message.getClass().getDeclaredFields()) {
             if (java.lang.reflect.Modifier.isStatic(field.getModifiers())) {

@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.lang.reflect.InvocationTargetException;
 
-/// Reads and writes with our generated classes.
+/// Reads and writes messages with Highwater's generated classes.
 final class OurMessage {
     private OurMessage() {}
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Batches that we build are read by Kafka and the other way round, with every codec.
+/// Checks that Highwater and Apache Kafka read each other's record batches, with every codec.
 class RecordBatchOracleTest {
     private static final int SEEDS = 20;
     private static final ByteBufAllocator HEAP = UnpooledByteBufAllocator.DEFAULT;
@@ -246,7 +246,7 @@ class RecordBatchOracleTest {
         assertThat(actual).as("seed %s", seed).isEqualTo(expected);
     }
 
-    /// Offsets from 100 on, all timestamps near each other, nulls and headers here and there.
+    /// Returns random records with offsets from 100, similar timestamps, and occasional nulls and headers.
     private static List<Record> records(Random random, int count) {
         var records = new ArrayList<Record>();
         for (var i = 0; i < count; i++) {

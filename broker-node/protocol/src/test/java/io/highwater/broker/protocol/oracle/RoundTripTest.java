@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Every message in every version, with random values: our bytes are Kafka's bytes, and each side reads the other's.
+/// Checks every message version with random values: Highwater and Kafka write the same bytes and read each other's.
 class RoundTripTest {
     private static final int SEEDS = Integer.getInteger("protocol.seeds", 8);
 

@@ -213,7 +213,7 @@ class BatchValidatorTest {
         assertInvalid(changed(batch -> batch.setLong(RecordBatch.BASE_OFFSET, 7)), ErrorCode.INVALID_RECORD);
     }
 
-    /// A record larger than the window through which compressed records pass, between two small ones.
+    /// Validates a record that is larger than the decompression buffer, between two small ones.
     @ParameterizedTest
     @EnumSource
     void largeRecordsAreWalkedPieceByPiece(Compression codec) {
@@ -255,7 +255,7 @@ class BatchValidatorTest {
                 .isInstanceOf(Valid.class);
     }
 
-    /// As [#damageBeneathAValidChecksumIsAnswered] on the way into another codec.
+    /// Repeats [#damageBeneathAValidChecksumIsAnswered] with conversion to another codec.
     @ParameterizedTest
     @EnumSource
     void damageIsAnsweredWhenConverting(Compression codec) {
@@ -286,8 +286,8 @@ class BatchValidatorTest {
         assertThat(new RecordBatch(batch, 0).isValidCrc()).isTrue();
     }
 
-    /// Damage with a correct checksum, as a client with a bug would send: an answer comes always, never an
-    /// exception, and what is called valid can be read.
+    /// A faulty client can send a corrupt batch with a valid checksum. Validation must return a result instead of
+    /// throwing, and an accepted batch must be readable.
     @ParameterizedTest
     @EnumSource
     void damageBeneathAValidChecksumIsAnswered(Compression codec) {
@@ -317,7 +317,7 @@ class BatchValidatorTest {
                 .satisfies(invalid -> assertThat(invalid.message()).isNotBlank());
     }
 
-    /// A batch of two records with something changed and the checksum made right again.
+    /// Returns a batch of two records, with the change applied and the checksum recomputed.
     private static ByteBuf changed(Consumer<ByteBuf> change) {
         var batch = batch(Compression.NONE, 2);
         change.accept(batch);
@@ -335,7 +335,7 @@ class BatchValidatorTest {
         batch.setInt(RecordBatch.CRC, (int) Crc32C.compute(batch, RecordBatch.ATTRIBUTES, size));
     }
 
-    /// Records with timestamps from 1000 on.
+    /// Returns a batch with timestamps from 1000.
     private static ByteBuf batch(Compression codec, int count) {
         var builder = new RecordBatchBuilder(codec);
         for (var i = 0; i < count; i++) {

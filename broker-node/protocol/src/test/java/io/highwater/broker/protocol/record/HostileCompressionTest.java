@@ -9,7 +9,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Compressed records with damaged bytes: the answer is a result below the limit or a MalformedRecordException.
+/// Checks that decompressing corrupt records yields a result within the limit or a `MalformedRecordException`.
 class HostileCompressionTest {
     private static final int ROUNDS = Integer.getInteger("protocol.hostile", 300);
     private static final int LIMIT = 1 << 20;
@@ -45,7 +45,7 @@ class HostileCompressionTest {
         return records;
     }
 
-    /// Zero when the records are refused.
+    /// Returns the decompressed size, or 0 if the records are rejected.
     private static int sizeOf(Compression codec, ByteBuf records) {
         try {
             return codec.decompress(records, LIMIT).readableBytes();

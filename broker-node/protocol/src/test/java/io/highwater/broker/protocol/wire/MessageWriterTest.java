@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MessageWriterTest {
     private final MessageWriter writer = new MessageWriter(Unpooled.buffer());
 
-    /// Stands for a slice of a file.
+    /// Stub for a slice of a file.
     private record FileSlice(int sizeInBytes) implements Records {}
 
     @Test

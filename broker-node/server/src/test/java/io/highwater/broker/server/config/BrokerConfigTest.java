@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BrokerConfigTest {
-    /// Settings of the first release.
+    /// Number of settings in the first release.
     private static final int RELEASED = 101;
 
-    /// The file that Apache Kafka ships, without its comments.
+    /// Apache Kafka's default `server.properties`, without its comments.
     private static final String STOCK_FILE = """
         process.roles=broker,controller
         node.id=1
@@ -236,7 +236,7 @@ class BrokerConfigTest {
                         "my.plugin has no effect: this broker has no such setting");
     }
 
-    /// Programs that were written against the first release name settings as they were then.
+    /// Programs compiled against the first release still use its setting constants.
     @Test
     @SuppressWarnings({"deprecation", "unchecked"})
     void theSettingsOfTheFirstReleaseAreStillRead() {

@@ -26,11 +26,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import scala.jdk.javaapi.CollectionConverters;
 
-/// Files of Apache Kafka from 2.8 on, read by this broker and by Apache Kafka itself.
+/// Compares how Highwater and Apache Kafka read `server.properties` files of Apache Kafka 2.8 and later.
 class ServerPropertiesTest {
     private static final String HERE = " -> here: ";
 
-    /// @param refusal what this broker says where Apache Kafka starts; empty when both end the same way
+    /// @param refusal Highwater's error for a file that Apache Kafka accepts; empty if both behave the same
     record File(String title, String refusal, String content) {
         static File of(String block) {
             int end = block.indexOf('\n');
@@ -80,7 +80,7 @@ class ServerPropertiesTest {
         }
     }
 
-    /// As management tools write it.
+    /// Management tools generate such files.
     @Test
     void aFileWithEveryDefaultOfApacheKafkaStarts() {
         var file = new HashMap<String, String>();

@@ -92,7 +92,7 @@ class StatusPageTest {
         return socket;
     }
 
-    /// Found out by writing, because a client that reads is not stuck.
+    /// Detects a closed connection by writing, because reading would unblock the stuck client.
     private static boolean isCutOff(Socket client) {
         try {
             client.getOutputStream().write('\n');

@@ -94,7 +94,7 @@ class PageCachePrefetcherTest {
         return reply.toCompletableFuture();
     }
 
-    /// The test says how many nanoseconds a read has taken.
+    /// A background executor whose reads the test completes, with their duration in nanoseconds.
     private static final class SlowDisk implements Background {
         CompletableFuture<Object> read;
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Requests to another node, sent to a broker with its usual listener.
+/// Tests inter-node requests against a broker's normal listener.
 @Tag("full")
 class PeerConnectionsIT {
     private static final int TIMEOUT_MS = 20_000;

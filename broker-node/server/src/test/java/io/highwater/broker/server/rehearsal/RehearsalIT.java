@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Builds of images and the `highwater` script rely on it.
+/// Tests `--rehearse`, on which image builds and the `highwater` script rely.
 @Tag("full")
 class RehearsalIT {
     @Test

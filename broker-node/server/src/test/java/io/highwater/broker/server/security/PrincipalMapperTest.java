@@ -11,7 +11,7 @@ import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The rules give the users that Apache Kafka's own classes give.
+/// Checks that mapping rules yield the same principals as Apache Kafka's own classes.
 class PrincipalMapperTest {
     @ParameterizedTest
     @ValueSource(

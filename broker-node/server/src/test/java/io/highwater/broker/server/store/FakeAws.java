@@ -20,8 +20,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// One bucket of S3 and the `AssumeRoleWithWebIdentity` of STS on a loopback port, for what MinIO cannot be made to do.
-/// It checks no signatures, and answers one request at a time.
+/// A loopback fake of one S3 bucket and of STS `AssumeRoleWithWebIdentity`, for behavior that MinIO cannot simulate. It
+/// verifies no signatures and handles one request at a time.
 public final class FakeAws implements AutoCloseable {
     public static final String BUCKET = "history";
 
@@ -33,7 +33,7 @@ public final class FakeAws implements AutoCloseable {
     private volatile Function<Request, Optional<Answer>> rule = _ -> Optional.empty();
     private volatile String webIdentity = "";
 
-    /// @param session the token of its credentials, which is the web identity, `@`, and the time when they expire
+    /// @param session the session token: the web identity, `@` and the expiry time
     public record Request(String method, String key, String session, Instant time) {}
 
     public record Answer(int status, String body) {
@@ -60,17 +60,17 @@ public final class FakeAws implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /// It may answer in place of S3.
+    /// Sets a rule that can override the response to an S3 request.
     public void setRule(Function<Request, Optional<Answer>> rule) {
         this.rule = rule;
     }
 
-    /// All others have expired from now on.
+    /// Sets the only valid web identity token. All others are rejected as expired.
     public void setWebIdentity(String token) {
         webIdentity = token;
     }
 
-    /// Those that took effect.
+    /// Returns the successful writes to keys with the suffix.
     public List<Request> writes(String suffix) {
         return writes.stream().filter(write -> write.key.endsWith(suffix)).toList();
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/// MinIO as a process on loopback, with one bucket. The program `minio` must be on the path.
+/// A MinIO process on loopback, with one bucket. The `minio` executable must be on the `PATH`.
 public final class Minio implements AutoCloseable {
     public static final String BUCKET = "history";
     public static final String KEY = "test-key-id";
@@ -30,7 +30,7 @@ public final class Minio implements AutoCloseable {
                 isInstalled || System.getenv("CI") != null, "needs minio, such as conda-forge's minio-server");
         this.directory = directory;
         this.port = ReservedPorts.take();
-        // A folder is a bucket.
+        // MinIO treats each folder as a bucket.
         Files.createDirectories(directory.resolve("data").resolve(BUCKET));
         start();
     }
@@ -71,7 +71,7 @@ public final class Minio implements AutoCloseable {
                 S3Credentials.fixed(KEY, SECRET, ""));
     }
 
-    /// Kills it; [#start] brings it back.
+    /// Kills the process, which [#start] can restart.
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();

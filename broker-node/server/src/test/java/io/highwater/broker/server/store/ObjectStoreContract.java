@@ -16,11 +16,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// What tiered storage relies on, for every kind of store.
+/// Contract tests for the behavior that tiered storage requires of every object store.
 abstract class ObjectStoreContract {
     private ObjectStore store;
 
-    /// An empty store.
+    /// Opens an empty store.
     abstract ObjectStore open();
 
     @BeforeEach

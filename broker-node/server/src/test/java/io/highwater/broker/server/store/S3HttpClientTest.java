@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A server that answers as soon as it has the head of a request, and then closes. In its answers, `|` ends a line.
+/// Uses a server that responds right after the request headers and then closes. In its responses, `|` is a line break.
 class S3HttpClientTest {
     private final Queue<String> answers = new ConcurrentLinkedQueue<>();
     private ServerSocket server;
@@ -42,7 +42,7 @@ class S3HttpClientTest {
         server.close();
     }
 
-    /// The last answer is repeated.
+    /// Sends the queued responses, and repeats the last one.
     private void serve() {
         while (!server.isClosed()) {
             try (Socket client = server.accept()) {
@@ -52,7 +52,7 @@ class S3HttpClientTest {
                 client.getOutputStream()
                         .write(("HTTP/1.1 " + answer).replace("|", "\r\n").getBytes(US_ASCII));
             } catch (IOException _) {
-                // The test has ended, or its client has gone.
+                // The test has ended, or the client has disconnected.
             }
         }
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a sound store does not show. The server says nothing once it has run out of answers.
+/// Tests failures that a healthy store does not produce. The server stops responding when its queue is empty.
 class S3StoreTest {
     private static final ObjectStore.Content SMALL = ObjectStore.Content.of(new byte[10]);
 
@@ -99,7 +99,7 @@ class S3StoreTest {
         assertThat(store.list("f/")).containsExactly("f/a&b");
     }
 
-    /// As Cloudflare R2 demands between two writes to a key.
+    /// Cloudflare R2 requires one second between two writes to a key.
     @Test
     @Tag("full")
     void aThrottledWriteIsRepeatedAfterASecondAtTheEarliest() {

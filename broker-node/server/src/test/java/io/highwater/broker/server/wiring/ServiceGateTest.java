@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A node that is joining its cluster.
+/// Tests request handling while a node is joining its cluster.
 class ServiceGateTest {
     private final ServiceGate gate = new ServiceGate();
 

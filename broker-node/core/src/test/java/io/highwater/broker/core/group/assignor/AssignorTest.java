@@ -89,7 +89,7 @@ class AssignorTest {
         }
     }
 
-    /// The smallest target of the members that could have the partition.
+    /// Returns the size of the smallest target assignment among the members subscribed to the partition's topic.
     private static int fewest(
             List<List<Topic>> wishes, Map<String, SortedSet<Partition>> targets, Partition partition) {
         return IntStream.range(0, wishes.size())

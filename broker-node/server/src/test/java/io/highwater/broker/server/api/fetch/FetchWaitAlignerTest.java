@@ -32,7 +32,7 @@ class FetchWaitAlignerTest {
         assertThat(beatsAfterTwentySeconds(2_000)).hasSize(4);
     }
 
-    /// Each begins at any time, and takes up to 10 ms to ask again.
+    /// Returns the distinct response times of consumers that start at random times and fetch again within 10 ms.
     private Set<Long> beatsAfterTwentySeconds(int consumers) {
         var beats = new HashSet<Long>();
         for (int connection = 0; connection < consumers; connection++) {

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// The controller must come to know of failed disks, however often it cannot be reached.
+/// Checks that failed disks are eventually reported to the controller, however often it is unreachable.
 class LostReplicasTest {
     private static final TopicPartition LOST = new TopicPartition("orders", 0);
     private static final long SOON_MS = 1_000;

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A voter of a new cluster. What fails here is tried again or reported, never passed over.
+/// Tests a voter of a new cluster. Every failure must be retried or reported, never ignored.
 class QuorumControllerTest {
     private final ManualShard shard = new ManualShard();
     private final TroubledDisk disk = new TroubledDisk();
@@ -172,7 +172,7 @@ class QuorumControllerTest {
         return member;
     }
 
-    /// A controller that takes no broker in.
+    /// A controller that rejects every broker registration.
     private static final class Unwilling implements BrokerLifecycleManager.Decisions {
         private final BrokerHeartbeatResponse heartbeat = new BrokerHeartbeatResponse();
 
@@ -188,7 +188,7 @@ class QuorumControllerTest {
         }
     }
 
-    /// They grant each vote, and answer nothing else.
+    /// Peers that grant every vote and respond to no other request.
     private static final class VotingPeers implements Peers {
         @Override
         @SuppressWarnings("unchecked")

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Between its start and its first commit, a voter has no metadata in force. That is not an empty cluster.
+/// Checks that a restarted voter, which has no metadata before its first commit, is not treated as an empty cluster.
 class RestartedVoterTest {
     private static final ReplicaKey OTHER = new ReplicaKey(2, new Uuid(2, 2));
     private static final long SNAPSHOT_AT_ONCE = 0;
@@ -91,7 +91,7 @@ class RestartedVoterTest {
     void itWritesNoEmptySnapshotWhenItStops() {
         try (var node = new Node(NO_SNAPSHOT)) {
             node.runUntil(node.host::isActive);
-            // As an earlier release wrote it. The next stop replaces such a log with a snapshot.
+            // Earlier releases wrote such batches. The next stop replaces a log that has them with a snapshot.
             var mixedTimes = new RecordBatchBuilder(Compression.NONE);
             mixedTimes.append(1, null, MetadataRecordCodec.bytes(topic("orders")));
             mixedTimes.append(2, null, MetadataRecordCodec.bytes(topic("payments")));
@@ -142,7 +142,7 @@ class RestartedVoterTest {
             end = node.status().nextOffset();
         }
         new Snapshots(new SystemDisk(), metadataFolder()).write(new LogPosition(1, 1), VoterSet.EMPTY, List.of(), 0);
-        // As Apache Kafka leaves a directory, but with epoch 0 in place of 1.
+        // Simulate a directory written by Apache Kafka, but with epoch 0 instead of 1.
         Files.delete(metadataFolder().resolve("flushed-end"));
         Files.writeString(metadataFolder().resolve("leader-epoch-checkpoint"), "0\n1\n0 0\n");
 
@@ -199,7 +199,7 @@ class RestartedVoterTest {
             shard.runAll();
         }
 
-        /// The other voter says that it has the whole log.
+        /// Sends a fetch in which the other voter reports that it has the whole log.
         void commit() {
             QuorumStatus status = status();
             var partition = new FetchRequest.FetchPartition()
@@ -214,7 +214,7 @@ class RestartedVoterTest {
             runUntil(() -> status().highWatermark() >= status.nextOffset());
         }
 
-        /// The other voter says that it leads.
+        /// Sends BeginQuorumEpoch with the other voter as leader.
         void follow(int epoch) {
             var partition = new BeginQuorumEpochRequest.PartitionData()
                     .leaderId(OTHER.id())
@@ -254,10 +254,10 @@ class RestartedVoterTest {
         }
     }
 
-    /// The other voter grants each vote, and answers nothing else.
+    /// A peer that grants every vote and fails all other requests.
     private static final class OnlyVotes implements Peers {
         @Override
-        @SuppressWarnings("unchecked") // the answer to a VoteRequest is a VoteResponse
+        @SuppressWarnings("unchecked") // the response to a VoteRequest is a VoteResponse
         public <R extends Message> CompletionStage<R> ask(Shard home, Peer to, PeerRequest<R> request) {
             return request.body() instanceof VoteRequest vote
                     ? CompletableFuture.completedFuture((R) granted(vote))

@@ -23,7 +23,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A partition that does not come into service is offline, whatever the reason.
+/// Checks that a partition that fails to open is marked offline, whatever the cause.
 class PartitionOpenerTest {
     private static final TopicPartition ID = new TopicPartition("orders", 0);
 

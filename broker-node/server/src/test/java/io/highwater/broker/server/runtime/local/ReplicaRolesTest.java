@@ -47,7 +47,7 @@ class ReplicaRolesTest {
     private final List<CompletableFuture<Message>> fetches = new ArrayList<>();
     private final List<FetchRequest> requests = new ArrayList<>();
 
-    /// When fetchers merge, it would take the place of the same partition that was opened again.
+    /// When fetchers merge, the stopped instance would otherwise replace the reopened instance of the partition.
     @Test
     void aPartitionThatHasStoppedLeavesItsFetcher(@TempDir Path directory) {
         ReplicaFetcherManager fetchers = fetchers();
@@ -122,10 +122,10 @@ class ReplicaRolesTest {
                 () -> 1);
     }
 
-    /// Answers when the test says so.
+    /// A leader whose fetch responses the test completes.
     private final class Leader implements Peers {
         @Override
-        @SuppressWarnings("unchecked") // only fetches are asked
+        @SuppressWarnings("unchecked") // all requests are fetches
         public <R extends Message> CompletionStage<R> ask(Shard home, Peer to, PeerRequest<R> request) {
             requests.add((FetchRequest) request.body());
             fetches.add(new CompletableFuture<>());

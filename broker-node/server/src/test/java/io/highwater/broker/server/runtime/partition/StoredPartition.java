@@ -17,7 +17,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// A partition as a start finds it: three segments with one record each, of which none has been read yet.
+/// Opens a stored partition as at startup: three segments with one record each, none of which has been read yet.
 public final class StoredPartition {
     private static final TopicPartition ID = new TopicPartition("stored", 0);
     private static final LogConfig CONFIG =

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/// A background without threads: its work is a task of the shard that wants it.
+/// A [Background] without threads, which runs the work as a task on the submitting shard.
 public final class InlineBackground implements Background {
     @Override
     public <T> CompletionStage<T> submit(Shard home, Callable<T> work) {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// A shard whose time passes when the test says so.
+/// A shard whose clock the test advances.
 public final class ManualShard implements Shard {
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final List<Scheduled> scheduled = new ArrayList<>();
@@ -46,12 +46,12 @@ public final class ManualShard implements Shard {
         return nowMs * 1_000_000;
     }
 
-    /// The wall clock jumps, and the steady one does not.
+    /// Sets the wall clock back without changing the monotonic clock.
     public void setClockBack(long ms) {
         clockErrorMs -= ms;
     }
 
-    /// Time passes within one task, so no timer runs.
+    /// Advances the clock without firing timers, as a blocking task would.
     public void block(long ms) {
         nowMs += ms;
     }
@@ -60,14 +60,14 @@ public final class ManualShard implements Shard {
         return scheduled.size();
     }
 
-    /// Does what was sent to it, and what follows from that.
+    /// Runs the queued tasks, including those that they queue.
     public void runAll() {
         while (!tasks.isEmpty()) {
             tasks.remove().run();
         }
     }
 
-    /// Time passes in small steps, and everything that follows from it is done.
+    /// Advances the clock in steps of 1 ms, running the due timers and queued tasks after each.
     public void runFor(long ms) {
         runAll();
         for (long passed = 0; passed < ms; passed++) {
@@ -76,7 +76,7 @@ public final class ManualShard implements Shard {
         }
     }
 
-    /// Time passes; what is due happens.
+    /// Advances the clock and fires the due timers.
     public void pass(long ms) {
         nowMs += ms;
         List<Scheduled> due = scheduled.stream()

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The start after one of three log directories has failed.
+/// Tests startup after one of three log directories has failed.
 class LogManagerTest {
     private static final TopicPartition ID = new TopicPartition("orders", 0);
 
@@ -76,7 +76,7 @@ class LogManagerTest {
         }
     }
 
-    /// The living topic has the id 2, and 0 stands for a torn id.
+    /// The existing topic has id 2, and 0 stands for a torn topic id.
     @ParameterizedTest
     @CsvSource({"1, 0, two, one", "0, 1, one, two", "2, 0, one, two", "0, 2, two, one"})
     void aFolderWithoutAnIdCountsUnlessAnotherNamesTheTopic(long inOne, long inTwo, String kept, String stray) {
@@ -193,7 +193,7 @@ class LogManagerTest {
                 .close();
     }
 
-    /// Its directory fails, and then its topic is deleted.
+    /// Fails the partition's directory, then deletes the partition.
     private void lose(LogManager storage) {
         storage.fail(ID, TroubledDisk.ioError(folder));
         storage.delete(ID).run();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Readers of segments in which each chunk has ten records, on a clock that the test moves.
+/// Tests the chunk cache with segments of ten records per chunk and a manual clock.
 class ChunkCacheTest {
     private static final int CHUNK_BYTES = 1_000;
     private static final int RECORDS = 10;
@@ -45,7 +45,7 @@ class ChunkCacheTest {
             this.segment = segment.toString();
         }
 
-        /// One record, unless there is no room for its chunk.
+        /// Reads one record. Returns false if the cache has no space for its chunk.
         boolean read() {
             var place = new ChunkCache.Place(segment, offset);
             if (offset > 0) {

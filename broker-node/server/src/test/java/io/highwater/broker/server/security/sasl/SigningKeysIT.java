@@ -63,7 +63,7 @@ class SigningKeysIT {
         }
     }
 
-    /// Answers only the first reading at once.
+    /// Starts a key set server that responds immediately only to the first request.
     private HttpServer provider(String keySet) throws IOException {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Thread::startVirtualThread);
