@@ -6,14 +6,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Gives a snapshot the query of a setting. Debezium's own setting for that cannot name a table with a comma.
-///
-/// Made by the connector through its ServiceLoader.
+/// Supplies a snapshot's query from a connector setting, because Debezium's own override setting cannot name a table
+/// with a comma. The connector instantiates it through its `ServiceLoader`.
 public final class ConfiguredSnapshotQuery implements SnapshotQuery {
-    /// For `snapshot.query.mode.custom.name`.
+    /// The value of `snapshot.query.mode.custom.name` that selects this class.
     public static final String NAME = "given";
 
-    /// The setting with the query.
+    /// The connector setting that holds the query.
     public static final String QUERY = "highwater.snapshot.query";
 
     private String query = "";

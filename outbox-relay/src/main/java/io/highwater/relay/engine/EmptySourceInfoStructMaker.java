@@ -8,9 +8,7 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 
 /// Leaves the `source` block of change events empty. The relay reads only the row and the offset, and Debezium would
-/// fill, validate and meter the block for every row.
-///
-/// Made by the connector; named in `sourceinfo.struct.maker`.
+/// fill, validate and meter the block for every row. Selected with `sourceinfo.struct.maker`.
 public final class EmptySourceInfoStructMaker implements SourceInfoStructMaker<SourceInfo> {
     /// The fields that Debezium's metrics read and its snapshots write.
     private static final Schema SCHEMA = SchemaBuilder.struct()

@@ -9,9 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import org.postgresql.Driver;
 
-/// Connects like Debezium's own factory, but encodes the database's name for the URL.
-///
-/// Made by the connector.
+/// A connection factory like Debezium's own, but one that URL-encodes the database name.
 public final class EncodingConnectionFactory implements JdbcConnection.ConnectionFactory {
     private static final JdbcConnection.ConnectionFactory PLAIN = JdbcConnection.patternBasedFactory(
             "jdbc:postgresql://${hostname}:${port}/${dbname}", Driver.class.getName(), Driver.class.getClassLoader());

@@ -16,12 +16,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
-/// Takes its batches from the {@link WakingQueue} and sleeps in between. Tells the database how far it has got on a
-/// thread beside, so that no row waits for that.
-///
-/// Made by the engine.
+/// A connector task that blocks on the [WakingQueue] for each batch. It confirms the LSN on a separate thread, so that
+/// no row waits for the confirmation.
 public final class OutboxConnectorTask extends PostgresConnectorTask {
-    /// A failed reader puts nothing into the queue: it is noticed, as a stop is, after so long.
+    /// The longest time until a stop or a failed WAL reader is noticed; neither adds an event to the queue.
     private static final Duration LONGEST_SLEEP = Duration.ofMillis(500);
 
     private final AtomicBoolean confirming = new AtomicBoolean();
@@ -36,9 +34,9 @@ public final class OutboxConnectorTask extends PostgresConnectorTask {
         return super.start(settings);
     }
 
-    /// Debezium puts the publication's name into two string literals as it is. The builder's is compared with the
-    /// catalog. The decoder's is parsed as an identifier, so without quotes its capitals are lost, and with them
-    /// all rows.
+    /// Quotes the publication name, which Debezium inserts unescaped into two string literals. The builder's
+    /// literal is compared with the catalog. The decoder's is parsed as an identifier, so an unquoted name with
+    /// capitals would match no publication, and all rows would be lost.
     @Override
     protected ReplicationConnection buildReplicationConnection(
             PostgresConnection connection, PostgresSchema schema, PostgresConnectorConfig settings) {
@@ -65,7 +63,7 @@ public final class OutboxConnectorTask extends PostgresConnectorTask {
     public List<SourceRecord> doPoll() throws InterruptedException {
         var queue = WakingQueue.of(source);
         var batch = queue == null ? List.<SourceRecord>of() : queue.take(LONGEST_SLEEP);
-        // Debezium's own way to take a batch also throws what the reader failed of.
+        // Debezium's own poll rethrows the WAL reader's exception.
         return batch.isEmpty() && (queue == null || hasReaderFailed()) ? super.doPoll() : batch;
     }
 
@@ -73,7 +71,7 @@ public final class OutboxConnectorTask extends PostgresConnectorTask {
         return getErrorHandler().map(ErrorHandler::getProducerThrowable).isPresent();
     }
 
-    /// One at a time: what is asked for meanwhile is done with a later poll, and confirms everything until then.
+    /// Confirms the LSN asynchronously. A request during a confirmation is deferred to a later poll.
     @Override
     public void performCommit() {
         var failure = unconfirmed;

@@ -14,20 +14,18 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
-/// Debezium's queue between the thread that reads the log and the thread that sends, with one thing more: {@link
-/// #take} sleeps until the reader has nothing left to read, and hands out everything it has read as one batch.
+/// The queue between Debezium's WAL reader and the sending thread. [#take] blocks until the reader has drained the
+/// socket, and returns all events as one batch. Debezium's own poll instead ends with up to a millisecond of spinning,
+/// because its clock counts whole milliseconds.
 ///
-/// Debezium's own way to take a batch ends with up to a millisecond of spinning, because its clock counts whole
-/// milliseconds: for a row that comes alone, that is more work than all the rest.
+/// The connector instantiates it through its `ServiceLoader`, so the task and the socket look it up by source name.
 ///
-/// Made by the connector through its ServiceLoader, so the task and the socket find it by the name of the source.
-/// Thread-safety: one reader, one taker; `size` from anywhere.
+/// Thread-safety: one producer and one consumer; `size` from any thread.
 public final class WakingQueue implements QueueProvider<DataChangeEvent> {
-    /// The value of `queue.provider.type` that selects it.
+    /// The value of `queue.provider.type` that selects this queue.
     public static final String TYPE = "waking";
 
-    /// The setting for the memory that waiting rows may take, in bytes. Debezium's own limit works only with its own
-    /// way to take a batch.
+    /// The setting for the queue's memory limit, in bytes. Debezium's own limit works only with its own poll.
     public static final String MEMORY = "highwater.queue.memory";
 
     private static final String CAPACITY = "max.queue.size";
@@ -41,10 +39,10 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
     private long usedMemory;
     private boolean reading;
 
-    /// An event and its size in bytes, which is expensive to find.
+    /// A queued event with its size in bytes, which is expensive to compute.
     private record Waiting(DataChangeEvent event, long size) {}
 
-    /// The queue that was made last for a source; null if none was.
+    /// Returns the source's most recently created queue, or null if it has none.
     static @Nullable WakingQueue of(String source) {
         return BY_SOURCE.get(source);
     }
@@ -74,12 +72,12 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
         }
     }
 
-    /// The reader has got something from the log: what follows belongs to one batch.
+    /// Signals that the WAL reader has received data. The following events belong to one batch.
     synchronized void readerResumes() {
         reading = true;
     }
 
-    /// The reader has read all there is.
+    /// Signals that the WAL reader has drained the socket, which completes the batch.
     synchronized void readerPauses() {
         reading = false;
         if (isBatch()) {
@@ -87,13 +85,12 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
         }
     }
 
-    /// A reader with a long log to read never pauses: then half of the queue is a batch, and the reader fills the
-    /// other half meanwhile.
+    /// Whether a batch is ready. A reader with a backlog never pauses, so a half-full queue is a batch too.
     private boolean isBatch() {
         return !waiting.isEmpty() && (!reading || size() >= capacity / 2);
     }
 
-    /// Waits for a batch, but not longer than `limit`, and takes all there is by then.
+    /// Waits up to `limit` for a batch, and then removes and returns all queued records.
     synchronized List<SourceRecord> take(Duration limit) throws InterruptedException {
         var deadline = System.nanoTime() + limit.toNanos();
         for (var left = limit.toNanos(); !isBatch() && left > 0; left = deadline - System.nanoTime()) {
@@ -107,7 +104,7 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // The interface, from a package without marks, says null for an empty queue.
+    @SuppressWarnings("NullAway") // The interface has no nullness annotations, and specifies null for an empty queue.
     public synchronized DataChangeEvent poll() {
         var next = waiting.poll();
         if (next == null) {
@@ -117,8 +114,7 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
         return next.event();
     }
 
-    /// The number of events, or more if they are large: the queue is full when either its places or its memory are
-    /// used up.
+    /// Returns the number of events, scaled up if they are large, so that the memory limit also fills the queue.
     @Override
     public synchronized int size() {
         return (int) Math.max(waiting.size(), Math.ceilDiv(usedMemory * capacity, memory));

@@ -13,32 +13,30 @@ import java.util.concurrent.locks.LockSupport;
 import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/// Sockets to the database on which a poll for the next message lasts until there is one.
+/// Creates database sockets on which the JDBC driver's poll for a replication message blocks until one arrives.
 ///
-/// The connector does not wait for the log: it polls whether something has come, and sleeps after five empty polls.
-/// The driver polls by reading with a time-out of a millisecond. Together that costs a percent of a core for each
-/// idle source, and rows that come during the sleep wait for its end. With a longer time-out the thread really
-/// sleeps, and the first byte wakes it. Should a driver poll differently one day, only that is lost.
+/// The driver polls by reading with a timeout of 1 ms, and the connector sleeps after five empty polls. That costs a
+/// percent of a core for each idle source, and delays rows until the sleep ends. These sockets lengthen that timeout,
+/// so the first byte wakes the thread. If a later driver polls differently, only this optimization is lost.
 ///
-/// A poll also says that everything before it has been read, which makes it a batch of the {@link WakingQueue}. And
-/// polls keep a small distance: the first row after a pause is read at once, and those that follow it closely are
-/// read together.
+/// A poll also means that all earlier data has been read, which completes a batch of the [WakingQueue]. Wake-ups are
+/// spaced: the first row after a pause is read at once, and rows that follow it closely are read together.
 ///
-/// Made by the driver; named in its property `socketFactory`, and the source in `socketFactoryArg`.
+/// The driver instantiates the class from its properties `socketFactory` and `socketFactoryArg`.
 public final class WakingSocketFactory extends SocketFactory {
     private static final int DRIVERS_POLL_MS = 1;
 
-    /// A stop is noticed after so long.
+    /// The longest poll, and so the longest time until a stop is noticed.
     private static final int MAX_POLL_MS = 500;
 
     private static final long MAX_POLL_NS = TimeUnit.MILLISECONDS.toNanos(MAX_POLL_MS);
 
-    /// From one wake-up by the log to the next. A row waits no longer than this for the one before it.
+    /// The minimum interval between two wake-ups, and so the longest delay that batching adds to a row.
     private static final long BETWEEN_WAKE_UPS_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final String source;
 
-    /// @param source the name of the source that is read through its sockets
+    /// Creates the factory for the source with this name.
     public WakingSocketFactory(String source) {
         this.source = source;
     }
@@ -89,10 +87,9 @@ public final class WakingSocketFactory extends SocketFactory {
             return new PollingStream(super.getInputStream());
         }
 
-        /// Lets a poll return nothing now and then, whatever comes. A database that is told to stop asks again
-        /// and again how far the driver has got, and the driver answers for as long as there is a question.
-        /// Only after an empty poll does the connector notice that the database wants to leave, which waits
-        /// for just that.
+        /// An input stream that forces an empty poll at least every [#MAX_POLL_MS]. A database that is shutting
+        /// down sends keep-alive requests continuously, and the driver answers them within one poll. The
+        /// connector notices the shutdown only after an empty poll, and the database waits for the connector.
         private final class PollingStream extends FilterInputStream {
             private long lastEmptyPollNs = System.nanoTime();
             private long lastWakeUpNs = lastEmptyPollNs - BETWEEN_WAKE_UPS_NS;

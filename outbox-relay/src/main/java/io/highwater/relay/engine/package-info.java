@@ -1,4 +1,4 @@
-/// Changes how Debezium's PostgreSQL connector waits and makes batches. The engine instantiates these classes by name.
+/// Changes how Debezium's PostgreSQL connector waits and forms batches. The engine instantiates these classes by name.
 ///
 /// **This package depends on internals** of Debezium and of the PostgreSQL driver, which can change with any release.
 /// The relay's README lists them, and what to check on an upgrade.

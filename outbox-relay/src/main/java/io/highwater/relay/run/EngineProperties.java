@@ -14,14 +14,14 @@ import io.highwater.relay.source.Table;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
-/// The Debezium settings of one source. What is not said here is Debezium's default.
+/// Builds the Debezium settings of one source. All other settings keep Debezium's defaults.
 final class EngineProperties {
-    /// The largest payload in Base64.
+    /// The size of the largest payload, encoded in Base64.
     private static final int WIDEST_ROW_BYTES = 1_200_000;
 
     private EngineProperties() {}
 
-    /// @param snapshotQuery selects the rows of a snapshot, should the engine take one
+    /// Returns the engine's properties. `snapshotQuery` selects the rows if the engine takes a snapshot.
     static Properties of(Source source, RelaySettings settings, Table table, String snapshotQuery) {
         var properties = new Properties();
         connector(properties, source);
@@ -44,10 +44,10 @@ final class EngineProperties {
         properties.setProperty("database.user", source.user());
         properties.setProperty("database.password", source.password());
         source.driverProperties().forEach((name, value) -> properties.setProperty("driver." + name, value));
-        // Retrying is the supervisor's: an engine that fails ends, and says why.
+        // The supervisor does the retrying, so a failing engine must end and report its exception.
         properties.setProperty("errors.max.retries", "0");
-        // An engine that resumes connects twice. The database may need a moment to notice that the first connection is
-        // closed, and until then refuses the second one.
+        // A resuming engine connects twice. The database refuses the second connection until it has noticed that the
+        // first is closed.
         properties.setProperty("slot.max.retries", "10");
         properties.setProperty("slot.retry.delay.ms", "100");
         properties.setProperty("task.management.timeout.ms", "60000");
@@ -57,25 +57,25 @@ final class EngineProperties {
     private static void reading(Properties properties, Source source, Table table) {
         properties.setProperty("plugin.name", "pgoutput");
         properties.setProperty("slot.name", source.slot());
-        // From PostgreSQL 17 on, a standby server can keep a copy of the slot. On older ones this changes nothing.
+        // From PostgreSQL 17 on, a standby server can keep a copy of the slot. Older versions ignore this setting.
         properties.setProperty("slot.failover", "true");
         properties.setProperty("publication.name", source.publication());
         properties.setProperty("publication.autocreate.mode", "disabled");
         properties.setProperty("table.include.list", patternOf(table));
-        // Logical messages are heartbeats here, and nothing else.
+        // Logical decoding messages serve only as heartbeats, and must not become records.
         properties.setProperty("message.prefix.exclude.list", ".*");
         properties.setProperty("tombstones.on.delete", "false");
         properties.setProperty("skipped.operations", "u,d,t");
         properties.setProperty("queue.provider.type", WakingQueue.TYPE);
-        // How soon a reader that found the queue full looks again.
+        // The interval at which the WAL reader checks a full queue again.
         properties.setProperty("poll.interval.ms", "10");
         properties.setProperty("driver.socketFactory", WakingSocketFactory.class.getName());
         properties.setProperty("driver.socketFactoryArg", source.name());
-        // Also how soon a connector notices that its database wants to stop, and the database waits for that.
+        // This interval also bounds how long a stopping database waits for the connector to disconnect.
         properties.setProperty("status.update.interval.ms", "2000");
     }
 
-    /// Debezium splits the setting at commas, and ignores the case unless the pattern forbids it.
+    /// Returns the table's name as an exact pattern. Debezium splits the setting at commas, and ignores case.
     private static String patternOf(Table table) {
         return (table.schema() + "." + table.name())
                 .codePoints()
@@ -83,16 +83,17 @@ final class EngineProperties {
                 .collect(Collectors.joining("", "(?-i)", ""));
     }
 
-    /// One thread decodes all rows of a source, and limits its rate. It builds nothing that the relay does not read.
+    /// Disables the parts of an event that the relay does not read, because one thread decodes all rows of a
+    /// source.
     private static void events(Properties properties) {
         properties.setProperty("extended.headers.enabled", "false");
         properties.setProperty("sourceinfo.struct.maker", EmptySourceInfoStructMaker.class.getName());
-        // The primary key has created_at, which would be formatted a second time. Table and column are patterns.
+        // The primary key includes created_at, which would be formatted twice. Table and column are patterns.
         properties.setProperty("message.key.columns", ".*:\\bid");
     }
 
     private static void snapshot(Properties properties, String query) {
-        // Without a position, and with one whose slot is gone. GapDetector drops the slot to get a snapshot.
+        // Takes a snapshot if there is no offset or no slot. GapDetector drops the slot to force one.
         properties.setProperty("snapshot.mode", "when_needed");
         properties.setProperty("snapshot.locking.mode", "none");
         properties.setProperty("snapshot.query.mode", "custom");
@@ -105,7 +106,7 @@ final class EngineProperties {
         properties.setProperty(WakingQueue.MEMORY, Long.toString(bytes));
         properties.setProperty("max.batch.size", "1024");
         properties.setProperty("max.queue.size", "2048");
-        // The driver counts rows, and any of them may be as wide as the table allows.
+        // The driver's fetch size counts rows, and each row may have the maximum size.
         properties.setProperty("snapshot.fetch.size", Integer.toString(Math.clamp(bytes / WIDEST_ROW_BYTES, 1, 1024)));
     }
 
@@ -114,10 +115,10 @@ final class EngineProperties {
         properties.setProperty(
                 DurableOffsetBackingStore.FILE,
                 OffsetFile.of(source, settings).path().toString());
-        // After the last batch of a second, and when the engine ends. What is behind the file is sent again only after
-        // a crash, and only to a cluster without transactions.
+        // Offsets are flushed each second and when the engine ends. Rows after the flushed offset are sent again only
+        // after a crash, and only to a cluster without transactions.
         properties.setProperty("offset.flush.interval.ms", "1000");
-        // Has the engine confirm what is not a row, too. See SlotLagMonitor, which sees to it that there is something.
+        // Heartbeats make the engine confirm WAL that has no outbox rows. SlotLagMonitor writes such WAL.
         properties.setProperty(
                 "heartbeat.interval.ms",
                 Long.toString(settings.heartbeatInterval().toMillis()));

@@ -7,7 +7,7 @@ import java.util.List;
 /// new one. Maps events to effects, and uses no clock, threads or database.
 ///
 /// ```
-///            Begin, Resume                 Ready                 Polling
+///                Begin                     Ready                 Polling
 ///   Halted ───────────────▶ Probing ────────────────▶ Starting ──────────▶ Streaming
 ///     ▲                     ▲  │  ▲                       │                    │
 ///     │ Ended        TimeIsUp  │  │ TimeIsUp              │ Ended              │ Ended

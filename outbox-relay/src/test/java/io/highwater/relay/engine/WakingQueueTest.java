@@ -57,7 +57,7 @@ class WakingQueueTest {
         assertThat(queue.size()).isZero();
     }
 
-    /// A snapshot is not read from the log, so nobody says when it pauses.
+    /// A snapshot is not read from the WAL, so no socket signals the end of a batch.
     @Test
     void withoutAReaderOfTheLogEachRowIsHandedOutAtOnce() {
         queue.enqueue(event("a"));

@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class WakingSocketFactoryTest {
-    /// What PostgreSQL's driver sets before it looks whether there is a message.
+    /// The socket timeout that PostgreSQL's driver sets before it polls for a message.
     private static final int LOOK_MS = 1;
 
     @Test
@@ -29,7 +29,7 @@ class WakingSocketFactoryTest {
         }
     }
 
-    /// As a database that is stopping does: it asks until it is told what it waits for.
+    /// A database that is shutting down sends keep-alive requests continuously.
     @Test
     void aServerThatNeverStopsTalkingDoesNotHoldTheConnector() throws IOException {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

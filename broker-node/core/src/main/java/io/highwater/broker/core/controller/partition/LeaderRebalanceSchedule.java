@@ -47,9 +47,8 @@ public final class LeaderRebalanceSchedule {
     }
 
     /// Records which brokers could regain leaderships, and which have failed.
-    @SuppressWarnings("ReferenceEquality")
-    public // called for every heartbeat, mostly with the same image
-    void look(MetadataImage image, long nowMs) {
+    @SuppressWarnings("ReferenceEquality") // Called for every heartbeat, mostly with the same image.
+    public void look(MetadataImage image, long nowMs) {
         if (!isPrompt || image == seen) {
             return;
         }
