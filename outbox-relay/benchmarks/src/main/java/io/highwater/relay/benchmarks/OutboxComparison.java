@@ -17,6 +17,7 @@ public final class OutboxComparison {
     private static final Load FULL_SPEED = new Load(5, 0, 1);
     private static final Load BACKLOG = new Load(5, 0, 100);
     private static final Load DURING_KILL = new Load(4, 500, 1);
+    private static final int IDLE_SECONDS = 10;
     private static final Duration WARM_UP = Duration.ofSeconds(Integer.getInteger("warm-up.seconds", 45));
 
     /// Outstanding events count as lost when nothing has arrived for this long.
@@ -71,6 +72,9 @@ public final class OutboxComparison {
     }
 
     private void measureLoads() throws IOException, InterruptedException {
+        if (round > 0) {
+            measureIdle();
+        }
         measureLatency(new Load(8, 100, 1));
         measureLatency(new Load(5, 1_000, 1));
         measure("full speed", () -> deployment.write(FULL_SPEED));
@@ -79,6 +83,19 @@ public final class OutboxComparison {
             deployment.write(BACKLOG);
             measure("backlog", () -> deployment.database().signalWalSender("CONT"));
         }
+    }
+
+    private void measureIdle() throws InterruptedException {
+        // The previous load's last offset flush must not count.
+        TimeUnit.SECONDS.sleep(2);
+        var cpuBefore = deployment.cpuSeconds();
+        TimeUnit.SECONDS.sleep(IDLE_SECONDS);
+        deployment
+                .cpuSeconds()
+                .forEach((part, seconds) -> add(
+                        "idle",
+                        "cpu ms/s, " + part,
+                        (seconds - cpuBefore.getOrDefault(part, 0.0)) * 1e3 / IDLE_SECONDS));
     }
 
     private void measureLatency(Load load) throws IOException, InterruptedException {
