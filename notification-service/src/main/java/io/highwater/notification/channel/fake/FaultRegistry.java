@@ -5,8 +5,11 @@ import io.highwater.outbox.AfterCommit;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -19,6 +22,10 @@ public final class FaultRegistry {
     private final JdbcClient jdbc;
     private final List<ProviderFault> configured;
     private final Clock clock;
+
+    /// The remaining `failNext` calls of each configured fault. Keyed by identity, since a stored fault can be equal.
+    private final Map<ProviderFault, AtomicInteger> configuredFailNext = new IdentityHashMap<>();
+
     private List<ProviderFault> copy = List.of();
     private Instant copiedAt = Instant.EPOCH;
 
@@ -26,6 +33,7 @@ public final class FaultRegistry {
         this.jdbc = jdbc;
         this.configured = List.copyOf(configured);
         this.clock = clock;
+        configured.forEach(fault -> configuredFailNext.put(fault, new AtomicInteger(fault.failNext())));
     }
 
     List<ProviderFault> of(Channel channel) {
@@ -108,8 +116,12 @@ public final class FaultRegistry {
         AfterCommit.run(this::dropCopy);
     }
 
-    /// Decrements the stored `failNext` counter; returns false if it is already 0.
+    /// Decrements the fault's `failNext` counter; returns false if it is already 0.
     boolean takeNext(ProviderFault fault) {
+        var remaining = configuredFailNext.get(fault);
+        if (remaining != null) {
+            return remaining.getAndUpdate(count -> Math.max(0, count - 1)) > 0;
+        }
         return fault.failNext() > 0
                 && jdbc.sql("""
                     UPDATE stand_in_fault SET fail_next = fail_next - 1
