@@ -58,7 +58,7 @@ final class LogWriter {
         return switch (verdict) {
             case BatchValidation.Invalid(var error, var message, var records) -> refused(error, message, records);
             case BatchValidation.TooLarge _ ->
-                throw new IllegalStateException("the gate answers for what is too large");
+                throw new IllegalStateException("LogValidator.admit must turn TooLarge into Invalid");
             case BatchValidation.Valid(var batch) -> appendAdmitted(batch.slice(), leaderEpoch, nowMs);
         };
     }

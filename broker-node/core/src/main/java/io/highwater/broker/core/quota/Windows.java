@@ -8,7 +8,8 @@ public record Windows(int count, long sizeMs) {
     public Windows {
         if (count < 1 || sizeMs < 1) {
             throw new IllegalArgumentException(
-                    "There must be a window but here are %s of %s ms".formatted(count, sizeMs));
+                    "The number and size of quota windows must be positive, but there are %s windows of %s ms"
+                            .formatted(count, sizeMs));
         }
     }
 

@@ -255,7 +255,8 @@ final class RaftLeader {
         refuse(
                 token,
                 ErrorCode.INVALID_REQUEST,
-                "a voter needs 1 to %s listeners with ordinary names".formatted(MAX_ENDPOINTS));
+                "a voter needs 1 to %s listeners, each with at most 512 characters in its name and host together"
+                        .formatted(MAX_ENDPOINTS));
     }
 
     private void refuse(long token, ErrorCode error, String message) {

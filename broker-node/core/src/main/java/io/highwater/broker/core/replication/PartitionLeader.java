@@ -71,7 +71,7 @@ public final class PartitionLeader {
             }
             if (highWatermark > logEnd) {
                 throw new InvariantViolation(
-                        "high watermark %s lies behind the end of the log %s".formatted(highWatermark, logEnd));
+                        "high watermark %s exceeds the log end offset %s".formatted(highWatermark, logEnd));
             }
         }
     }

@@ -105,7 +105,7 @@ public final class TierLeader implements TierRole {
         if (known.leaderEpoch() > leaderEpoch) {
             return wasClaimed
                     ? blocked(
-                            "the store knows a later leader; if this lasts, give copies of this cluster a prefix of their own")
+                            "the manifest in the object store has a later leader epoch; if this persists, give each copy of this cluster its own prefix")
                     : new TierStep.RaiseEpoch(known.leaderEpoch());
         }
         if (isClaimed) {
@@ -210,7 +210,7 @@ public final class TierLeader implements TierRole {
     private TierStep upload(Manifest own, long offset) {
         if (own.segments().size() >= MAX_SEGMENTS && !isSweepDue) {
             return new TierStep.Blocked(
-                    "the store has %s segments of it; lower its retention, and let its segments grow larger"
+                    "the object store has the maximum of %s segments of this partition; lower the topic's retention, and increase its segment size"
                             .formatted(MAX_SEGMENTS));
         }
         // Alternate while both are due: a sweep may fail for lack of a permission, an upload on a full store.

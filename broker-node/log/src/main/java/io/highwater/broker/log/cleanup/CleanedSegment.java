@@ -46,7 +46,7 @@ final class CleanedSegment implements AutoCloseable {
 
     private void write() {
         if (out.readableBytes() > Integer.MAX_VALUE - segment.size()) {
-            throw new CompactionImpossibleException("what is left does not fit into a segment of 2 GiB");
+            throw new CompactionImpossibleException("the compacted records do not fit into a segment of 2 GiB");
         }
         segment.append(out, indexIntervalBytes, 0);
         observer.written(out.readableBytes());

@@ -90,7 +90,7 @@ final class ClosedLogs {
         if (buffer.readableBytes() < HEADER_SIZE
                 || buffer.readInt() != VERSION
                 || buffer.readInt() != checksum(buffer)) {
-            disk.reportDamage(file, "it is not what was written; the logs are read instead");
+            disk.reportDamage(file, "the file is corrupt or of another version; the logs are read instead");
             return NONE;
         }
         return decode(buffer);

@@ -31,7 +31,7 @@ public record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
         if (TextChecksum.isOn(content) && !Arrays.equals(content, found.encode())) {
             disk.reportDamage(
                     file,
-                    "it is not what was written, and is taken as it is; after a change by hand, delete its last line");
+                    "the file does not match its checksum but is used anyway; after a manual edit, delete its last line");
         }
         return found;
     }

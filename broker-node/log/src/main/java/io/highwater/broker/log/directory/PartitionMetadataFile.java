@@ -30,7 +30,7 @@ final class PartitionMetadataFile {
         var text = new String(disk.readAll(file), UTF_8);
         var topicId = decode(text);
         if (topicId.equals(Uuid.ZERO) && !text.isEmpty()) {
-            disk.reportDamage(file, "it names no topic; the folder is taken for the topic of its name");
+            disk.reportDamage(file, "the file has no valid topic id; the folder is assigned to a topic by its name");
         }
         return topicId;
     }

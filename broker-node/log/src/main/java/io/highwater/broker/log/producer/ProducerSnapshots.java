@@ -63,7 +63,8 @@ public final class ProducerSnapshots {
                 return new Restored(candidate, producers.get());
             }
             disk.reportDamage(
-                    file(candidate), "it is not what was written; the producers are read from the log instead");
+                    file(candidate),
+                    "the snapshot is corrupt or of another version; the producer state is rebuilt from the log");
             delete(candidate);
             candidate = offsets.floor(offset);
         }

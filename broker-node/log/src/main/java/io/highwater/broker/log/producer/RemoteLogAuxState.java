@@ -88,7 +88,8 @@ public final class RemoteLogAuxState {
         }
         var found = of(disk.readAll(file));
         if (found.isEmpty()) {
-            disk.reportDamage(file, "it is not what was written; the snapshots and the epoch checkpoint count instead");
+            disk.reportDamage(
+                    file, "the file is corrupt; the producer snapshots and the epoch checkpoint are used instead");
         }
         return found;
     }

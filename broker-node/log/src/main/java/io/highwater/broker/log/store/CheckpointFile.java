@@ -29,7 +29,7 @@ public final class CheckpointFile {
         }
         Optional<List<T>> entries = TextChecksum.read(disk, file).flatMap(text -> decode(text, entry));
         if (entries.isEmpty()) {
-            disk.reportDamage(file, "it is not what was written, and is passed over; " + consequence);
+            disk.reportDamage(file, "the checkpoint is corrupt and is passed over; " + consequence);
         }
         return entries.orElse(List.of());
     }

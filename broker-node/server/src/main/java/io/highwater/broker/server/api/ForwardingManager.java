@@ -54,7 +54,7 @@ public final class ForwardingManager {
     private static Reply reply(EnvelopeResponse answer) {
         if (answer.errorCode() != ErrorCode.NONE.code()) {
             throw new RefusedRequestException(
-                    "the controller refuses what this node passes on: " + ErrorCode.of(answer.errorCode()));
+                    "the controller rejected a request that this node forwarded: " + ErrorCode.of(answer.errorCode()));
         }
         return Reply.of(Objects.requireNonNull(answer.responseData()));
     }

@@ -92,7 +92,7 @@ public final class CommandLine {
                 }
                 default -> {
                     if (argument.startsWith("-") || file != null) {
-                        return misused("do not know what to do with " + argument);
+                        return misused("unexpected argument " + argument);
                     }
                     file = Path.of(argument);
                 }

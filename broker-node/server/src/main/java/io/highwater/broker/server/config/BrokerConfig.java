@@ -415,7 +415,8 @@ public final class BrokerConfig {
     private void warnOfSuperUsers() {
         for (String user : get(Settings.SUPER_USERS).split(";", -1)) {
             if (user.strip().matches(".*[,\\s]User:.*")) {
-                warnings.add("super.users: %s is one name; semicolons stand between users".formatted(user.strip()));
+                warnings.add(
+                        "super.users: %s is read as one name; separate users with semicolons".formatted(user.strip()));
             } else if (!user.isBlank() && !user.strip().startsWith("User:")) {
                 warnings.add("super.users: %s is no user; write User:name".formatted(user.strip()));
             }

@@ -27,7 +27,7 @@ final class UnknownConfigs {
         }
         Optional<Setting<?>> ofTopics = Settings.ofTopics().find(key);
         return ofTopics.isPresent() && !ofTopics.get().synonyms().isEmpty()
-                ? "topics have it; their default is %s"
+                ? "it is a topic setting; set the default for all topics with %s"
                         .formatted(ofTopics.get().synonyms().getFirst().key())
                 : "this broker has no such setting";
     }

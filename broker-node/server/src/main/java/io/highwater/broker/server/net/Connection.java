@@ -130,7 +130,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         lastActiveMs = client.shard().monotonicMs();
         watchIdleness(context, settings.maxIdleMs());
-        accounting.begin(() -> cutOff(context, "it held most when the memory for connections was full"));
+        accounting.begin(
+                () -> cutOff(
+                        context,
+                        "the memory for connections was full, and this connection was the largest of the user that held the most"));
     }
 
     @Override

@@ -242,7 +242,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
                 }
             }
         } catch (FrameViolationException | MalformedMessageException e) {
-            fail("answered what cannot be read: %s".formatted(e.getMessage()));
+            fail("sent a malformed response: %s".formatted(e.getMessage()));
         }
     }
 

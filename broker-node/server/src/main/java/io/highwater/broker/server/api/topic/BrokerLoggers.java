@@ -145,7 +145,7 @@ public final class BrokerLoggers {
                         ? Optional.empty()
                         : refuse(
                                 ErrorCode.INVALID_CONFIG,
-                                "%s cannot say '%s'; levels are %s."
+                                "The logger %s cannot be set to '%s'; levels are %s."
                                         .formatted(name, change.value(), List.of(LogLevel.values())));
             case DELETE ->
                 name.equals(LineLoggers.ROOT)
@@ -156,7 +156,8 @@ public final class BrokerLoggers {
             default ->
                 refuse(
                         ErrorCode.INVALID_REQUEST,
-                        "A level is no list: nothing can be added to %s or taken from it.".formatted(name));
+                        "The level of the logger %s is not a list, so it does not support APPEND or SUBTRACT."
+                                .formatted(name));
         };
     }
 

@@ -155,7 +155,7 @@ public final class ActiveControllerTasks implements BrokerLifecycleManager.Decis
             result.response()
                     .forEach(broker -> LOG.atWarn()
                             .addKeyValue("node", broker)
-                            .log("fenced: nothing was heard of it; others lead its partitions"));
+                            .log("fenced: the broker missed its heartbeats; other brokers take over its partitions"));
             return result;
         });
         watch();
@@ -164,7 +164,7 @@ public final class ActiveControllerTasks implements BrokerLifecycleManager.Decis
     /// Runs a controller operation, and completes with whether it was applied.
     private <R> CompletionStage<Boolean> decide(Function<MetadataImage, ControllerResult<R>> decision) {
         return host.decide(decision).thenApply(_ -> true).exceptionally(error -> {
-            LOG.atWarn().addKeyValue("error", error.getMessage()).log("a decision of the controller came to nothing");
+            LOG.atWarn().addKeyValue("error", error.getMessage()).log("a controller operation failed");
             return false;
         });
     }

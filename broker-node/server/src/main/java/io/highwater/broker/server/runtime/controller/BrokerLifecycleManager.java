@@ -150,7 +150,9 @@ public final class BrokerLifecycleManager implements AutoCloseable {
             }
             shard.schedule(settings.sessionTimeoutMs(), () -> {
                 if (left.complete(null)) {
-                    LOG.atWarn().log("no controller took note that this node stops; it is fenced when it is missed");
+                    LOG.atWarn()
+                            .log(
+                                    "no controller confirmed the controlled shutdown; this node is fenced when its session expires");
                 }
             });
         });

@@ -54,12 +54,12 @@ final class MetadataPublisher {
             isBusy = false;
             metadata.publish(next.image(), next.nextOffset());
             if (error != null) {
-                LOG.atError().setCause(error).log("a decision of the controller could not be carried out here");
+                LOG.atError().setCause(error).log("committed metadata could not be applied on this node");
                 // Later images apply only their own changes, so they will not repair this failure.
                 metadata.stalls()
                         .begin(
                                 "metadata",
-                                "a decision could not be carried out; restart the node: " + error.getMessage());
+                                "committed metadata could not be applied; restart the node: " + error.getMessage());
             }
             var reached = waiting.headMap(next.nextOffset(), true);
             List.copyOf(reached.values()).forEach(waiter -> waiter.complete(null));

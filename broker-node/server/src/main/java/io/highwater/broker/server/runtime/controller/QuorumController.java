@@ -286,7 +286,9 @@ public final class QuorumController implements QuorumListener {
     }
 
     private String diskIsFull(RuntimeException full) {
-        LOG.atWarn().addKeyValue("error", full.getMessage()).log("no room for a decision of the controller");
+        LOG.atWarn()
+                .addKeyValue("error", full.getMessage())
+                .log("a controller operation failed because the disk of the metadata log is full");
         return "The disk with %s on node %s, the active controller, is full, so nothing was changed. Make room there and try again."
                 .formatted(log.log().directory(), leaderId.orElseThrow());
     }

@@ -260,7 +260,7 @@ public final class ReplicaManager {
                 LOG.atError()
                         .addKeyValue("topic", topic.name())
                         .setCause(e)
-                        .log("the settings of a topic make no sense here; it keeps the old ones");
+                        .log("the new settings of a topic are invalid on this node; it keeps the old ones");
             }
         }
     }

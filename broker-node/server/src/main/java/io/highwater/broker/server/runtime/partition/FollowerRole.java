@@ -201,7 +201,7 @@ public final class FollowerRole implements Role {
         LOG.atInfo()
                 .addKeyValue("partition", partition.id())
                 .addKeyValue("offset", offset)
-                .log("the leader's log begins behind the end of ours; starting over there");
+                .log("the leader's log start offset is beyond this replica's log end offset; restarting the log there");
         partition
                 .maintenance()
                 .deleteLater(log.truncateFully(offset, partition.shard().nowMs()));

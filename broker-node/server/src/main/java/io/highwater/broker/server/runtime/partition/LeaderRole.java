@@ -125,7 +125,7 @@ public final class LeaderRole implements Role {
             case BatchValidation.Invalid(var error, var message, var records) ->
                 refused(new AppendOutcome(error, -1, -1, log.logStartOffset(), message, records), params);
             case BatchValidation.TooLarge _ ->
-                throw new IllegalStateException("the gate answers for what is too large");
+                throw new IllegalStateException("an oversized batch must be rejected during validation");
         };
     }
 

@@ -276,7 +276,8 @@ public final class Quorum {
 
     private void carryOut(RaftEffect effect) {
         switch (effect) {
-            case RaftEffect.Persist _, RaftEffect.Flush _ -> throw new IllegalStateException("the loop does that");
+            case RaftEffect.Persist _, RaftEffect.Flush _ ->
+                throw new IllegalStateException("RaftDriver executes Persist and Flush effects");
             case RaftEffect.Send(int node, RaftRequest request) -> send(node, request);
             case RaftEffect.Reply(long token, RaftResponse response) -> reply(token, response);
             case RaftEffect.ReplyRecords(long token, int epoch, long offset, long highWatermark) ->

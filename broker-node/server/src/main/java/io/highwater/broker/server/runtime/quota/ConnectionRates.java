@@ -94,7 +94,9 @@ public final class ConnectionRates {
                 try {
                     byAddress.put(InetAddress.getByName(name).getHostAddress(), name);
                 } catch (UnknownHostException e) {
-                    LOG.atWarn().addKeyValue("address", name).log("a quota names a host that is not known any more");
+                    LOG.atWarn()
+                            .addKeyValue("address", name)
+                            .log("the host name of a connection quota cannot be resolved");
                 }
             }
             return new Names(quotas, Map.copyOf(byAddress));

@@ -174,12 +174,12 @@ public final class AlterPartitionManager implements InSyncReplicaChanges {
                 LOG.atDebug()
                         .addKeyValue("partition", proposal.partition)
                         .addKeyValue("error", error)
-                        .log("the controller has decided something else meanwhile");
+                        .log("a proposed change of the in-sync replicas is outdated");
             default -> {
                 LOG.atInfo()
                         .addKeyValue("partition", proposal.partition)
                         .addKeyValue("error", error)
-                        .log("the controller refused other in-sync replicas");
+                        .log("the controller rejected a change of the in-sync replicas");
                 proposal.answer.complete(new ReplicationEvent.Refused(proposal.proposed.partitionEpoch(), nowMs));
             }
         }

@@ -363,7 +363,7 @@ final class ReplicaFetcher {
             LOG.atError()
                     .addKeyValue("partition", entry.partition)
                     .setCause(e)
-                    .log("this replica cannot follow its leader; it is left as it is until there is another one");
+                    .log("this replica cannot follow its leader; it stops fetching until the leader changes");
             entry.partition
                     .stall()
                     .begin("it waits for another leader, because it cannot follow this one: " + e.getMessage());

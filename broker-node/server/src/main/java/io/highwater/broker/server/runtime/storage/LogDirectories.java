@@ -197,7 +197,7 @@ public final class LogDirectories implements AutoCloseable {
         try {
             directory.forgetRunning();
         } catch (DirectoryFaultException e) {
-            LOG.atDebug().setCause(e).log("another directory tells of the fault");
+            LOG.atDebug().setCause(e).log("could not delete a log directory's running marker after a failure");
         }
     }
 

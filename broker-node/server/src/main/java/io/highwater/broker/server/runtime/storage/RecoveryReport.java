@@ -28,7 +28,7 @@ final class RecoveryReport {
                 LOG.atWarn()
                         .addKeyValue("file", dropped.segment())
                         .addKeyValue("lostBytes", dropped.lostBytes())
-                        .log("dropped a segment behind an incomplete end");
+                        .log("recovery deleted a segment that followed an incomplete one");
             case RecoveryEvent.EndsEarly early ->
                 LOG.atWarn()
                         .addKeyValue("file", early.directory())

@@ -43,7 +43,7 @@ final class StallReporter {
             stalls.end(part);
             if (stalled.isEmpty() && !closed) {
                 loggedMs.clear();
-                LOG.info("tiered storage waits no longer");
+                LOG.info("tiered storage is no longer stalled");
             }
         }
     }

@@ -139,7 +139,8 @@ final class Scram implements Mechanism {
             if (!List.of(nonce, first.group("nonce") + nonce).contains(last.group("nonce"))
                     || !last.group("header")
                             .equals(ScramHash.base64(first.group("header").getBytes(UTF_8)))) {
-                throw new LoginFailedException("the answer belongs to another conversation");
+                throw new LoginFailedException(
+                        "the nonce or header of the client's final message does not match this login");
             }
             String transcript = String.join(",", first.group("bare"), challenge, last.group("bare"));
             byte[] storedKey = account.credential().storedKey();
