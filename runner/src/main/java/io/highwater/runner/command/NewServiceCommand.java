@@ -76,7 +76,9 @@ final class NewServiceCommand extends PlatformCommand {
     private void report(Path root, AddedService added, String compose) {
         System.out.printf("wrote %s, and added it to:%n", root.resolve(name));
         added.changed().forEach(file -> System.out.println("  " + root.relativize(file)));
-        added.byHand().forEach(text -> System.out.println("\nfound no place for this, so add it yourself to " + text));
+        added.byHand()
+                .forEach(text -> System.out.println(
+                        "\nfound no insertion point for the following text, so add it yourself to " + text));
         System.out.printf("""
 
             stop the platform if it runs, and try:

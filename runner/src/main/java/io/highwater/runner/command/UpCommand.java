@@ -122,7 +122,7 @@ final class UpCommand extends PlatformCommand {
     /// Returns the number of brokers. An existing cluster keeps its size, because its brokers store the membership.
     private int brokers(RunDirectory directory) {
         if (brokers == 2) {
-            throw new PlatformException("two brokers stand still when one is down; take 1, or 3 and more");
+            throw new PlatformException("two brokers lose their quorum when one is down; use 1, or 3 or more");
         }
         int there = directory.isNew() ? 0 : directory.ports().brokers().size();
         if (there > 0 && brokers > 0 && brokers != there) {

@@ -19,7 +19,8 @@ public record JavaPackage(String text) {
                             + " no Java keyword: --package com.example.clinic");
         }
         if (text.matches("(java|io\\.highwater)(\\..*)?")) {
-            throw Names.refusal(text, "is the package of others; take another one with --package");
+            throw Names.refusal(
+                    text, "is the package of others (Java or Highwater); choose another one with --package");
         }
     }
 

@@ -122,7 +122,7 @@ public interface HealthCheck {
                 return "does not answer on port " + page.getPort();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                return "was not asked to the end";
+                return "was not checked, because the health check was interrupted";
             }
         }
 

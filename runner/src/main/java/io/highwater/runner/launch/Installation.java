@@ -34,7 +34,7 @@ public record Installation(Path root, RunDirectory directory, boolean classArchi
                     folder.resolve(folder.endsWith(PROGRAMS) ? ".." : "../..").normalize();
             return new Installation(root, directory);
         } catch (URISyntaxException e) {
-            throw new PlatformException("the runner's jar lies at a strange place: " + e.getMessage(), e);
+            throw new PlatformException("the location of the runner's jar is not a valid URI: " + e.getMessage(), e);
         }
     }
 

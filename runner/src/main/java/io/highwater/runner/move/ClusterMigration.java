@@ -141,7 +141,7 @@ public record ClusterMigration(
         ProcessLayout layout = directory.layout();
         if (layout.instancesOf(Ports.RELAY).size() > 1) {
             out.println(
-                    "one relay takes the positions there; once it is healthy, './highwater scale' can add standbys");
+                    "only one relay starts on the new cluster, to resume from the position files; once it is healthy, './highwater scale' can add standbys");
             layout = layout.scaled(Ports.RELAY, 1);
         }
         return new Platform(installation, directory, ports.withBootstrapServers(target.bootstrapServers()), layout);

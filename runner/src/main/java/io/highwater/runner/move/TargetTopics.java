@@ -66,7 +66,7 @@ record TargetTopics(Admin source, Admin target, short replicationFactor) {
             int partitions = wanted.getOrDefault(name, topic).partitions().size();
             if (topic.partitions().size() != partitions) {
                 obstacles.add(
-                        "topic %s has %s partitions in the target but %s here. Delete it there; it is made anew as it must be"
+                        "topic %s has %s partitions in the target but %s here. Delete it there; the copy recreates it with the right partition count"
                                 .formatted(name, topic.partitions().size(), partitions));
             }
         });

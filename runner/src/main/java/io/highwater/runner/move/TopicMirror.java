@@ -106,7 +106,7 @@ final class TopicMirror implements AutoCloseable {
             if (!records.isEmpty()) {
                 heard = System.nanoTime();
             } else if (System.nanoTime() - heard > TIMEOUT.toNanos()) {
-                throw new PlatformException("the source has said nothing for %s s, though %s not read to the end"
+                throw new PlatformException("the source has returned no records for %s s, though %s not read to the end"
                         .formatted(TIMEOUT.toSeconds(), names(left.keySet())));
             }
         }
@@ -152,7 +152,7 @@ final class TopicMirror implements AutoCloseable {
 
     private static PlatformException refusal(TopicPartition partition, long offset, Exception thrown) {
         return new PlatformException(
-                "the target does not take the record at offset %s of %s: %s"
+                "the target rejects the record at offset %s of %s: %s"
                         .formatted(offset, partition, thrown.getMessage()),
                 thrown);
     }

@@ -22,7 +22,7 @@ public final class ExternalCluster {
             throw new PlatformException(String.valueOf(e.getMessage()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new PlatformException("interrupted while the cluster was asked", e);
+            throw new PlatformException("interrupted while checking the cluster", e);
         }
     }
 }

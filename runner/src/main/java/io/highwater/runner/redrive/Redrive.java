@@ -50,7 +50,7 @@ public final class Redrive {
         try {
             return redrive(request);
         } catch (ExecutionException e) {
-            throw new PlatformException("the cluster does not do it: " + e.getCause(), e);
+            throw new PlatformException("the redrive has failed in the cluster: " + e.getCause(), e);
         }
     }
 
@@ -89,7 +89,7 @@ public final class Redrive {
                 var consumer = scanner()) {
             new DeadLetterTopics(consumer, TIMEOUT).trim(admin, before);
         } catch (ExecutionException | KafkaException e) {
-            out.printf("old notes stay in %s: %s%n", AUDIT, e.getMessage());
+            out.printf("cannot delete old audit records from %s: %s%n", AUDIT, e.getMessage());
         }
     }
 

@@ -225,7 +225,7 @@ public final class Startup {
                 String log = Logs.lastLines(directory.log(relay), LINES_OF_A_START);
                 if (acceptedComplaints.stream().anyMatch(log::contains)) {
                     started.add(relay);
-                    say(relay + " runs, and waits for the first start of what is left out");
+                    say(relay + " runs, and waits for the services that are left out to create their tables");
                 }
             }
         }

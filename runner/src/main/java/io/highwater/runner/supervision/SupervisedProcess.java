@@ -195,7 +195,7 @@ final class SupervisedProcess {
             return notStarted(e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return "was not watched to its end";
+            return "is unsupervised, because its watcher thread was interrupted";
         }
     }
 

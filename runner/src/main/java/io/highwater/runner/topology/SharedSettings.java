@@ -121,7 +121,7 @@ public record SharedSettings(Map<String, String> byName) {
     private String value(String variable) {
         String value = byName.get(variable);
         if (value == null) {
-            throw new PlatformException(".env says nothing about " + variable);
+            throw new PlatformException(".env does not define " + variable);
         }
         return value;
     }

@@ -231,7 +231,8 @@ public final class InvariantChecker {
                         .map(delivery -> events.indexOf(delivery.path("eventId").asString()))
                         .toList();
                 if (!places.equals(places.stream().sorted().toList())) {
-                    complaints.add("%s was told by %s of events %s".formatted(user, channel, places));
+                    complaints.add("%s was notified by %s out of order, of the events at positions %s"
+                            .formatted(user, channel, places));
                 }
             });
         });
@@ -252,7 +253,7 @@ public final class InvariantChecker {
 
     private List<String> behind() throws InterruptedException {
         return topics.backlogs().entrySet().stream()
-                .map(group -> "%s has %s records before it".formatted(group.getKey(), group.getValue()))
+                .map(group -> "%s has a lag of %s records".formatted(group.getKey(), group.getValue()))
                 .toList();
     }
 

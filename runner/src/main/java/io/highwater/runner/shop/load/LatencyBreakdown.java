@@ -41,7 +41,8 @@ record LatencyBreakdown(Map<String, Duration> stages) {
         return deliveries.stream()
                 .filter(delivery -> delivery.path("type").asString("").startsWith(event))
                 .min((one, other) -> time(one, "sentAt").compareTo(time(other, "sentAt")))
-                .orElseThrow(() -> new DemoException("nobody was told by %s: %s".formatted(event, deliveries)));
+                .orElseThrow(
+                        () -> new DemoException("no notification was sent for %s: %s".formatted(event, deliveries)));
     }
 
     static Instant time(JsonNode node, String field) {

@@ -124,7 +124,7 @@ record RoundResult(
             }
             Thread.sleep(POLL_MS);
         }
-        throw new DemoException("nobody heard of the end of order %s within %s minutes"
+        throw new DemoException("no final notification was sent for order %s within %s minutes"
                 .formatted(order.orderId(), TIMEOUT.toMinutes()));
     }
 }
