@@ -44,11 +44,11 @@ public record LoggedMessage(UUID id, String type, String causationId, Instant ti
         try {
             var body = is(kind) ? LedgerJson.MAPPER.readValue(payload, CLASSES.get(type)) : null;
             if (body == null) {
-                throw new IllegalArgumentException("the message %s is no %s".formatted(id, kind.getSimpleName()));
+                throw new IllegalArgumentException("the message %s is not a %s".formatted(id, kind.getSimpleName()));
             }
             return kind.cast(body);
         } catch (JacksonException e) {
-            throw new IllegalArgumentException("the message %s is no valid %s".formatted(id, type), e);
+            throw new IllegalArgumentException("the message %s is not a valid %s".formatted(id, type), e);
         }
     }
 }

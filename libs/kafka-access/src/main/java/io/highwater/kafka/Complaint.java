@@ -30,13 +30,13 @@ public final class Complaint {
                 "the cluster at %s refuses the user (%s). Check HIGHWATER_KAFKA_USERNAME, HIGHWATER_KAFKA_PASSWORD and HIGHWATER_KAFKA_SASL_MECHANISM"
                         .formatted(cluster, e.getMessage());
             case UnsupportedSaslMechanismException e ->
-                "the cluster at %s does not know this way to log in (%s). Set HIGHWATER_KAFKA_SASL_MECHANISM to one that it names"
+                "the cluster at %s does not support this SASL mechanism (%s). Set HIGHWATER_KAFKA_SASL_MECHANISM to one that it names"
                         .formatted(cluster, e.getMessage());
             case IllegalSaslStateException e ->
                 "the cluster at %s does not expect a login on this port (%s). Use the port of its SASL listener, or set HIGHWATER_KAFKA_SECURITY_PROTOCOL to PLAINTEXT or SSL"
                         .formatted(cluster, e.getMessage());
             case SslAuthenticationException e ->
-                "TLS with the cluster at %s fails (%s). Check HIGHWATER_KAFKA_SSL_TRUSTSTORE_LOCATION, and HIGHWATER_KAFKA_SSL_KEYSTORE_LOCATION where it wants to know who is calling"
+                "TLS with the cluster at %s fails (%s). Check HIGHWATER_KAFKA_SSL_TRUSTSTORE_LOCATION, and HIGHWATER_KAFKA_SSL_KEYSTORE_LOCATION if it requires a client certificate"
                         .formatted(cluster, root(e).getMessage());
             case TopicAuthorizationException e ->
                 "the cluster at %s forbids this user the topics %s. Grant READ, WRITE and CREATE on them, or create them beforehand"
@@ -48,12 +48,13 @@ public final class Complaint {
                 "the cluster at %s forbids this user to create topics or to write idempotently (%s). Grant CREATE and IDEMPOTENT_WRITE on the cluster, or create the topics beforehand"
                         .formatted(cluster, e.getMessage());
             case AuthorizationException e ->
-                "the cluster at %s forbids this user what the platform does (%s)".formatted(cluster, e.getMessage());
+                "the cluster at %s denies this user an operation that the platform needs (%s)"
+                        .formatted(cluster, e.getMessage());
             case InvalidReplicationFactorException e ->
                 "the cluster at %s cannot create topics: %s Set HIGHWATER_TOPICS_REPLICATION_FACTOR to the number of its nodes, or start more nodes"
                         .formatted(cluster, e.getMessage());
             case PolicyViolationException e ->
-                "a policy of the cluster at %s forbids these topics (%s). Create them beforehand as it wants them, or set HIGHWATER_TOPICS_PARTITIONS and HIGHWATER_TOPICS_REPLICATION_FACTOR"
+                "a policy of the cluster at %s forbids these topics (%s). Create them beforehand as the policy requires, or set HIGHWATER_TOPICS_PARTITIONS and HIGHWATER_TOPICS_REPLICATION_FACTOR"
                         .formatted(cluster, e.getMessage());
             case UnsupportedVersionException e ->
                 "the cluster at %s is too old for this client (%s). The platform needs Apache Kafka 2.4 or newer; the client's version and older brokers are named in docs/running-on-kafka.md"
@@ -63,7 +64,7 @@ public final class Complaint {
                 "the cluster at %s does not answer (%s). If it wants TLS or a login, set HIGHWATER_KAFKA_SECURITY_PROTOCOL to SSL, SASL_SSL or SASL_PLAINTEXT"
                         .formatted(cluster, e.getMessage());
             case TimeoutException e ->
-                "the cluster at %s does not answer with %s (%s). If that port speaks something else, change HIGHWATER_KAFKA_SECURITY_PROTOCOL or the port"
+                "the cluster at %s does not answer with %s (%s). If that port uses another security protocol, change HIGHWATER_KAFKA_SECURITY_PROTOCOL or the port"
                         .formatted(cluster, protocol, e.getMessage());
             case UnknownHostException e -> "no such host: %s".formatted(e.getMessage());
             default -> "the cluster at %s cannot be used: %s".formatted(cluster, wholeStory(cause));

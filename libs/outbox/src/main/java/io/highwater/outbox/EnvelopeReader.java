@@ -68,7 +68,7 @@ public final class EnvelopeReader {
                     .map(Instant::parse)
                     .orElseGet(() -> Instant.ofEpochMilli(message.timestamp()));
         } catch (DateTimeException e) {
-            throw new UndecodableMessageException("header ce_time is no RFC 3339 time", e);
+            throw new UndecodableMessageException("header ce_time is not an RFC 3339 time", e);
         }
     }
 

@@ -49,8 +49,10 @@ final class MessageEncoder {
             return BYTES_TYPE;
         }
         if (serializers.find(message.topic(), payload).isEmpty()) {
-            throw new IllegalArgumentException("%s lacks @%s, and no OutboxSerializer is for it or for the topic %s"
-                    .formatted(payload.getClass().getName(), MessageType.class.getSimpleName(), message.topic()));
+            throw new IllegalArgumentException(
+                    "%s lacks @%s, and no OutboxSerializer is registered for it or for the topic %s"
+                            .formatted(
+                                    payload.getClass().getName(), MessageType.class.getSimpleName(), message.topic()));
         }
         return payload.getClass().getName();
     }

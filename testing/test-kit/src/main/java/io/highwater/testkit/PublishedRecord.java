@@ -92,7 +92,8 @@ public final class PublishedRecord {
             return reader.read(valueBytes().orElseGet(() -> new byte[0]), type);
         } catch (RuntimeException failed) {
             throw new AssertionError(
-                    "The value of %s is no %s: %s".formatted(this, type.getSimpleName(), failed.getMessage()), failed);
+                    "The value of %s is not a %s: %s".formatted(this, type.getSimpleName(), failed.getMessage()),
+                    failed);
         }
     }
 

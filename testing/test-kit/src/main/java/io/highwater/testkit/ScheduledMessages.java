@@ -118,6 +118,7 @@ final class ScheduledMessages {
     }
 
     private static IllegalStateException failure(SQLException cause) {
-        return new IllegalStateException("The test kit cannot let time pass: " + cause.getMessage(), cause);
+        return new IllegalStateException(
+                "The test kit cannot advance the due times of scheduled messages: " + cause.getMessage(), cause);
     }
 }

@@ -21,7 +21,7 @@ record ConcurrentKeysCheck(
         registered
                 .filter(container -> !typed.contains(container) && settings.concurrentKeysOf(container) > 1)
                 .forEach(container -> LOG.warn(
-                        "highwater.listener.concurrent-keys is not used for {} in the group {}, which is no typed listener.",
+                        "highwater.listener.concurrent-keys is not used for {} in the group {}, which is not a typed listener.",
                         container.getListenerId(),
                         container.getGroupId()));
         if (typed.stream().anyMatch(container -> settings.concurrentKeysOf(container) > 1)) {

@@ -53,7 +53,7 @@ record OverridesCheck(RetryPolicies policies, Environment environment) {
                 for (var name : names.filter(PREFIX::isAncestorOf)) {
                     if (!bound.contains(lettersOf(name))) {
                         throw new SetupException(name
-                                + " is no setting: a listener can have attempts, backoff,"
+                                + " is not a setting: a listener can have attempts, backoff,"
                                 + " not-retryable-exceptions, outage-exceptions and concurrent-keys. Write a name with"
                                 + " dots as [a.b], and in a variable without its punctuation.");
                     }

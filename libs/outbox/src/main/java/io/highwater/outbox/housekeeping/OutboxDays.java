@@ -155,7 +155,7 @@ public final class OutboxDays {
                 .single();
         if (kept > DAYS_AHEAD + 1) { // Up to this many partitions may expire together after a downtime.
             LOG.warn(
-                    "{} expired days of the outbox are kept until each outbox of the database has a replication slot,"
+                    "{} expired daily partitions of the outbox are kept until each outbox of the database has a replication slot,"
                             + " and every slot has passed them",
                     kept);
         }

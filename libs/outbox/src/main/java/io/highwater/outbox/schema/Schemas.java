@@ -159,7 +159,7 @@ public final class Schemas {
                 throw e;
             }
             throw new SetupException(
-                    "The database refused %s (%s): mend that, or apply the script as the database's owner and set highwater.schema.mode=validate."
+                    "The database refused %s (%s): fix the cause, or apply the script as the database's owner and set highwater.schema.mode=validate."
                             .formatted(script, firstLineOf(e)),
                     e);
         }

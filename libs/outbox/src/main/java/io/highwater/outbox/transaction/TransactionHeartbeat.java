@@ -72,7 +72,7 @@ public final class TransactionHeartbeat implements AutoCloseable {
                 limit(holder.getConnection().unwrap(BaseConnection.class));
             }
         } catch (SQLException | RuntimeException e) { // A throw would skip Spring's clean-up; later SQL fails anyway.
-            LOG.warn("could not limit the silence in a transaction: {}", e.getMessage());
+            LOG.warn("could not set idle_in_transaction_session_timeout for a transaction: {}", e.getMessage());
         }
     }
 

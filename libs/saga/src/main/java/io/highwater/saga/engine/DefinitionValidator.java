@@ -58,7 +58,7 @@ record DefinitionValidator<D>(SagaDefinition<D> definition) {
     private void requireForwardOnly(String step) {
         require(
                 definition.refusalsOf(step).isEmpty() && !definition.hasCompensation(step),
-                "in %s, %s comes after the decision, so it can have no refusal and no compensation"
+                "in %s, %s comes after the decision (the pivot or a retriable step), so it can have no refusal and no compensation"
                         .formatted(definition, step));
     }
 

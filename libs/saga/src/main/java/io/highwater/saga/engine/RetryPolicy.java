@@ -13,7 +13,8 @@ public record RetryPolicy(Duration first, Duration longest, int attempts) {
     public RetryPolicy {
         if (!first.isPositive() || longest.compareTo(first) < 0) {
             throw new IllegalArgumentException(
-                    "waits must grow from above 0, but are %s to %s".formatted(first, longest));
+                    "first must be positive and at most longest, but first is %s and longest is %s"
+                            .formatted(first, longest));
         }
         if (attempts < 1) {
             throw new IllegalArgumentException("attempts must be at least 1 but is " + attempts);

@@ -9,7 +9,7 @@ public record Stage<D>(List<Step<D>> steps) {
     public Stage {
         steps = List.copyOf(steps);
         if (steps.isEmpty()) {
-            throw new IllegalArgumentException("name the steps that run in parallel");
+            throw new IllegalArgumentException("a stage of parallel steps needs at least one step");
         }
         var kinds = steps.stream().map(Step::kind).distinct().toList();
         if (steps.size() > 1

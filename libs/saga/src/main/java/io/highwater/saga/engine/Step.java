@@ -143,7 +143,9 @@ public sealed interface Step<D> permits Step.Compensatable, Step.Pivot, Step.Ret
 
     private static <D> void requireNoRefusal(String name, Exchange<D> exchange) {
         if (exchange.canBeRefused()) {
-            throw new IllegalArgumentException("step %s must go on, but names a refusal".formatted(name));
+            throw new IllegalArgumentException(
+                    "step %s declares a refusal, but a retriable step or a compensation cannot be refused"
+                            .formatted(name));
         }
     }
 }

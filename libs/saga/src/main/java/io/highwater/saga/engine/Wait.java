@@ -141,7 +141,8 @@ public final class Wait<D> implements Step<D> {
 
     /// Returns the end time in whole milliseconds, clamped to between `begin` and a hundred years later.
     Instant end(D data, Instant begin) {
-        var end = Objects.requireNonNull(limit.end().apply(data, begin), () -> name + " has no time to wait until");
+        var end = Objects.requireNonNull(
+                limit.end().apply(data, begin), () -> name + " has no end time: its time function returned null");
         var latest = begin.plus(LONGEST);
         return end.isBefore(begin) ? begin : Instant.ofEpochMilli((end.isAfter(latest) ? latest : end).toEpochMilli());
     }

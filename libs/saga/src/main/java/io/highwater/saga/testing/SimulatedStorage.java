@@ -62,7 +62,7 @@ final class SimulatedStorage<D> implements Copier<D> {
             if (!warned) {
                 warned = true;
                 LOG.warn(
-                        "this test does not store and load, unless it gets the application's jsonMapper(…): {}",
+                        "this test skips the JSON round trip, because the default mapper fails; pass the application's mapper to jsonMapper(…): {}",
                         LogText.of(e.getMessage()));
             }
             return value;

@@ -125,7 +125,7 @@ class LedgerController {
             return LedgerJson.MAPPER.convertValue(request.repair(), type);
         } catch (JacksonException e) {
             throw new RefusedRequestException(
-                    "repair", "is no valid %s: %s".formatted(type.getSimpleName(), e.getOriginalMessage()));
+                    "repair", "is not a valid %s: %s".formatted(type.getSimpleName(), e.getOriginalMessage()));
         }
     }
 

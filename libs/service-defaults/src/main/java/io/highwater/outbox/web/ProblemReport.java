@@ -40,7 +40,7 @@ public final class ProblemReport extends ErrorReportValve {
                 response.finishResponse();
             }
         } catch (IOException e) {
-            LOG.atDebug().setCause(e).log("a client left before it heard what was wrong");
+            LOG.atDebug().setCause(e).log("a client disconnected before the error response was written");
         }
     }
 
@@ -49,7 +49,7 @@ public final class ProblemReport extends ErrorReportValve {
         if (status != HttpStatus.BAD_REQUEST) {
             return ProblemDetail.forStatus(status == null ? HttpStatus.INTERNAL_SERVER_ERROR : status);
         }
-        var reason = "must be percent-encoded UTF-8 without %00, %2F or %5C, and the headers must be well-formed";
+        var reason = "must be percent-encoded UTF-8 without %00 or %5C, and the headers must be well-formed";
         return Problems.of(
                 status,
                 "The request cannot be read: its path " + reason,

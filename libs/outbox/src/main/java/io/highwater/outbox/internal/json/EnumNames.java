@@ -25,7 +25,7 @@ public final class EnumNames extends NopAnnotationIntrospector {
             var needsName = needsName(constant, json);
             if (needsName) {
                 WARNINGS.once(
-                        "%s.%s prints as an earlier constant does, so it goes by its name. Give each constant a @JsonProperty, or keep their order"
+                        "%s.%s has the same toString as an earlier constant, so it is serialized by its name. Give each constant a @JsonProperty, or keep their order"
                                 .formatted(constant.getDeclaringClass().getName(), constant.name()));
             }
             return needsName;

@@ -166,7 +166,9 @@ public final class DataCodec<D> {
             TypeHints.replace(tree, at, json.read(tree.requiredAt(at), hinted.get(), false, unknown));
         } else {
             json.report(
-                    "a saga's stored %s is read as plain JSON, because that class is gone".formatted(className), false);
+                    "a saga's stored %s is read as plain JSON, because that class is missing or is not a supported value type"
+                            .formatted(className),
+                    false);
         }
     }
 

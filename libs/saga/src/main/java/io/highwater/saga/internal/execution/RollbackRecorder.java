@@ -66,7 +66,7 @@ public final class RollbackRecorder {
         LOG.atError()
                 .addKeyValue("sagaId", sagaId)
                 .setCause(cause)
-                .log("the saga {} could not be woken; put off", sagaId);
+                .log("processing the due saga {} failed; it is postponed and will be retried", sagaId);
         if (postponed.size() < CAPACITY) {
             postponed.put(sagaId, LogText.of(cause));
         }
@@ -94,7 +94,7 @@ public final class RollbackRecorder {
     public List<String> waitingFor() {
         return postponed.entrySet().stream()
                 .limit(1)
-                .map(it -> "the next attempt of %s sagas that could not be woken, such as %s: %s"
+                .map(it -> "the next attempt of %s due sagas whose processing has failed, such as %s: %s"
                         .formatted(postponed.size(), it.getKey(), it.getValue()))
                 .toList();
     }

@@ -179,7 +179,9 @@ public final class SagaInputQueue {
     public void postpone(long number, Throwable cause) {
         // After a deadlock or a lost connection, the input keeps its position in the order.
         parked.postpone(number, Failure.of(cause) == Failure.INFRASTRUCTURE ? null : cause.toString(), clock.instant());
-        LOG.atError().setCause(cause).log("the parked input {} could not be delivered; put off", number);
+        LOG.atError()
+                .setCause(cause)
+                .log("the parked input {} could not be delivered; it is postponed and will be retried", number);
     }
 
     /// Delivers the parked inputs up to this number, and returns the updated saga. If this instance cannot deliver

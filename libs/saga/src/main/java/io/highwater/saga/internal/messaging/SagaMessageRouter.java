@@ -102,9 +102,9 @@ public final class SagaMessageRouter {
         var busy = new HashSet<UUID>();
         var missing = new ArrayList<Address>();
         for (var address : addresses) {
-            var findLockedInLocalStep = inputQueue.findLockedInLocalStep(address);
-            findLockedInLocalStep.ifPresent(saga -> busy.add(saga.id()));
-            findLockedInLocalStep
+            var inLocalStep = inputQueue.findLockedInLocalStep(address);
+            inLocalStep.ifPresent(saga -> busy.add(saga.id()));
+            inLocalStep
                     .or(() -> inputQueue.open(address, received.number()))
                     .map(saga -> address.sagaId() == null ? orPredecessor(saga, reply) : saga)
                     .ifPresentOrElse(saga -> found.put(saga.id(), saga), () -> missing.add(address));
@@ -182,7 +182,8 @@ public final class SagaMessageRouter {
             return "kept in case the saga starts";
         }
         if (sagaId != null && isYoung(sagaId)) {
-            throw new CannotAcquireLockException("saga %s is not to be seen yet".formatted(sagaId));
+            throw new CannotAcquireLockException(
+                    "saga %s was not found; the transaction that starts it may not be visible yet".formatted(sagaId));
         }
         return "dropped";
     }

@@ -70,8 +70,8 @@ public final class MessageTypeRegistry {
 
     private String add(Class<?> type) {
         var name = MessageTypes.of(type)
-                .orElseThrow(() -> new SetupException(
-                        "A saga reads %s, which has no name on the wire: annotate it with @MessageType."
+                .orElseThrow(() ->
+                        new SetupException("A saga reads %s, which has no message type: annotate it with @MessageType."
                                 .formatted(type.getName())));
         var other = byName.put(name, type);
         if (other != null && !other.equals(type)) {

@@ -107,7 +107,7 @@ final class RecordFilter {
             var isKept = !keptOf(List.of(view.showUndecoded(record))).isEmpty();
             if (!isKept && record.value() != null && !hasWarned.getAndSet(true)) {
                 LOG.warn(
-                        "The filter {} of the group {} has discarded {}, whose value it got as byte[]. Such a record becomes no dead letter, and further ones are not logged.",
+                        "The filter {} of the group {} has discarded {}, whose value it got as byte[]. Such a record is not dead-lettered, and further ones are not logged.",
                         invoker.hook(),
                         invoker.group(),
                         RecordFailure.position(record));

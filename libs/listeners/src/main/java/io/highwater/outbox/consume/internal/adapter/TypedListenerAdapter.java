@@ -142,7 +142,7 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         }
         if (invocation.lacksAcknowledgment() && !hasWarned.getAndSet(true)) {
             LOG.warn(
-                    "The typed listener {} has returned without acknowledge(), which counts as success. To get a message again, throw or call nack().",
+                    "The typed listener {} has returned without acknowledge(), which counts as success. To have a message redelivered, throw or call nack().",
                     signature.method());
         }
     }

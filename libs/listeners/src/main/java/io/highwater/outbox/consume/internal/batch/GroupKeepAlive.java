@@ -89,7 +89,7 @@ final class GroupKeepAlive {
                     pollNothing(lent.consumer());
                 }
             } catch (RuntimeException e) { // the watchdog must survive any failure
-                LOG.atWarn().setCause(e).log("could not poll beside a slow handler");
+                LOG.atWarn().setCause(e).log("the keep-alive poll during a slow handler failed");
             }
             lastPollNs = System.nanoTime();
             return PERIOD.toNanos();
@@ -111,7 +111,7 @@ final class GroupKeepAlive {
         } catch (KafkaException e) { // a shutdown, or an error that recurs in the container's next poll
             LOG.atDebug()
                     .addKeyValue("error", e.getMessage())
-                    .log("a poll beside a handler failed: {}", e.getMessage());
+                    .log("a keep-alive poll during a handler failed: {}", e.getMessage());
         } finally {
             running.retainAll(consumer.assignment());
             consumer.resume(running);

@@ -78,7 +78,7 @@ final class GroupProtocol {
                     .get("group.version");
             return level != null && level.maxVersionLevel() >= 1;
         } catch (ExecutionException e) {
-            LOG.debug("the cluster does not tell its features, so the consumer protocol is tried", e);
+            LOG.debug("could not query the cluster's features, so the consumer protocol is tried", e);
             return true;
         } catch (InterruptedException e) {
             throw new InterruptException(e);

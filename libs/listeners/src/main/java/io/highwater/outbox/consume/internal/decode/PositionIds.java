@@ -72,7 +72,7 @@ public final class PositionIds implements AutoCloseable {
             }
         } catch (ServerUnavailableException e) {
             LOG.warn(
-                    "The dead letter of {} gets no id. After a redrive, it is new to listeners that go by positions: {}",
+                    "The dead letter of {} gets no id. After a redrive, listeners that derive ids from positions will not recognize it as a duplicate: {}",
                     RecordFailure.position(record),
                     LogText.of(e.getCause()));
         }

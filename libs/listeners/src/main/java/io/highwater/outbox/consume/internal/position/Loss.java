@@ -27,7 +27,7 @@ record Loss(Cause cause, long position, OffsetReset reset) {
             case EXPIRED -> "its committed offset has expired or was deleted, so it skips the offsets %s to %s";
             case TRUNCATED -> "the log has become shorter, so the offsets %s to %s and all unread ones are gone";
         };
-        return "the group %s has lost its position in %s: %s. It goes on at offset %s"
+        return "the group %s has lost its position in %s: %s. It continues at offset %s"
                 .formatted(
                         reset.place().group(),
                         reset.place().partition(),

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class LostRecordsReporter {
     public static final String REMEDY =
             "Have the sender repeat its messages. The relay's action resnapshot repeats those that"
-                    + " an outbox still keeps, and the inbox passes over those that were handled";
+                    + " an outbox still keeps, and the inbox skips those that were already handled";
 
     private static final Logger LOG = LoggerFactory.getLogger(LostRecordsReporter.class);
     private static final Duration SHOWN_FOR = Duration.ofDays(1);

@@ -206,7 +206,7 @@ public final class OffsetResettingConsumer extends DelegatingConsumer<byte[], by
             var position = Objects.requireNonNull(unreported.remove(partition));
             if (position.isPresent() && sought.remove(partition, position.getAsLong())) {
                 LOG.warn(
-                        "the group {} was sent to offset {} of {}, which the log does not have. It goes on at offset {}",
+                        "the group {} was moved by a seek to offset {} of {}, which the log does not have. It continues at offset {}",
                         group,
                         position.getAsLong(),
                         partition,

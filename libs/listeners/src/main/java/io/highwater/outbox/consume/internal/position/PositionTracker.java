@@ -144,7 +144,7 @@ public final class PositionTracker implements AutoCloseable {
         if (!hasWarned) {
             hasWarned = true;
             LOG.warn(
-                    "A group whose offsets have expired is taken for a new one: apply 3-inbox-positions.sql, and let the application write its table ({}).",
+                    "Cannot use the table inbox_position, so a group whose offsets have expired is treated as new: apply 3-inbox-positions.sql, and let the application write its table ({}).",
                     LogText.of(NestedExceptionUtils.getMostSpecificCause(refusal)));
         }
     }

@@ -132,7 +132,7 @@ public final class ConcurrentConsumer extends RetryingConsumer {
                     call(() -> fetchAndEnqueue(unpaused(), Duration.ZERO));
                 }
             } catch (KafkaException | IllegalStateException e) { // a wakeup, or the consumer has left its group
-                LOG.debug("a poll beside the last handlers failed", e);
+                LOG.debug("a keep-alive poll failed while waiting for the last handlers", e);
             }
         }
     }

@@ -102,8 +102,8 @@ public final class TopicProvisioner {
             createMissing(admin, needed.topics());
             var missing = acls.missing(admin);
             if (missing.isPresent()) {
-                outages.because("the cluster at %s lets this user use the topics, but not with %s. Grant it"
-                        .formatted(cluster, missing.get()));
+                outages.because(
+                        "the cluster at %s denies this user the ACL %s. Grant it".formatted(cluster, missing.get()));
                 return false;
             }
             for (var topic : needed.keptForGood()) {
