@@ -61,14 +61,14 @@ final class Connectors {
                     .path(name)
                     .findValuesAsText("state")
                     .contains("FAILED")) {
-                LOG.warn("restarting what has failed of the connector {}", name);
+                LOG.warn("restarting the failed instance or tasks of the connector {}", name);
                 send("POST", "/%s/restart?includeTasks=true&onlyFailed=true".formatted(name), "");
             }
             complaints.remove(name);
         } catch (IOException e) {
             String complaint = String.valueOf(e.getMessage());
             if (!complaint.equals(complaints.put(name, complaint))) {
-                LOG.warn("the connector {} waits: {}", name, complaint);
+                LOG.warn("cannot configure or check the connector {}, retrying: {}", name, complaint);
             }
         }
     }

@@ -103,7 +103,7 @@ class SettingsCheck implements InitializingBean {
                 .findAny();
         if (read.filter(source -> differs(own.user(), source.user()) || differs(own.password(), source.password()))
                 .isPresent()) {
-            LOG.warn("user or password of the source {} is ignored: its url has another", name);
+            LOG.warn("user or password of the source {} is ignored: its url specifies a different one", name);
         }
         var isSetUp = hasAddress || own.user() != null || own.password() != null || own.slot() != null;
         if (read.isEmpty() && own.builtIn() && own.enabled() == null && isSetUp) {

@@ -151,7 +151,10 @@ public final class AuditLog {
             } else {
                 LOG.atWarn()
                         .addKeyValue("error", e.getMessage())
-                        .log("an action is in this log only, not in {}: {}", TOPIC, e.getMessage());
+                        .log(
+                                "an audit entry could not be written to {}, and is in this log only: {}",
+                                TOPIC,
+                                e.getMessage());
             }
             return false;
         }

@@ -118,7 +118,7 @@ public final class SagaClient {
             throw unanswered.isEmpty() ? unknown(id) : ProblemException.unavailable(unanswered);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw ProblemException.unavailable("The console stops.");
+            throw ProblemException.unavailable("The console is stopping.");
         }
     }
 

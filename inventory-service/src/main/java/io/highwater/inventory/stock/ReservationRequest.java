@@ -8,11 +8,12 @@ import java.util.TreeMap;
 public record ReservationRequest(Map<String, Integer> quantities) {
     public ReservationRequest {
         if (quantities.isEmpty()) {
-            throw new IllegalArgumentException("nothing is wanted");
+            throw new IllegalArgumentException("a reservation request must have at least one item");
         }
         quantities.forEach((sku, quantity) -> {
             if (quantity < 1) {
-                throw new IllegalArgumentException("%s pieces of %s are wanted".formatted(quantity, sku));
+                throw new IllegalArgumentException(
+                        "quantity must be at least 1 but is %s for %s".formatted(quantity, sku));
             }
         });
         quantities = Collections.unmodifiableMap(new TreeMap<>(quantities));

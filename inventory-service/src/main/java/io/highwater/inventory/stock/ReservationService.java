@@ -154,7 +154,7 @@ public class ReservationService {
         var state = reservation.map(Reservation::state).orElse(State.SHIPPED);
         switch (state) {
             case RESERVED -> shipItems(reservation.orElseThrow());
-            case SHIPPED, RETURNED -> LOG.atDebug().log("the stock has left already");
+            case SHIPPED, RETURNED -> LOG.atDebug().log("the stock is already shipped");
             case REJECTED, RELEASED -> LOG.atWarn().log("an order was shipped for which nothing is reserved");
         }
     }
@@ -184,10 +184,10 @@ public class ReservationService {
                 shipItems(reservation);
                 restockItems(reservation);
             }
-            case RETURNED -> LOG.atDebug().log("the stock is back already");
+            case RETURNED -> LOG.atDebug().log("the items are already restocked");
             case REJECTED, RELEASED ->
-                throw new IllegalStateException(
-                        "order %s is %s and cannot come back".formatted(orderId, reservation.state()));
+                throw new IllegalStateException("the reservation of order %s is %s, so its items cannot be restocked"
+                        .formatted(orderId, reservation.state()));
         }
         return new StockReturned(sagaId, orderId);
     }

@@ -91,7 +91,7 @@ final class GenerationCoordinator implements AutoCloseable {
         if (log.building().filter(building -> mayTakeOver(building, source)).isEmpty()) {
             Optional<String> loss = loss(source);
             if (loss.isPresent() && !force) {
-                throw new RebuildRefusedException(loss.get() + ". Force it to accept that");
+                throw new RebuildRefusedException(loss.get() + ". Force the rebuild to accept that");
             }
             begin(source, force);
         }

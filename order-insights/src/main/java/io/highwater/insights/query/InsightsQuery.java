@@ -23,7 +23,7 @@ public record InsightsQuery(Optional<Span> minutes, Optional<Span> pieces, Optio
     public record Span(Instant from, Instant to) {
         public Span {
             if (from.toEpochMilli() < 0 || from.toEpochMilli() > to.toEpochMilli()) {
-                throw new IllegalArgumentException("no span of time");
+                throw new IllegalArgumentException("a span's start must not be before 1970 or after its end");
             }
         }
     }

@@ -46,7 +46,7 @@ class AdmissionMonitor implements HealthIndicator {
 
     synchronized void endIfQuiet() {
         if (inThisOverload > 0 && !clock.instant().isBefore(latest.plus(QUIET_PERIOD))) {
-            LOG.info("admission control takes all orders again; it has refused {}", inThisOverload);
+            LOG.info("admission control accepts all orders again; it has refused {}", inThisOverload);
             inThisOverload = 0;
         }
     }

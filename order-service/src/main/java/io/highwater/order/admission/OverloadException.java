@@ -11,7 +11,7 @@ final class OverloadException extends ErrorResponseException {
 
     OverloadException() {
         super(HttpStatus.SERVICE_UNAVAILABLE);
-        setDetail("The shop has more orders than it can work on; try again soon");
+        setDetail("The shop has more orders than it can process; try again soon");
         getHeaders().set(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
     }
 }

@@ -153,7 +153,7 @@ final class KafkaSentRecordReader implements SentRecordReader {
             LOG.atWarn()
                     .addKeyValue("source", source.name())
                     .addKeyValue("topic", topic)
-                    .log("{}: the heal may send rows a second time to {}: {}", source.name(), topic, why);
+                    .log("{}: the backfill may send rows a second time to {}: {}", source.name(), topic, why);
         }
     }
 

@@ -165,7 +165,7 @@ public class QuarantineService implements SmartLifecycle {
             }
         } catch (InterruptedException | InterruptException _) {
             Thread.currentThread().interrupt();
-            return new Result.Unavailable("The relay stops.");
+            return new Result.Unavailable("The relay is stopping.");
         }
     }
 

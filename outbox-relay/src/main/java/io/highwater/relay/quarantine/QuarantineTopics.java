@@ -118,7 +118,10 @@ final class QuarantineTopics implements AutoCloseable {
             LOG.atWarn()
                     .addKeyValue("topic", record.topic())
                     .addKeyValue("offset", record.offset())
-                    .log("offset {} of {} is no decision, and is skipped", record.offset(), record.topic());
+                    .log(
+                            "the record at offset {} of {} is not a valid decision, and is skipped",
+                            record.offset(),
+                            record.topic());
         }
     }
 

@@ -118,7 +118,7 @@ public final class KafkaClients {
             return Optional.of(complaint(settings, failed));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return Optional.of("the relay stops");
+            return Optional.of("the relay is stopping");
         }
     }
 

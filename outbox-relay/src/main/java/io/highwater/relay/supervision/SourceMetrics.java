@@ -52,11 +52,11 @@ final class SourceMetrics implements ForwardingListener, BackfillListener {
                 .tag("source", source.name())
                 .register(meters);
         this.slotBackfills = Counter.builder("highwater.relay.slot.heals")
-                .description("Lost replication slots that were answered by reading the table")
+                .description("Lost replication slots that caused a backfill from the table")
                 .tag("source", source.name())
                 .register(meters);
         this.backfills = Counter.builder("highwater.relay.heals")
-                .description("Possible gaps in the stream, of any cause, that were answered by reading the table")
+                .description("Possible gaps in the stream, of any cause, that caused a backfill from the table")
                 .tag("source", source.name())
                 .register(meters);
         this.catalogChecks = Counter.builder("highwater.relay.catalog.checks")

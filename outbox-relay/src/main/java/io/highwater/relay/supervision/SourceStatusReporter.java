@@ -62,7 +62,7 @@ final class SourceStatusReporter {
         gauge(meters, "highwater.relay.streaming", "1 while rows flow", () -> status().isStreaming() ? 1 : 0);
         for (var link : BlockedComponent.values()) {
             Gauge.builder("highwater.relay.waiting", () -> status().link() == link ? 1 : 0)
-                    .description("1 for the link at which the rows are held up")
+                    .description("1 for the component that blocks the rows")
                     .tags("source", source.name(), "link", link.name().toLowerCase(Locale.ROOT))
                     .register(meters);
         }

@@ -139,9 +139,9 @@ public class PaymentService {
                 change(payment, State.CAPTURED, Credit::capture);
                 logAfterCommit("captured", payment.amountCents());
             }
-            case CAPTURED, REFUNDED -> LOG.atDebug().log("it was captured before");
+            case CAPTURED, REFUNDED -> LOG.atDebug().log("the payment is already captured");
             case DECLINED, VOIDED -> {
-                LOG.atWarn().log("nothing is held that could be captured");
+                LOG.atWarn().log("cannot capture the payment, because it was declined or voided");
                 return new PaymentDeclined(sagaId, orderId, "NOT_AUTHORIZED", "nothing is held for this order");
             }
         }
@@ -194,7 +194,7 @@ public class PaymentService {
                 change(payment, State.REFUNDED, Credit::refund);
                 logAfterCommit("refunded", payment.amountCents());
             }
-            case REFUNDED -> LOG.atDebug().log("it was refunded before");
+            case REFUNDED -> LOG.atDebug().log("the payment is already refunded");
             case AUTHORIZED -> throw new EarlyMessageException("order %s has no capture yet".formatted(orderId));
             case DECLINED, VOIDED -> {
                 LOG.atWarn().log("nothing was captured that could be paid back");

@@ -87,7 +87,7 @@ class StockController {
                         HttpStatus.CONFLICT,
                         new Violation(
                                 "onHand",
-                                "must be at least %s: so many pieces are reserved for orders".formatted(reserved),
+                                "must be at least %s: that quantity is reserved for orders".formatted(reserved),
                                 onHand));
         };
     }

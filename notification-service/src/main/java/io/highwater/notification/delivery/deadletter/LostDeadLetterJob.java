@@ -37,7 +37,7 @@ class LostDeadLetterJob {
             if (taken > 0) {
                 LOG.atWarn()
                         .addKeyValue("deliveries", taken)
-                        .log("took up {} deliveries whose dead letter did not come", taken);
+                        .log("scheduled the retry of {} deliveries whose dead letter never arrived", taken);
             }
         } catch (RuntimeException e) {
             if (Failure.of(e) != Failure.INFRASTRUCTURE) {

@@ -70,8 +70,8 @@ public class RedriveService {
         return ids.stream()
                 .flatMap(id -> Optional.ofNullable(byId.get(id))
                         .map(candidate -> unfit(candidate).map(reason -> new Refusal(id, reason, false)))
-                        .orElseGet(() ->
-                                Optional.of(new Refusal(id, "is no delivery; GET /dlq lists the dead letters", true)))
+                        .orElseGet(() -> Optional.of(
+                                new Refusal(id, "is not a known delivery; GET /dlq lists the dead letters", true)))
                         .stream())
                 .toList();
     }
@@ -85,7 +85,7 @@ public class RedriveService {
         }
         if (candidate.redrives() >= settings.maxRedrives()) {
             return Optional.of(
-                    "was redriven %s times already: mend the cause that its attempts show, then raise highwater.notification.delivery.max-redrives"
+                    "was redriven %s times already: fix the cause that its attempts show, then raise highwater.notification.delivery.max-redrives"
                             .formatted(candidate.redrives()));
         }
         return Optional.empty();

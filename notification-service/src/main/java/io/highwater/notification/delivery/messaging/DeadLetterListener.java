@@ -36,7 +36,7 @@ public class DeadLetterListener {
         for (var delivery : found) {
             var outcome = delivery.scheduleRetry(failed.notBefore())
                     ? "taken from the dead letter queue"
-                    : "is no open dead letter any more";
+                    : "is no longer DEAD_LETTERED, so its dead letter is ignored";
             AfterCommit.run(() -> LOG.atInfo()
                     .addKeyValue("userId", failed.userId())
                     .addKeyValue("deliveryId", failed.deliveryId())

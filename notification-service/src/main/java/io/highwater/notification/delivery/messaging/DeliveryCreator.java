@@ -52,7 +52,8 @@ class DeliveryCreator {
         var user = event.userId();
         var recipient = recipients.lock(user, envelope.id(), event.time());
         if (recipient.erasedSince()) {
-            AfterCommit.run(() -> LOG.info("{} is not told of {}: erased since", user, envelope.type()));
+            AfterCommit.run(() ->
+                    LOG.info("{} is not notified of {}: the user was erased after the event", user, envelope.type()));
         } else if (!recipient.alreadyNotified()) {
             create(event, envelope, preferences.of(user, recipient.preferencesVersion()));
         }

@@ -34,7 +34,7 @@ class PreferencesChangedListener {
                     .addKeyValue("userId", change.userId())
                     .addKeyValue("error", e.getMessage())
                     .log(
-                            "deliveries to {} leave at the end of the former quiet hours: {}",
+                            "cannot reschedule deliveries to {}; they wait for the old quiet hours to end: {}",
                             change.userId(),
                             e.getMessage());
         }

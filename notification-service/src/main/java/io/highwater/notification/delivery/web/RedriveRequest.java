@@ -55,7 +55,7 @@ record RedriveRequest(
         return Objects.requireNonNullElse(reason, "");
     }
 
-    @AssertTrue(message = "must be given: it is kept for those who ask later", payload = Unquoted.class)
+    @AssertTrue(message = "must be given: it is stored in the audit log", payload = Unquoted.class)
     boolean hasReason() {
         return isDryRun() || !why().isBlank();
     }

@@ -37,7 +37,9 @@ class StreamController {
         }
         if (streams.isFull()) {
             throw new RefusedRequestException(
-                    HttpStatus.SERVICE_UNAVAILABLE, "connection", "is one stream too many; ask GET /orders/" + id);
+                    HttpStatus.SERVICE_UNAVAILABLE,
+                    "connection",
+                    "exceeds the limit of open streams; poll GET /orders/" + id);
         }
         return ResponseEntity.ok().header("Cache-Control", "no-store").body(streams.open(order, known));
     }
