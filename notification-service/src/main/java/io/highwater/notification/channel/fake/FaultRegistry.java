@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -24,7 +23,7 @@ public final class FaultRegistry {
     private final Clock clock;
 
     /// The remaining `failNext` calls of each configured fault. Keyed by identity, since a stored fault can be equal.
-    private final Map<ProviderFault, AtomicInteger> configuredFailNext = new IdentityHashMap<>();
+    private final IdentityHashMap<ProviderFault, AtomicInteger> configuredFailNext = new IdentityHashMap<>();
 
     private List<ProviderFault> copy = List.of();
     private Instant copiedAt = Instant.EPOCH;
