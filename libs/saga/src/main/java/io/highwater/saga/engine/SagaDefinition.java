@@ -442,7 +442,7 @@ public final class SagaDefinition<D> {
             return this;
         }
 
-        /// Cancels the saga that such a message names, unless its pivot is sent. Code can cancel sagas too.
+        /// Cancels the saga that such a message names, unless its pivot or a retriable step has begun.
         public <M> Builder<D> cancelledBy(
                 String topic, Class<M> messageType, Function<M, String> businessKey, Function<M, String> reason) {
             requests.add(Route.of(

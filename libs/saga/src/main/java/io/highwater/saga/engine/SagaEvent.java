@@ -20,7 +20,7 @@ public sealed interface SagaEvent {
     /// The time of [SagaState#wakeUp] has been reached. The event has no effect if it is early.
     record DeadlinePassed() implements SagaEvent {}
 
-    /// A request to cancel the saga, which compensates unless its pivot is sent.
+    /// A request to cancel the saga, which compensates unless its pivot or a retriable step has begun.
     ///
     /// @param reason a human-readable explanation
     record CancelRequested(String reason) implements SagaEvent {}

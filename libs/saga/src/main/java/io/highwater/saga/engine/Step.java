@@ -64,7 +64,7 @@ public sealed interface Step<D> permits Step.Compensatable, Step.Pivot, Step.Ret
         }
     }
 
-    /// A step after the point of no return. It cannot be refused, and is retried until it succeeds.
+    /// A step after the point of no return. It cannot be refused, and escalates after its last attempt.
     record Retriable<D>(String name, Exchange<D> action) implements Step<D> {
         public Retriable {
             requireNoRefusal(name, action);

@@ -255,8 +255,8 @@ final class RaftLeader {
         refuse(
                 token,
                 ErrorCode.INVALID_REQUEST,
-                "a voter needs 1 to %s listeners, each with at most 512 characters in its name and host together"
-                        .formatted(MAX_ENDPOINTS));
+                "a voter needs 1 to %s listeners, each with at most %s characters in its name and host together"
+                        .formatted(MAX_ENDPOINTS, MAX_ENDPOINT_LENGTH));
     }
 
     private void refuse(long token, ErrorCode error, String message) {

@@ -80,7 +80,7 @@ final class StallDetector {
     }
 
     private String describe(Position position, LogEnd end) {
-        return "records of %s for the group %s: it is stalled %s, and %s"
+        return "records of %s for the group %s: it stands still %s, and %s"
                 .formatted(
                         position.partition(),
                         group,
