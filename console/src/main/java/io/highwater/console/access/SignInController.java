@@ -41,7 +41,7 @@ final class SignInController {
             HttpServletRequest request,
             HttpServletResponse response) {
         if (operator.token().length() > MAX_TOKEN_CHARS) {
-            String problem = "A token may have at most %s characters.".formatted(MAX_TOKEN_CHARS);
+            String problem = "A token may have %s characters.".formatted(MAX_TOKEN_CHARS);
             return new ModelAndView(
                     "sign-in", Map.of("problem", problem, "target", target, "operator", false), HttpStatus.BAD_REQUEST);
         }

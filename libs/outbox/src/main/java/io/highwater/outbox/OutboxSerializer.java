@@ -89,8 +89,8 @@ public final class OutboxSerializer implements AutoCloseable {
 
     /// @param own the message's headers, each a `String` or a `byte[]`
     /// @throws IllegalArgumentException if the serializer does not accept the payload's class
-    /// @throws TransientDataAccessResourceException if the schema registry is down, which listeners
-    /// treat as an outage
+    /// @throws TransientDataAccessResourceException if the schema registry is down, which listeners treat as an
+    ///     outage
     @SuppressWarnings("unchecked") // A payload of the wrong class fails the serializer's own cast.
     Serialized serialize(String topic, Map<String, Object> own, Object payload) {
         var headers = new RecordHeaders();
