@@ -31,6 +31,9 @@ record Template(Path folder, Map<String, String> words) {
         // Generated tests lose the tag: only the template's own tests belong to the full test tier.
         words.put("import org.junit.jupiter.api.Tag;\n", "");
         words.put("@Tag(\"full\")\n", "");
+        // Settings with this prefix apply only to generated services. The tutorials of earlier releases run the
+        // template's own files with fewer dependencies.
+        words.put("#generated: ", "");
         return new Template(installation.resolve(name), words);
     }
 

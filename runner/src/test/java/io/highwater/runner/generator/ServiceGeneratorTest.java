@@ -70,6 +70,7 @@ class ServiceGeneratorTest {
                 .contains(
                         "name=trial-courier8050\n",
                         "database=trial_courier8050\n",
+                        "\nhighwater.saga.endpoints.enabled=true\n",
                         "port=" + catalog.get("trial-courier8050").port());
     }
 
