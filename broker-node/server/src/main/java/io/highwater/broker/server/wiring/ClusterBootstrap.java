@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// Finds the cluster for a node whose disk has no cluster metadata yet: forms a new one, alone or with the other
 /// configured voters, or queries the existing nodes.
 ///
-/// Thread-safety: the same as [BrokerNode]; may block until a node responds.
+/// Thread-safety: the same as `BrokerNode`; may block until a node responds.
 public record ClusterBootstrap(BrokerConfig config, Shards shards, Peers peers, SecureRandom random) {
 
     /// Returns the cluster id for an empty disk. A new cluster's voters start together and must derive the same id

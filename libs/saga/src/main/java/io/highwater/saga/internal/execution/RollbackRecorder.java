@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Records failures that rolled back a saga's transaction, including its timeline entries. Examples are exceptions from
-/// an `onReply` function or a [SagaEnded] listener.
+/// an `onReply` function or a `SagaEnded` listener.
 ///
 /// Thread-safety: any thread.
 public final class RollbackRecorder {

@@ -28,7 +28,7 @@ public interface RemoteTier {
     /// Called when the partition's role, settings, log start offset or segments have changed, or it has stopped.
     void changed();
 
-    /// Reads like [PartitionLog#read], returning at least one batch.
+    /// Reads like `PartitionLog.read`, returning at least one batch.
     Read read(long offset, int maxBytes, long upper);
 
     /// Called when a reader has reached the local log start offset, possibly after reading remote records.

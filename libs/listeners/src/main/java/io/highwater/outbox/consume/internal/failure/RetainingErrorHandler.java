@@ -26,7 +26,7 @@ import org.springframework.kafka.listener.SeekUtils;
 import org.springframework.util.backoff.BackOff;
 
 /// Retains failed records instead of fetching them again for each attempt. After a defect they wait in the consumer's
-/// [RetryQueue], while it continues to read. In an outage the container retains the batch and pauses, as usual in
+/// `RetryQueue`, while it continues to read. In an outage the container retains the batch and pauses, as usual in
 /// Spring. No offset is committed beyond a record that is neither handled nor recovered.
 ///
 /// Thread-safety: each consumer's own thread, and its workers.
