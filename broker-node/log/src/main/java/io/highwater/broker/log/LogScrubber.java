@@ -115,10 +115,6 @@ public final class LogScrubber {
 
     private void judge(LogSegment segment, IndexCheck indexes, boolean hasGrown) {
         if (!indexes.findsOffsets(hasGrown)) {
-            log.disk()
-                    .reportDamage(
-                            segment.batches().path(),
-                            "its offset index or time index does not fit it; both are built anew");
             segment.repairIndexes();
         }
         if (!indexes.findsAborts()) {

@@ -9,6 +9,7 @@ import io.highwater.broker.log.segment.DamagedRange;
 import io.netty.buffer.Unpooled;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,56 @@ class ScrubTest {
         scrub(log);
 
         assertThat(Batches.readAll(log)).hasSize(12);
+    }
+
+    /// A flip that breaks the order of the entries is found at their first use, and any other by the scrub.
+    @ParameterizedTest
+    @ValueSource(strings = {".index", ".timeindex"})
+    void aBitFlippedInAnIndexIsReportedOnceAndRepaired(String suffix) {
+        fixture.with("index.interval.bytes", 1);
+        try (var log = fixture.open()) {
+            for (var i = 0; i < 9; i++, fixture.nowMs++) {
+                fixture.append(log, "v" + i);
+            }
+            LogFixture.flush(log);
+        }
+        for (long segment : List.of(0L, 5L)) {
+            var index = fixture.file(segment, suffix);
+            var whole = fixture.disk.readAll(index);
+            assertThat(whole).isNotEmpty();
+            for (var bit = 0; bit < whole.length * 8; bit++) {
+                var damaged = whole.clone();
+                damaged[bit / 8] ^= (byte) (1 << (bit % 8));
+                fixture.disk.tamper(index, damaged);
+                fixture.reported.clear();
+
+                try (var log = fixture.open(new LogState(0, 9, true))) {
+                    // This read is the first use. A wrong position that is still in order fails it until the scrub.
+                    var _ = isRefused(log, 1);
+                    log.scrubber().verify();
+                    assertThat(fixture.reported)
+                            .as("bit %s of %s", bit, index)
+                            .containsExactly(fixture.file(segment, ".log"));
+                    fixture.reported.clear();
+                    fixture.scrubFindsNothing(log);
+                    assertThat(Batches.readAll(log)).hasSize(9);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".index", ".timeindex"})
+    void anIndexThatIsStillPaddedIsNoDamage(String suffix) {
+        fixture.with("index.interval.bytes", 1);
+        logOf(4).close();
+        var index = fixture.file(0, suffix);
+        fixture.disk.tamper(index, Arrays.copyOf(fixture.disk.readAll(index), 24_000));
+
+        var log = fixture.open(new LogState(0, 4, true));
+
+        fixture.scrubFindsNothing(log);
+        assertThat(Batches.readAll(log)).hasSize(4);
     }
 
     @Test

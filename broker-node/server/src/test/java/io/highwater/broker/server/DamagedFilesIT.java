@@ -68,10 +68,13 @@ class DamagedFilesIT {
                     .all()
                     .get();
             producer.initTransactions();
+            long start = System.currentTimeMillis();
             for (boolean commits : List.of(false, true)) {
                 producer.beginTransaction();
                 for (int number = 0; number < RECORDS; number++) {
-                    producer.send(new ProducerRecord<>(LEDGER.topic(), commits + " " + number))
+                    // Every second batch is indexed, so the time index entries are 1 ms apart at any speed of the run.
+                    long timestamp = start + number / 2;
+                    producer.send(new ProducerRecord<>(LEDGER.topic(), null, timestamp, null, commits + " " + number))
                             .get();
                 }
                 (commits ? (Runnable) producer::commitTransaction : (Runnable) producer::abortTransaction).run();

@@ -5,6 +5,7 @@ import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.log.store.MappedFile;
 import io.netty.buffer.Unpooled;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.Supplier;
@@ -65,6 +66,15 @@ final class EntryTable implements AutoCloseable {
     /// Whether at most one more entry fits.
     boolean isAlmostFull() {
         return count >= maxCount - 1;
+    }
+
+    /// Whether the last entry is all zeros, which means that the file was opened without having been sealed.
+    boolean isPadded() {
+        if (count == 0) {
+            return false;
+        }
+        var last = bytes().asSlice((count - 1L) * entrySize, entrySize);
+        return Arrays.equals(last.toArray(ValueLayout.JAVA_BYTE), new byte[entrySize]);
     }
 
     /// Returns the entries, loading them on first use.

@@ -45,6 +45,11 @@ public final class OffsetIndex implements AutoCloseable {
         return true;
     }
 
+    /// Whether the file still ends in the zeros of an index in use.
+    public boolean isPadded() {
+        return table.isPadded();
+    }
+
     /// Adds an entry. `lastOffset` must be greater than the last entry's offset.
     public void append(long lastOffset, int position) {
         var relative = Math.toIntExact(lastOffset - baseOffset);

@@ -48,6 +48,11 @@ public final class TimeIndex implements AutoCloseable {
         return true;
     }
 
+    /// Whether the file still ends in the zeros of an index in use.
+    public boolean isPadded() {
+        return table.isPadded();
+    }
+
     /// Adds an entry if `timestamp` is greater than the last entry's timestamp.
     public void append(long timestamp, long offset) {
         if (timestamp <= lastTimestamp()) {

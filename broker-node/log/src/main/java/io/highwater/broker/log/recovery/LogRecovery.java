@@ -120,10 +120,15 @@ public final class LogRecovery {
     private boolean load(LogSegment segment, boolean isLast, long end) {
         var before = segment.size();
         if (settings.cleanShutdown()) {
-            if (!isLast) {
+            if (!isLast || resumes(segment)) {
                 return false;
             }
-            return !resumes(segment) && check(segment, before);
+            var isCut = check(segment, before);
+            if (!isCut) {
+                // The batches are whole, so the last index entry has pointed into the middle of one.
+                disk.reportDamage(segment.batches().path(), "its offset index does not fit it; it is built anew");
+            }
+            return isCut;
         }
         // A segment that ends exactly at the recovery point is scanned too: it may have been sealed after the flush,
         // without an fsync of its indexes. Its records are all flushed, so a gap at its end is from compaction.

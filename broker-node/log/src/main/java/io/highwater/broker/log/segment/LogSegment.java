@@ -315,7 +315,7 @@ public final class LogSegment implements AutoCloseable {
         return lastAppendMs;
     }
 
-    /// Rebuilds the offset index and the time index from the batches.
+    /// Reports the offset index and the time index as damaged, and rebuilds them from the batches.
     ///
     /// @throws CorruptBatchException if a batch is corrupt
     public void repairIndexes() {

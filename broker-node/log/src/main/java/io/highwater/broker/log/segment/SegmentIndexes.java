@@ -190,21 +190,30 @@ final class SegmentIndexes implements AutoCloseable {
             return;
         }
         if (doubtful || !offsets.isSane(batches.size()) || !times.isSane()) {
-            rebuild(DEFAULT_INTERVAL_BYTES, _ -> "").ifPresent(damage -> {
-                throw new CorruptBatchException(batches.path(), damage);
-            });
-            seal();
-            // Without an fsync, a crash could leave a mix of old and new entries that passes the sanity check.
-            paths().forEach(disk::force);
+            // Incomplete indexes are no damage: operators delete them, a full disk cuts them short, and Apache Kafka
+            // leaves those of its metadata log padded even after a clean shutdown.
+            if (doubtful || offsets.isPadded() || times.isPadded()) {
+                rebuildDurably();
+            } else {
+                repair();
+            }
         }
         trusted = true;
     }
 
-    /// Rebuilds indexes that were found to be wrong.
+    /// Reports the indexes as damaged, and rebuilds them.
     void repair() {
-        doubtful = true;
-        trusted = false;
-        trust();
+        disk.reportDamage(batches.path(), "its offset index or time index does not fit it; both are built anew");
+        rebuildDurably();
+    }
+
+    private void rebuildDurably() {
+        rebuild(DEFAULT_INTERVAL_BYTES, _ -> "").ifPresent(damage -> {
+            throw new CorruptBatchException(batches.path(), damage);
+        });
+        seal();
+        // Without an fsync, a crash could leave a mix of old and new entries that passes the sanity check.
+        paths().forEach(disk::force);
     }
 
     void clear() {
