@@ -145,6 +145,38 @@ class ScrubTest {
         assertThat(Batches.readAll(log)).hasSize(4);
     }
 
+    /// The summary of a closed log lists the entries that the full disk has kept out of the file.
+    @Test
+    void anIndexThatAFullDiskHasCutShortIsNoDamage() {
+        var log = fixture.with("segment.ms", 1_000).open();
+        fixture.append(log, "v0");
+        LogFixture.flush(log);
+        fixture.nowMs += 5_000;
+        fixture.disk.setFreeBytes(0);
+        fixture.append(log, "refused after the roll");
+        fixture.disk.setFreeBytes(1 << 20);
+        fixture.append(log, "v1");
+        LogFixture.flush(log);
+        log.close();
+        assertThat(fixture.disk.readAll(fixture.file(0, ".timeindex"))).isEmpty();
+
+        var reopened = fixture.open(new LogState(0, 2, true, log.closed()));
+
+        assertThat(Batches.readAll(reopened)).hasSize(2);
+        fixture.scrubFindsNothing(reopened);
+    }
+
+    @Test
+    void anIndexIsNotBlamedForASegmentThatEndsInsideABatch() {
+        fixture.with("index.interval.bytes", 1);
+        logOf(9).close();
+        var whole = fixture.disk.readAll(fixture.file(0, ".log"));
+        fixture.disk.tamper(fixture.file(0, ".log"), Arrays.copyOf(whole, whole.length / 2));
+
+        assertThat(isRefused(fixture.open(new LogState(0, 9, true)), 0)).isTrue();
+        assertThat(fixture.reported).isEmpty();
+    }
+
     @Test
     void aFlippedEpochIsFoundAmongChangesOfTheLeader() {
         var log = fixture.openWithEpochs(2, 2, 3, 6, 6, 7, 7);

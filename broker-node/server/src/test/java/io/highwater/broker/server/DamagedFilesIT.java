@@ -72,7 +72,7 @@ class DamagedFilesIT {
             for (boolean commits : List.of(false, true)) {
                 producer.beginTransaction();
                 for (int number = 0; number < RECORDS; number++) {
-                    // Every second batch is indexed, so the time index entries are 1 ms apart at any speed of the run.
+                    // Every second batch is indexed, so the first time index entries are 1 ms apart on any machine.
                     long timestamp = start + number / 2;
                     producer.send(new ProducerRecord<>(LEDGER.topic(), null, timestamp, null, commits + " " + number))
                             .get();

@@ -9,6 +9,7 @@ import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A table of fixed-size index entries, and the file that stores it.
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class EntryTable implements AutoCloseable {
     private static final int SMALL_BYTES = 4096;
     private static final int FIRST_BYTES = 64;
+
+    /// Stands in for the bytes that a truncated file lacks, which must not look like valid entries.
+    private static final byte ABSENT = -1;
 
     private final Disk disk;
     private final int entrySize;
@@ -68,13 +72,15 @@ final class EntryTable implements AutoCloseable {
         return count >= maxCount - 1;
     }
 
-    /// Whether the last entry is all zeros, which means that the file was opened without having been sealed.
-    boolean isPadded() {
+    /// Whether the last entry is not in the file: it is padding, as in a file that was never sealed, or the file is
+    /// shorter than the size it was opened with.
+    boolean isIncomplete() {
         if (count == 0) {
             return false;
         }
-        var last = bytes().asSlice((count - 1L) * entrySize, entrySize);
-        return Arrays.equals(last.toArray(ValueLayout.JAVA_BYTE), new byte[entrySize]);
+        var last = bytes().asSlice((count - 1L) * entrySize, entrySize).toArray(ValueLayout.JAVA_BYTE);
+        return (last[0] == 0 || last[0] == ABSENT)
+                && IntStream.range(1, entrySize).allMatch(i -> last[i] == last[0]);
     }
 
     /// Returns the entries, loading them on first use.
@@ -109,8 +115,7 @@ final class EntryTable implements AutoCloseable {
         var content = count > 0 && disk.exists(file) ? disk.readAll(file) : new byte[0];
         var entries = Arrays.copyOf(content, count * entrySize);
         if (content.length < entries.length) {
-            // If the file was truncated, the missing part must not look like valid entries.
-            Arrays.fill(entries, content.length, entries.length, (byte) -1);
+            Arrays.fill(entries, content.length, entries.length, ABSENT);
         }
         return entries;
     }

@@ -45,9 +45,9 @@ public final class OffsetIndex implements AutoCloseable {
         return true;
     }
 
-    /// Whether the file still ends in the zeros of an index in use.
-    public boolean isPadded() {
-        return table.isPadded();
+    /// Whether the file is shorter than expected, or still ends in the zeros of an index in use.
+    public boolean isIncomplete() {
+        return table.isIncomplete();
     }
 
     /// Adds an entry. `lastOffset` must be greater than the last entry's offset.

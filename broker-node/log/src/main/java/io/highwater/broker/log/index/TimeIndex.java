@@ -48,9 +48,9 @@ public final class TimeIndex implements AutoCloseable {
         return true;
     }
 
-    /// Whether the file still ends in the zeros of an index in use.
-    public boolean isPadded() {
-        return table.isPadded();
+    /// Whether the file is shorter than expected, or still ends in the zeros of an index in use.
+    public boolean isIncomplete() {
+        return table.isIncomplete();
     }
 
     /// Adds an entry if `timestamp` is greater than the last entry's timestamp.

@@ -125,8 +125,8 @@ public final class LogRecovery {
             }
             var isCut = check(segment, before);
             if (!isCut) {
-                // The batches are whole, so the last index entry has pointed into the middle of one.
-                disk.reportDamage(segment.batches().path(), "its offset index does not fit it; it is built anew");
+                // The batches are whole, so the last index entry pointed into the middle of one.
+                segment.repairIndexes();
             }
             return isCut;
         }

@@ -315,7 +315,7 @@ public final class LogSegment implements AutoCloseable {
         return lastAppendMs;
     }
 
-    /// Reports the offset index and the time index as damaged, and rebuilds them from the batches.
+    /// Rebuilds the offset index and the time index from the batches, and reports them as damaged.
     ///
     /// @throws CorruptBatchException if a batch is corrupt
     public void repairIndexes() {

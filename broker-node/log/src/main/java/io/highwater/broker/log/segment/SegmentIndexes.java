@@ -190,9 +190,9 @@ final class SegmentIndexes implements AutoCloseable {
             return;
         }
         if (doubtful || !offsets.isSane(batches.size()) || !times.isSane()) {
-            // Incomplete indexes are no damage: operators delete them, a full disk cuts them short, and Apache Kafka
-            // leaves those of its metadata log padded even after a clean shutdown.
-            if (doubtful || offsets.isPadded() || times.isPadded()) {
+            // A missing, short or padded index is not damage: operators delete indexes, a full disk cuts them short,
+            // and Apache Kafka leaves those of its metadata log padded even after a clean shutdown.
+            if (doubtful || offsets.isIncomplete() || times.isIncomplete()) {
                 rebuildDurably();
             } else {
                 repair();
@@ -201,10 +201,10 @@ final class SegmentIndexes implements AutoCloseable {
         trusted = true;
     }
 
-    /// Reports the indexes as damaged, and rebuilds them.
+    /// Rebuilds the indexes, and reports them as damaged unless the rebuild fails on a corrupt batch.
     void repair() {
-        disk.reportDamage(batches.path(), "its offset index or time index does not fit it; both are built anew");
         rebuildDurably();
+        disk.reportDamage(batches.path(), "its offset index or time index does not fit it; both are built anew");
     }
 
     private void rebuildDurably() {
