@@ -37,8 +37,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /// virtual thread. Channels and users do not block each other. A user's deliveries on a channel are sent one at a time,
 /// because only the oldest can be leased. The next cycle stores all outcomes in one batch.
 ///
-/// A transaction that creates deliveries also leases them, unless a cycle is running. A message therefore needs two
-/// transactions, which it shares with concurrent messages.
+/// A transaction that creates deliveries also leases them, after a short wait if a cycle is running. A message
+/// therefore needs two transactions, which it shares with concurrent messages.
 ///
 /// Thread-safety: all methods from any thread; only one thread leases at a time.
 class DeliveryDispatcher implements SmartLifecycle {
@@ -47,6 +47,7 @@ class DeliveryDispatcher implements SmartLifecycle {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(250);
 
     private final DeliveryStatus dueStatus;
+    private final Duration leaseWait;
     private final DueDeliveries due;
     private final DispatchCycle cycle;
     private final DeliverySender sender;
@@ -65,8 +66,10 @@ class DeliveryDispatcher implements SmartLifecycle {
     private volatile boolean running;
 
     /// @param dueStatus the status that this process dispatches: `PENDING` for first attempts, or `RETRYING`
+    /// @param leaseWait how long a transaction that creates deliveries waits for a running cycle
     DeliveryDispatcher(
             DeliveryStatus dueStatus,
+            Duration leaseWait,
             DueDeliveries due,
             DispatchCycle cycle,
             DeliverySender sender,
@@ -77,6 +80,7 @@ class DeliveryDispatcher implements SmartLifecycle {
             Clock clock,
             OutageLog outages) {
         this.dueStatus = dueStatus;
+        this.leaseWait = leaseWait;
         this.due = due;
         this.cycle = cycle;
         this.sender = sender;
@@ -126,13 +130,26 @@ class DeliveryDispatcher implements SmartLifecycle {
 
     @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
     void on(DeliveryDueEvent event) {
-        if (leasing.isHeldByCurrentThread()) {
-            return; // An earlier event of this transaction has already leased its deliveries.
+        if (TransactionSynchronizationManager.hasResource(this)) {
+            return; // The first event of a transaction covers all of its deliveries.
         }
-        if (leasing.tryLock()) {
+        TransactionSynchronizationManager.bindSynchronizedResource(this, event);
+        if (tryLockForTransaction()) {
             leaseWithThisTransaction();
         } else {
             AfterCommit.run(inFlight::requestCycle);
+        }
+    }
+
+    /// Waits for a running cycle, which is cheaper than requesting another. The wait is limited, because that cycle
+    /// may need this transaction's connection or locks. Only one thread waits, so that listeners commit
+    /// in parallel.
+    private boolean tryLockForTransaction() {
+        try {
+            return !leasing.hasQueuedThreads() && leasing.tryLock(leaseWait.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 

@@ -12,6 +12,7 @@ import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.outage.OutageLog;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.random.RandomGenerator;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -21,6 +22,9 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DeliverySettings.class)
 class DispatchConfiguration {
+    /// Longer than a dispatch cycle takes on a busy machine.
+    private static final Duration LEASE_WAIT = Duration.ofMillis(250);
+
     @Bean
     RetryPolicy retryPolicy(DeliverySettings settings) {
         return new RetryPolicy(
@@ -48,6 +52,7 @@ class DispatchConfiguration {
             OutageLog databaseOutages) {
         return new DeliveryDispatcher(
                 DeliveryStatus.PENDING,
+                LEASE_WAIT,
                 due,
                 cycle,
                 sender,
@@ -73,6 +78,7 @@ class DispatchConfiguration {
             OutageLog databaseOutages) {
         return new DeliveryDispatcher(
                 DeliveryStatus.RETRYING,
+                LEASE_WAIT,
                 due,
                 cycle,
                 sender,
