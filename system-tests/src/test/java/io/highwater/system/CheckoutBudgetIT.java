@@ -30,7 +30,8 @@ class CheckoutBudgetIT {
 
     @Test
     void anOrderStaysWithinItsBudgets() {
-        var load = platform.runner(Duration.ofMinutes(8), "load", "--rate", "5", "--seconds", "10");
+        // A hundred orders dilute the transactions of an hourly clean-up and of reading the metrics.
+        var load = platform.runner(Duration.ofMinutes(8), "load", "--rate", "5", "--seconds", "20");
 
         var report = load.output();
         System.out.println(report);

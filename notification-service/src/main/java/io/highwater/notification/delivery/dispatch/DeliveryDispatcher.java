@@ -66,7 +66,7 @@ class DeliveryDispatcher implements SmartLifecycle {
     private volatile boolean running;
 
     /// @param dueStatus the status that this process dispatches: `PENDING` for first attempts, or `RETRYING`
-    /// @param leaseWait how long a transaction that creates deliveries waits for a running cycle
+    /// @param leaseWait the longest time that a transaction which creates deliveries waits for its turn to lease
     DeliveryDispatcher(
             DeliveryStatus dueStatus,
             Duration leaseWait,

@@ -22,7 +22,8 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DeliverySettings.class)
 class DispatchConfiguration {
-    /// Longer than a dispatch cycle takes on a busy machine.
+    /// A cycle is about eight round trips, so this allows 30 ms for each. While a cycle is blocked by a row lock, it
+    /// limits a listener to four batches a second.
     private static final Duration LEASE_WAIT = Duration.ofMillis(250);
 
     @Bean

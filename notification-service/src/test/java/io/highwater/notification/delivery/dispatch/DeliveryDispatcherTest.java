@@ -32,6 +32,7 @@ class DeliveryDispatcherTest {
 
     private final CountDownLatch endOfCycle = new CountDownLatch(1);
     private final List<String> leasingThreads = new CopyOnWriteArrayList<>();
+    private final TransactionTemplate transactions = new TransactionTemplate(new ResourcelessTransactionManager());
     private DeliveryDispatcher dispatcher;
 
     @AfterEach
@@ -76,6 +77,24 @@ class DeliveryDispatcherTest {
                         assertThat(leasingThreads).containsExactlyInAnyOrder("dispatcher", "first", "dispatcher"));
     }
 
+    @Test
+    void everyTransactionOfAThreadLeasesEvenAfterARollback() {
+        startCycle(NEVER);
+        endOfCycle.countDown();
+
+        for (var isRolledBack : List.of(true, false, false)) {
+            transactions.executeWithoutResult(status -> {
+                dispatcher.on(new DeliveryDueEvent());
+                if (isRolledBack) {
+                    status.setRollbackOnly();
+                }
+            });
+        }
+
+        var self = Thread.currentThread().getName();
+        assertThat(leasingThreads).containsExactly("dispatcher", self, self, self);
+    }
+
     /// Starts a dispatcher that never polls, and whose first cycle lasts until [#endOfCycle].
     private void startCycle(Duration leaseWait) {
         var cycle = mock(DispatchCycle.class);
@@ -101,7 +120,6 @@ class DeliveryDispatcherTest {
     }
 
     private Thread commit(String thread, int events) {
-        var transactions = new TransactionTemplate(new ResourcelessTransactionManager());
         return Thread.ofPlatform()
                 .daemon()
                 .name(thread)
