@@ -141,9 +141,9 @@ class DeliveryDispatcher implements SmartLifecycle {
         }
     }
 
-    /// Waits for a running cycle, which is cheaper than requesting another. The wait is limited, because that cycle
-    /// may need this transaction's connection or locks. Only one thread waits, so that listeners commit
-    /// in parallel.
+    /// Waits for the thread that is leasing, which is cheaper than requesting a cycle. The wait is limited, because a
+    /// cycle may need this transaction's connection or locks. Does not wait behind another waiting thread, so that
+    /// concurrent listeners commit in parallel.
     private boolean tryLockForTransaction() {
         try {
             return !leasing.hasQueuedThreads() && leasing.tryLock(leaseWait.toMillis(), TimeUnit.MILLISECONDS);
