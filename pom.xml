@@ -48,13 +48,12 @@
     <module>runner/application-host</module>
     <module>runner</module>
     <module>system-tests</module>
-    <module>build/api</module>
     <module>build/summary</module>
   </modules>
 
   <properties>
     <!-- The version of all jars, archives and images. build/README.md has the command that changes it. -->
-    <revision>1.1.0</revision>
+    <revision>2.0.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.release>25</java.release>

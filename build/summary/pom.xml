@@ -86,19 +86,6 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>api-tests</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
       <artifactId>loyalty-service</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
