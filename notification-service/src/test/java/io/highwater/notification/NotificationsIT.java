@@ -258,7 +258,7 @@ class NotificationsIT {
 
     /// An event's deliveries share both transactions. The listener adds two round trips: inbox, commit check.
     @Test
-    void anEventTakesTwoTransactions() {
+    void anEventTakesFourTransactions() {
         processes.assumeRedis();
         var meters = processes.meters();
         DoubleSupplier sent = () -> meters.find("notification.attempts").tag("outcome", "SENT").counters().stream()
@@ -270,8 +270,8 @@ class NotificationsIT {
             await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> sent.getAsDouble() >= before + 2);
         };
 
-        // Recipient query, due query, commit; lease check, due query, commit; and six writes.
-        new Trips(12, 2).assertTakenBy(meters, notify);
+        // Recipient query, commit; poll; due query, commit; lease check, due query, commit; and six writes.
+        new Trips(14, 4).assertTakenBy(meters, notify);
     }
 
     @Test

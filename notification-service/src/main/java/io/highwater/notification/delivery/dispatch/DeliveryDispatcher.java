@@ -7,7 +7,6 @@ import io.highwater.notification.delivery.DeliveryDueEvent;
 import io.highwater.notification.delivery.DeliverySettings;
 import io.highwater.notification.delivery.DeliveryStatus;
 import io.highwater.notification.delivery.DueDeliveries;
-import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.outage.Failure;
 import io.highwater.outbox.outage.OutageLog;
 import java.time.Clock;
@@ -28,26 +27,19 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Dispatches due deliveries in cycles: leases as many as the providers have capacity for, and attempts each on its own
 /// virtual thread. Channels and users do not block each other. A user's deliveries on a channel are sent one at a time,
 /// because only the oldest can be leased. The next cycle stores all outcomes in one batch.
 ///
-/// A transaction that creates deliveries also leases them, after a short wait if a cycle is running. A message
-/// therefore needs two transactions, which it shares with concurrent messages.
-///
-/// Thread-safety: all methods from any thread; only one thread leases at a time.
+/// Thread-safety: all methods from any thread; only the dispatcher's own thread leases.
 class DeliveryDispatcher implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryDispatcher.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(250);
 
     private final DeliveryStatus dueStatus;
-    private final Duration leaseWait;
     private final DueDeliveries due;
     private final DispatchCycle cycle;
     private final DeliverySender sender;
@@ -66,10 +58,8 @@ class DeliveryDispatcher implements SmartLifecycle {
     private volatile boolean running;
 
     /// @param dueStatus the status that this process dispatches: `PENDING` for first attempts, or `RETRYING`
-    /// @param leaseWait the longest time that a transaction which creates deliveries waits for its turn to lease
     DeliveryDispatcher(
             DeliveryStatus dueStatus,
-            Duration leaseWait,
             DueDeliveries due,
             DispatchCycle cycle,
             DeliverySender sender,
@@ -80,7 +70,6 @@ class DeliveryDispatcher implements SmartLifecycle {
             Clock clock,
             OutageLog outages) {
         this.dueStatus = dueStatus;
-        this.leaseWait = leaseWait;
         this.due = due;
         this.cycle = cycle;
         this.sender = sender;
@@ -128,46 +117,10 @@ class DeliveryDispatcher implements SmartLifecycle {
         return running;
     }
 
-    @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
-    void on(DeliveryDueEvent event) {
-        if (TransactionSynchronizationManager.hasResource(this)) {
-            return; // The first event of a transaction covers all of its deliveries.
-        }
-        TransactionSynchronizationManager.bindSynchronizedResource(this, event);
-        if (tryLockForTransaction()) {
-            leaseWithThisTransaction();
-        } else {
-            AfterCommit.run(inFlight::requestCycle);
-        }
-    }
-
-    /// Waits for the thread that is leasing, which is cheaper than requesting a cycle. The wait is limited, because a
-    /// cycle may need this transaction's connection or locks. Does not wait behind another waiting thread, so that
-    /// concurrent listeners commit in parallel.
-    private boolean tryLockForTransaction() {
-        try {
-            return !leasing.hasQueuedThreads() && leasing.tryLock(leaseWait.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private void leaseWithThisTransaction() {
-        var leased = new ArrayList<LeasedDelivery>();
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void afterCompletion(int status) {
-                try {
-                    if (status == STATUS_COMMITTED) {
-                        attemptAll(leased);
-                    }
-                } finally {
-                    leasing.unlock();
-                }
-            }
-        });
-        leased.addAll(cycle.run(dueStatus, List.of(), capacities()).leased());
+    /// Starts a cycle once the new deliveries are committed, so that they need not wait for the next poll.
+    @TransactionalEventListener(DeliveryDueEvent.class)
+    void onDeliveryDue() {
+        inFlight.requestCycle();
     }
 
     private void loop() {

@@ -12,7 +12,6 @@ import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.outage.OutageLog;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.random.RandomGenerator;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -22,10 +21,6 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DeliverySettings.class)
 class DispatchConfiguration {
-    /// A cycle is about eight round trips, so this allows 30 ms for each. While a cycle is blocked by a row lock, it
-    /// limits a listener to four batches a second.
-    private static final Duration LEASE_WAIT = Duration.ofMillis(250);
-
     @Bean
     RetryPolicy retryPolicy(DeliverySettings settings) {
         return new RetryPolicy(
@@ -53,7 +48,6 @@ class DispatchConfiguration {
             OutageLog databaseOutages) {
         return new DeliveryDispatcher(
                 DeliveryStatus.PENDING,
-                LEASE_WAIT,
                 due,
                 cycle,
                 sender,
@@ -79,7 +73,6 @@ class DispatchConfiguration {
             OutageLog databaseOutages) {
         return new DeliveryDispatcher(
                 DeliveryStatus.RETRYING,
-                LEASE_WAIT,
                 due,
                 cycle,
                 sender,
