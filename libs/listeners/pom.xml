@@ -10,7 +10,7 @@
 
   <artifactId>highwater-listeners</artifactId>
   <name>Highwater :: Listeners</name>
-  <description>Typed Kafka listeners with inbox, batches, retries and dead letters for Spring Boot applications</description>
+  <description>Typed Kafka listeners with inbox, retries and dead letters for Spring Boot applications</description>
 
   <properties>
     <java.release>${libraries.java.release}</java.release>
@@ -57,8 +57,28 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.persistence</groupId>
+      <artifactId>jakarta.persistence-api</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-jpa</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -15,7 +15,6 @@ import io.highwater.order.ordering.OrderService;
 import io.highwater.order.ordering.OrderState;
 import io.highwater.order.ordering.OrderStatus;
 import io.highwater.outbox.MessageTypes;
-import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.sql.Statements;
@@ -32,7 +31,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.core.KafkaTemplate;
-import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Tests the saga's commands through a broker. Events are read from the outbox.
@@ -86,26 +84,6 @@ class OrderCommandsIT {
             commandHandler.confirm(order); // order, lines, history, the writes, commit
             commandHandler.ship(order);
         });
-    }
-
-    @Test
-    void aBatchReadsItsOrdersTogether(
-            @Autowired PreparesBatches listener,
-            @Autowired OrderCommandHandler commandHandler,
-            @Autowired TransactionOperations transactions) {
-        var other = UUID.randomUUID();
-        orderService.place(other, "bob", List.of(new OrderService.Item("lamp", 1)));
-
-        var statements = Statements.of(() -> transactions.executeWithoutResult(_ -> {
-            listener.prepare(
-                    List.of(new ConfirmOrder(saga, id), new ConfirmOrder(saga, other), new ShipOrder(saga, id)));
-            commandHandler.confirm(id);
-            commandHandler.confirm(other);
-            commandHandler.ship(id);
-        }));
-
-        assertThat(statements).filteredOn(sql -> sql.startsWith("select")).hasSize(3); // orders, lines, history
-        assertThat(events()).containsExactly("OrderPlaced.v1", "OrderConfirmed.v1", "OrderShipped.v1");
     }
 
     @Test

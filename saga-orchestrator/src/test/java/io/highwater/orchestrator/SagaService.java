@@ -136,7 +136,7 @@ final class SagaService implements AutoCloseable {
         delivery.deliver(List.of(record(topic, message, id, causation)));
     }
 
-    /// Delivers messages as one batch.
+    /// Delivers messages as one poll.
     void receiveTogether(String topic, Object... messages) {
         delivery.deliver(Stream.of(messages)
                 .map(message -> record(topic, message, UUID.randomUUID().toString(), ""))

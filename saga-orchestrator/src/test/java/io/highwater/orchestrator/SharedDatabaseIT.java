@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.contracts.inventory.StockReserved;
 import io.highwater.contracts.payments.PaymentAuthorized;
-import io.highwater.testing.sql.Statements;
 import io.highwater.testing.sql.Trips;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -90,17 +89,6 @@ class SharedDatabaseIT {
             var placed = UUID.randomUUID();
             first.receiveTogether("saga_replies", new StockReserved(first.place(placed), placed));
         });
-    }
-
-    @Test
-    void aBatchOfRepliesReadsEachSagaAndWritesEachTableOnce() {
-        var replies = Stream.generate(UUID::randomUUID)
-                .limit(3)
-                .map(it -> new StockReserved(first.place(it), it))
-                .toArray();
-
-        assertThat(Statements.of(() -> first.receiveTogether("saga_replies", replies)))
-                .hasSize(3 + 4); // inbox, sagas, timeline, outbox
     }
 
     @Test

@@ -12,22 +12,16 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.consume.EarlyMessageException;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.participant.SagaSteps;
-import io.highwater.outbox.persistence.LockedEntities;
-import jakarta.persistence.EntityManager;
 import java.time.Clock;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Reserves, releases, ships and restocks the items of orders, as a saga participant.
@@ -42,7 +36,6 @@ public class ReservationService {
 
     private final StockRepository stocks;
     private final ReservationRepository reservations;
-    private final LockedEntities locked;
     private final SagaSteps steps;
     private final Outbox outbox;
     private final Expiry expiry;
@@ -51,32 +44,16 @@ public class ReservationService {
     ReservationService(
             StockRepository stocks,
             ReservationRepository reservations,
-            EntityManager entityManager,
             SagaSteps steps,
             Outbox outbox,
             Expiry reservationExpiry,
             Clock clock) {
         this.stocks = stocks;
         this.reservations = reservations;
-        this.locked = new LockedEntities(entityManager);
         this.steps = steps;
         this.outbox = outbox;
         this.expiry = reservationExpiry;
         this.clock = clock;
-    }
-
-    /// Locks the reservations and items of a batch of orders, in the sequence that all transactions use. Two
-    /// batches that locked one order at a time could deadlock.
-    ///
-    /// @param reserved the orders whose reservations will change
-    /// @param wanted   the SKUs that will be reserved
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void lock(Set<UUID> reserved, Set<String> wanted) {
-        var skus = new HashSet<>(wanted);
-        for (var reservation : reservations.findByOrderIdInOrderByOrderId(reserved)) {
-            skus.addAll(reservation.quantities().keySet());
-        }
-        stocks.findForUpdate(skus);
     }
 
     /// Reserves all requested items or none. Reserves nothing if the release has arrived first.
@@ -91,7 +68,7 @@ public class ReservationService {
             var first = request.quantities().entrySet().iterator().next();
             return new StockRejected(sagaId, orderId, first.getKey(), first.getValue(), 0);
         }
-        var items = stockForUpdate(request.quantities().keySet());
+        var items = stocks.findForUpdate(request.quantities().keySet());
         var shortage = new StockAvailability(items).shortageFor(request);
         if (shortage.isPresent()) {
             return reject(sagaId, orderId, shortage.get());
@@ -123,7 +100,7 @@ public class ReservationService {
     }
 
     private InventoryReply releaseOnce(UUID sagaId, UUID orderId) {
-        var reservation = reservationForUpdate(orderId);
+        var reservation = reservations.findForUpdate(orderId);
         if (reservation.isEmpty()) {
             add(sagaId, orderId, State.RELEASED, Map.of());
         } else {
@@ -194,7 +171,7 @@ public class ReservationService {
 
     /// Locks the reservation. Returns empty only if the order is old enough for the clean-up to delete it.
     private Optional<Reservation> findUnlessDeleted(UUID orderId) {
-        var reservation = reservationForUpdate(orderId);
+        var reservation = reservations.findForUpdate(orderId);
         if (reservation.isEmpty() && !UuidV7.timeOf(orderId).isBefore(expiry.keptSince())) {
             throw new EarlyMessageException("order %s has no reservation yet".formatted(orderId));
         }
@@ -206,27 +183,13 @@ public class ReservationService {
         logAfterCommit("took back", reservation.quantities());
     }
 
-    private Optional<Reservation> reservationForUpdate(UUID orderId) {
-        return locked.find(
-                        Reservation.class, reservation -> reservation.orderId().equals(orderId))
-                .or(() -> reservations.findForUpdate(orderId));
-    }
-
-    /// Returns the locked items, sorted by SKU.
-    private List<Stock> stockForUpdate(Set<String> skus) {
-        var items = locked.findAll(Stock.class, stock -> skus.contains(stock.sku()));
-        return items.size() == skus.size()
-                ? items.stream().sorted(Comparator.comparing(Stock::sku)).toList()
-                : stocks.findForUpdate(skus);
-    }
-
     private void add(UUID sagaId, UUID orderId, State state, Map<String, Integer> quantities) {
         reservations.save(new Reservation(sagaId, orderId, state, quantities, clock.instant()));
     }
 
     private void change(Reservation reservation, State next, ObjIntConsumer<Stock> change) {
         var quantities = reservation.quantities();
-        change(stockForUpdate(quantities.keySet()), quantities, change);
+        change(stocks.findForUpdate(quantities.keySet()), quantities, change);
         reservation.transitionTo(next, clock.instant());
     }
 

@@ -1,6 +1,5 @@
 package io.highwater.inventory.stock;
 
-import io.highwater.outbox.persistence.WithoutFlush;
 import jakarta.persistence.LockModeType;
 import java.util.Collection;
 import java.util.List;
@@ -19,9 +18,7 @@ public interface StockRepository extends Repository<Stock, String> {
     List<Stock> findBySkuGreaterThanOrderBySku(String after, Limit limit);
 
     /// Finds items and locks them in SKU order until the transaction ends. Unknown SKUs are ignored. To avoid
-    /// deadlocks, a transaction's first call must name all items that it will change, as `ReservationService.lock`
-    /// does for a batch.
-    @WithoutFlush
+    /// deadlocks, a transaction's first call must name all items that it will change.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @Query("SELECT s FROM Stock s WHERE s.sku IN :skus ORDER BY s.sku")
     List<Stock> findForUpdate(Collection<String> skus);

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.highwater.contracts.inventory.ReserveStock;
-import io.highwater.contracts.inventory.StockLine;
 import io.highwater.contracts.inventory.StockReserved;
-import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.inventory.stock.persistence.ReservationRetentionConfiguration;
 import io.highwater.ledger.CountRepair;
 import io.highwater.ledger.LedgerJson;
@@ -15,11 +12,9 @@ import io.highwater.ledger.LoggedMessage;
 import io.highwater.ledger.ReservationEntry;
 import io.highwater.ledger.ReservationRepair;
 import io.highwater.ledger.internal.SetTimes;
-import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.CommitCheck;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.consume.EarlyMessageException;
-import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.sql.Statements;
 import io.highwater.testing.sql.Trips;
@@ -27,9 +22,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -105,28 +100,6 @@ class ReservationServiceIT {
                     }))
                     .hasMessageContaining("exception was caught");
         }
-    }
-
-    @Test
-    void ordersOfABatchShareTheirStatements() {
-        var statements = Statements.of(() ->
-                transactions.executeWithoutResult(_ -> BatchWriter.together(() -> IntStream.range(0, 5)
-                        .forEach(_ -> reservationService.reserve(UUID.randomUUID(), UUID.randomUUID(), demand(1))))));
-
-        assertThat(statements).hasSize(2 * 5 + 6);
-    }
-
-    @Test
-    void aBatchDoesNotQueryWhatItHasLocked() {
-        reservationService.reserve(saga, order, demand(3));
-
-        transactions.executeWithoutResult(_ -> BatchWriter.together(() -> {
-            reservationService.lock(Set.of(order), Set.of());
-
-            assertThat(Statements.of(() -> reservationService.ship(order))).isEmpty();
-        }));
-
-        assertStock(7, 0, 3);
     }
 
     @Test
@@ -338,37 +311,32 @@ class ReservationServiceIT {
     }
 
     @Test
-    void batchesWhoseOrdersComeInAnotherOrderDoNotBlockEachOther(@Autowired PreparesBatches listener) throws Exception {
+    void ordersThatNameTheirItemsInAnotherOrderDoNotBlockEachOther() throws Exception {
         var other = "other-" + sku;
         stockCounts.count(sku, 1000);
         stockCounts.count(other, 1000);
 
         try (var threads = TestDatabase.rivals()) {
-            List<Callable<Object>> batches = IntStream.range(0, 24)
-                    .mapToObj(i ->
-                            i % 2 == 0 ? shipAndReserve(listener, sku, other) : shipAndReserve(listener, other, sku))
+            List<Callable<Object>> orders = IntStream.range(0, 24)
+                    .mapToObj(i -> i % 2 == 0 ? reserveAndShip(sku, other) : reserveAndShip(other, sku))
                     .map(Executors::callable)
                     .toList();
 
-            for (var batch : threads.invokeAll(batches)) {
-                batch.get();
+            for (var done : threads.invokeAll(orders)) {
+                done.get();
             }
         }
-        assertStock(988, 12, 12);
+        assertStock(976, 0, 24);
     }
 
-    /// Returns a task that handles a batch of two messages as the listener does.
-    private Runnable shipAndReserve(PreparesBatches listener, String shipped, String wanted) {
-        var old = UUID.randomUUID();
-        var next = UUID.randomUUID();
-        reservationService.reserve(old, old, new ReservationRequest(Map.of(shipped, 1)));
-        return () -> transactions.executeWithoutResult(_ -> {
-            listener.prepare(List.of(
-                    new OrderShipped(old, "bob", "T1", Instant.now()),
-                    new ReserveStock(next, next, List.of(new StockLine(wanted, 1)))));
-            reservationService.ship(old);
-            reservationService.reserve(next, next, new ReservationRequest(Map.of(wanted, 1)));
-        });
+    private Runnable reserveAndShip(String first, String second) {
+        var id = UUID.randomUUID();
+        var quantities = new LinkedHashMap<>(Map.of(first, 1));
+        quantities.put(second, 1);
+        return () -> {
+            reservationService.reserve(id, id, new ReservationRequest(quantities));
+            reservationService.ship(id);
+        };
     }
 
     @Test

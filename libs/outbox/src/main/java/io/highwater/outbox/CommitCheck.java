@@ -49,11 +49,16 @@ public final class CommitCheck {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void beforeCommit(boolean readOnly) {
-                if (!isKnownAlive.getAsBoolean()) {
-                    requireAlive();
-                }
+                run();
             }
         });
+    }
+
+    /// Checks the current transaction now, and throws what [#register] lets its commit throw.
+    public void run() {
+        if (!isKnownAlive.getAsBoolean()) {
+            requireAlive();
+        }
     }
 
     /// Reads the transaction state from the driver, which receives it with every response from PostgreSQL.
@@ -87,7 +92,8 @@ public final class CommitCheck {
             }
             throw new InvalidDataAccessApiUsageException(
                     "A statement failed and its exception was caught, but PostgreSQL has aborted the transaction."
-                            + " Use ON CONFLICT, or a NESTED transaction around the statement.",
+                            + " Use ON CONFLICT, or a NESTED transaction around the statement. It failed with "
+                            + e.getMostSpecificCause(),
                     e);
         }
     }

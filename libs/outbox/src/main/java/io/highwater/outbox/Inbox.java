@@ -137,24 +137,6 @@ public final class Inbox {
                 .list());
     }
 
-    /// Undoes [#acceptAll] for messages that the current transaction has accepted and will not handle after all.
-    public void forgetAll(String consumer, List<Identity> messages) {
-        if (messages.isEmpty()) {
-            return;
-        }
-        var ofTheirSources = storesSources()
-                ? " AND (message_id, source) IN (SELECT * FROM unnest(:ids || :digests, :sources || :sources))"
-                : "";
-        jdbc.sql(tables.in(
-                        "DELETE FROM inbox_message WHERE consumer = :consumer AND message_id = ANY (:ids || :digests)"
-                                + ofTheirSources))
-                .param("consumer", fit(consumer, MAX_CONSUMER_CHARS))
-                .param("ids", messages.stream().map(Identity::id).toArray(String[]::new))
-                .param("digests", messages.stream().map(Identity::digest).toArray(String[]::new))
-                .param("sources", messages.stream().map(Identity::storedSource).toArray(String[]::new))
-                .update();
-    }
-
     /// Returns a task that deletes the inbox rows older than `keep`.
     public Expiry expiry(Duration keep, Clock clock) {
         return new Expiry("inbox entries", keep, clock, this::deleteBefore);

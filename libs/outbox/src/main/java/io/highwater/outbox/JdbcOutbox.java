@@ -17,13 +17,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// An [Outbox] backed by the table `outbox_event` in the service's own database.
 public final class JdbcOutbox implements Outbox {
     private final RowFactory factory;
-    private final BatchWriter<Row> rows;
+    private final RowInserter inserter;
     private final MessageScheduler scheduler;
     private final boolean isScheduling;
-
-    /// Rejected messages. Each fails the transaction when its row would be written, even if the caller caught the
-    /// exception. Otherwise a `catch` meant for a duplicate key would commit a change without its message.
-    private final BatchWriter<DataIntegrityViolationException> refusals;
 
     /// @param source the producer's name in every message, such as `/order-service`
     /// @throws io.highwater.outbox.schema.SetupException if two serializers have the same topic or class
@@ -73,21 +69,15 @@ public final class JdbcOutbox implements Outbox {
             MessageEncoder encoder,
             TraceContext traces,
             Clock clock) {
-        var inserter = new RowInserter(jdbc, tables, source);
+        this.inserter = new RowInserter(jdbc, tables, source);
         this.factory = new RowFactory(source, requireTransaction, encoder, traces, clock);
-        this.rows = new BatchWriter<>(inserter::insert);
-        this.refusals = new BatchWriter<>(refused -> {
-            inserter.abortTransaction();
-            throw refused.getFirst();
-        });
         this.scheduler = new MessageScheduler(jdbc, tables, source);
         this.isScheduling = false;
     }
 
     private JdbcOutbox(JdbcOutbox original, boolean isScheduling) {
         this.factory = original.factory;
-        this.rows = original.rows;
-        this.refusals = original.refusals;
+        this.inserter = original.inserter;
         this.scheduler = original.scheduler;
         this.isScheduling = isScheduling;
     }
@@ -101,14 +91,14 @@ public final class JdbcOutbox implements Outbox {
     @Override
     public UUID append(OutboxMessage message) {
         var row = failingTransaction(() -> factory.rowOf(message));
-        rows.add(List.of(row));
+        inserter.insert(row);
         return UUID.fromString(row.id());
     }
 
     @Override
     public ScheduleResult append(OutboxMessage message, Schedule schedule) {
         requireScheduling(isScheduling);
-        return scheduler.schedule(failingTransaction(() -> factory.rowOf(message, schedule)), schedule, rows);
+        return scheduler.schedule(failingTransaction(() -> factory.rowOf(message, schedule)), schedule);
     }
 
     @Override
@@ -134,11 +124,13 @@ public final class JdbcOutbox implements Outbox {
         return isScheduling;
     }
 
+    /// Aborts the transaction if the message is refused, even if the caller catches the exception. Otherwise a `catch`
+    /// meant for a duplicate key would commit a change without its message.
     private Row failingTransaction(Supplier<Row> checkedRow) {
         try {
             return checkedRow.get();
         } catch (DataIntegrityViolationException refusal) {
-            refusals.add(List.of(refusal));
+            inserter.abortTransaction(String.valueOf(refusal.getMessage()));
             throw refusal;
         }
     }

@@ -47,11 +47,9 @@ final class MessageScheduler {
         }
     }
 
-    /// @param earlierRows the outbox's buffered rows, which a message that is already due must not overtake
-    ScheduleResult schedule(Row row, Schedule schedule, BatchWriter<Row> earlierRows) {
+    ScheduleResult schedule(Row row, Schedule schedule) {
         var saved = store.save(row, source, schedule.name(), schedule.time(), schedule.delay());
         if (saved.isDue()) {
-            earlierRows.flush();
             mover.moveAtOnce(saved.rowId());
         }
         var previous = saved.previous().map(MessageScheduler::resultOf).orElse(CancelResult.NOT_FOUND);

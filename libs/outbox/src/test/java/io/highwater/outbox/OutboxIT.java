@@ -120,19 +120,19 @@ class OutboxIT {
 
     @ParameterizedTest
     @EnumSource(names = {"NESTED", "REQUIRES_NEW"})
-    void inABatchTheMessagesOfAnInnerTransactionShareItsFate(Propagation propagation, @Autowired DataSource database) {
+    void theMessagesOfAnInnerTransactionShareItsFate(Propagation propagation, @Autowired DataSource database) {
         var topic = "inner-" + UUID.randomUUID();
         var template = new TransactionTemplate(new JdbcTransactionManager(database));
         template.setPropagationBehavior(propagation.value());
 
-        template.executeWithoutResult(_ -> BatchWriter.together(() -> {
+        template.executeWithoutResult(_ -> {
             outbox.append(topic, "outer", command);
             template.executeWithoutResult(_ -> outbox.append(topic, "inner", command));
             template.executeWithoutResult(inner -> {
                 outbox.append(topic, "undone", command);
                 inner.setRollbackOnly();
             });
-        }));
+        });
 
         assertThat(jdbc.sql("SELECT message_key FROM outbox_event WHERE topic = ?")
                         .param(topic)

@@ -227,14 +227,14 @@ class PayloadFormatsIT {
     }
 
     @Test
-    void aBatchKeepsTheOrderOfBothForms() {
+    void aTransactionKeepsTheOrderOfBothForms() {
         var outbox = outboxWith();
 
-        transactions.executeWithoutResult(_ -> BatchWriter.together(() -> {
+        transactions.executeWithoutResult(_ -> {
             outbox.append("batch", "mixed", new Noted("first"));
             outbox.append(OutboxMessage.tombstone("batch", "mixed").withHeader("why", "closed"));
             outbox.append("batch", "mixed", NO_TEXT);
-        }));
+        });
 
         assertThat(jdbc.sql("SELECT payload FROM outbox_event WHERE message_key = 'mixed' ORDER BY created_at, ctid")
                         .query(String.class)
@@ -295,8 +295,10 @@ class PayloadFormatsIT {
     @Test
     void aRefusalThatIsCaughtStillFailsTheTransaction() {
         transactions.executeWithoutResult(_ -> appendAndCatchARefusal("caught"));
-        assertThatThrownBy(() -> transactions.executeWithoutResult(
-                        _ -> BatchWriter.together(() -> appendAndCatchARefusal("caught"))))
+        assertThatThrownBy(() -> transactions.executeWithoutResult(_ -> {
+                    appendAndCatchARefusal("caught");
+                    new CommitCheck(jdbc).register();
+                }))
                 .hasMessageContaining("has 900001 bytes");
 
         assertThat(keysOf("caught")).isEmpty();
@@ -312,9 +314,8 @@ class PayloadFormatsIT {
         };
 
         transactions.executeWithoutResult(work);
-        transactions.executeWithoutResult(transaction -> BatchWriter.together(() -> work.accept(transaction)));
 
-        assertThat(keysOf("undone")).containsExactly("instead", "instead");
+        assertThat(keysOf("undone")).containsExactly("instead");
     }
 
     private void appendAndCatchARefusal(String topic) {

@@ -141,12 +141,12 @@ class ScheduledMessagesIT {
     @ParameterizedTest
     @MethodSource
     void aTimeInThePastIsSentWithItsTransactionAndInOrder(Schedule past) {
-        transactions.executeWithoutResult(_ -> BatchWriter.together(() -> {
+        transactions.executeWithoutResult(_ -> {
             var first = outbox.append(note("first"));
             var second = outbox.append(note("second"), past).id();
 
             assertThat(sent()).containsExactly(first, second);
-        }));
+        });
     }
 
     static Stream<Schedule> aTimeInThePastIsSentWithItsTransactionAndInOrder() {

@@ -3,7 +3,6 @@ package io.highwater.saga;
 import static io.highwater.saga.engine.TripSaga.TIMING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
@@ -132,14 +131,14 @@ abstract class BareApplication {
         deliver(app, sagaId.toString(), "", List.of(replies));
     }
 
-    /// Delivers the replies as one listener batch.
+    /// Delivers each reply in a transaction, as the listener does.
     static void deliver(ApplicationContext app, String key, String cause, List<Object> replies) {
         var receiver = app.getBean(SagaMessageListener.class);
-        transactions(app)
-                .executeWithoutResult(_ -> BatchWriter.together(() -> replies.forEach(it -> {
-                    var envelope = envelope(key, cause, it);
-                    receiver.handle(receiver.messages().contains(it.getClass()) ? it : envelope, envelope);
-                })));
+        for (var reply : replies) {
+            var envelope = envelope(key, cause, reply);
+            var message = receiver.messages().contains(reply.getClass()) ? reply : envelope;
+            transactions(app).executeWithoutResult(_ -> receiver.handle(message, envelope));
+        }
     }
 
     private static Envelope envelope(String key, String cause, Object message) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.outbox.AfterCommit;
-import io.highwater.outbox.BatchWriter;
 import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Failure;
 import io.highwater.saga.engine.Operation;
@@ -47,6 +46,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.Assert;
 
 class SagasIT extends BareApplication {
     @Test
@@ -203,6 +203,33 @@ class SagasIT extends BareApplication {
     }
 
     @Test
+    void sagasThatOneMessageEndsHaveATransactionEach() {
+        application(paying("deposit"), paying("balance")).withBean(Fussy.class).run(app -> {
+            app.getBean(Sagas.class).start("deposit", "a", ADA);
+            var balance = app.getBean(Sagas.class).start("balance", "a", ADA);
+
+            deliver(app, "someone", "", List.of(new Sorry("a")));
+            app.getBean(DueSagas.class).scan();
+
+            assertThat(JDBC.sql("SELECT saga_id FROM saga_instance WHERE status = 'REJECTED'")
+                            .query(UUID.class)
+                            .list())
+                    .containsExactly(balance);
+            assertThat(JDBC.sql("SELECT failure FROM saga_input")
+                            .query(String.class)
+                            .single())
+                    .contains("no deposits");
+        });
+    }
+
+    record Fussy() {
+        @EventListener
+        void on(SagaEnded ended) {
+            Assert.state(!ended.type().equals("deposit"), "no deposits");
+        }
+    }
+
+    @Test
     void anEndWhoseListenerCatchesAFailedStatementIsNotTakenForCommitted() {
         application(paying("deposit")).withBean(Careless.class).run(app -> {
             var id = app.getBean(Sagas.class).start("deposit", "a", ADA);
@@ -214,19 +241,11 @@ class SagasIT extends BareApplication {
     }
 
     @Test
-    void aBatchReadsItsOwnWrites() {
+    void aListenerOfTheEndReadsTheEndedSaga() {
         application(V1).withBean(Curious.class).run(app -> {
-            var views = app.getBean(SagaViews.class);
             var id = app.getBean(Sagas.class).start("trip", "a", ADA);
+            app.getBean(Sagas.class).cancel("trip", "a", "ill");
 
-            transactions(app)
-                    .executeWithoutResult(_ -> BatchWriter.together(() -> {
-                        app.getBean(Sagas.class).cancel("trip", "a", "ill");
-                        assertThat(views.load()).containsOnlyKeys(SagaStatus.COMPENSATING);
-                        assertThat(views.timeline(id))
-                                .extracting(TimelineEntry::detail)
-                                .contains("ill");
-                    }));
             reply(app, id, new SeatCancelled(), new CalledOff());
 
             assertThat(ends).hasSize(1);

@@ -2,18 +2,14 @@ package io.highwater.order.ordering;
 
 import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.outbox.AfterCommit;
-import io.highwater.outbox.persistence.LockedEntities;
-import jakarta.persistence.EntityManager;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Locale;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Applies saga commands to orders. For a repeated command it publishes the same event again.
@@ -22,28 +18,16 @@ public class OrderCommandHandler {
     private static final Logger LOG = LoggerFactory.getLogger(OrderCommandHandler.class);
 
     private final OrderRepository orders;
-    private final LockedEntities locked;
     private final OrderEventPublisher events;
     private final ReviewRequestScheduler reviews;
     private final Clock clock;
 
     OrderCommandHandler(
-            OrderRepository orders,
-            EntityManager entityManager,
-            OrderEventPublisher events,
-            ReviewRequestScheduler reviews,
-            Clock clock) {
+            OrderRepository orders, OrderEventPublisher events, ReviewRequestScheduler reviews, Clock clock) {
         this.orders = orders;
-        this.locked = new LockedEntities(entityManager);
         this.events = events;
         this.reviews = reviews;
         this.clock = clock;
-    }
-
-    /// Loads and locks the orders of a batch together, before the transaction changes them.
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void lock(Set<UUID> ids) {
-        orders.findByIdInOrderById(ids);
     }
 
     @Transactional
@@ -74,9 +58,8 @@ public class OrderCommandHandler {
     }
 
     private void change(UUID id, Function<Order, Transition> command) {
-        var order = locked.find(Order.class, each -> each.getId().equals(id))
-                .or(() -> orders.findForUpdate(id))
-                .orElseThrow(() -> new OrderChangeRefusedException("there is no order " + id));
+        var order =
+                orders.findForUpdate(id).orElseThrow(() -> new OrderChangeRefusedException("there is no order " + id));
         switch (command.apply(order)) {
             case Transition.Changed(StatusChange change) -> {
                 publish(order, change);

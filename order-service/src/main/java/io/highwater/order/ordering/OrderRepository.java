@@ -1,8 +1,6 @@
 package io.highwater.order.ordering;
 
-import io.highwater.outbox.persistence.WithoutFlush;
 import jakarta.persistence.LockModeType;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,14 +20,9 @@ public interface OrderRepository extends Repository<Order, UUID> {
     List<Order> findAllById(Iterable<UUID> ids);
 
     /// Finds an order, and locks it until the transaction ends.
-    @WithoutFlush
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @Query("SELECT o FROM Order o WHERE o.id = :id")
     Optional<Order> findForUpdate(UUID id);
-
-    /// Finds and locks these orders, sorted by id.
-    @Lock(LockModeType.PESSIMISTIC_WRITE)
-    List<Order> findByIdInOrderById(Collection<UUID> ids);
 
     /// Returns the orders older than `before`, newest first.
     List<Order> findByIdLessThanOrderByIdDesc(UUID before, Limit limit);

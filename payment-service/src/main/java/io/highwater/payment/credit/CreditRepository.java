@@ -1,9 +1,6 @@
 package io.highwater.payment.credit;
 
-import io.highwater.outbox.persistence.WithoutFlush;
 import jakarta.persistence.LockModeType;
-import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.jpa.repository.Modifying;
@@ -23,16 +20,10 @@ public interface CreditRepository extends Repository<Credit, String> {
         });
     }
 
-    @WithoutFlush
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @Query("SELECT c FROM Credit c WHERE c.userId = :userId")
     Optional<Credit> findForUpdate(String userId);
 
-    /// Finds and locks the credit of these customers, sorted by user id.
-    @Lock(LockModeType.PESSIMISTIC_WRITE)
-    List<Credit> findByUserIdInOrderByUserId(Collection<String> userIds);
-
-    @WithoutFlush
     @Modifying
     @Query(nativeQuery = true, value = """
         INSERT INTO customer (user_id, limit_cents) VALUES (:userId, :limitCents) ON CONFLICT DO NOTHING\

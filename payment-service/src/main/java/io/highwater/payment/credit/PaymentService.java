@@ -13,20 +13,15 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.consume.EarlyMessageException;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.participant.SagaSteps;
-import io.highwater.outbox.persistence.LockedEntities;
 import io.highwater.payment.credit.Payment.State;
-import jakarta.persistence.EntityManager;
 import java.math.BigDecimal;
 import java.time.Clock;
-import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Authorizes, captures, voids and refunds the payments of orders, as a saga participant.
@@ -45,7 +40,6 @@ public class PaymentService {
 
     private final CreditRepository credits;
     private final PaymentRepository payments;
-    private final LockedEntities locked;
     private final SagaSteps steps;
     private final Outbox outbox;
     private final CreditSettings settings;
@@ -55,7 +49,6 @@ public class PaymentService {
     PaymentService(
             CreditRepository credits,
             PaymentRepository payments,
-            EntityManager entityManager,
             SagaSteps steps,
             Outbox outbox,
             CreditSettings settings,
@@ -63,24 +56,11 @@ public class PaymentService {
             Clock clock) {
         this.credits = credits;
         this.payments = payments;
-        this.locked = new LockedEntities(entityManager);
         this.steps = steps;
         this.outbox = outbox;
         this.settings = settings;
         this.expiry = paymentExpiry;
         this.clock = clock;
-    }
-
-    /// Locks the payments and credits of a batch of orders, in the sequence that all transactions use. Two batches
-    /// that locked one order at a time could deadlock.
-    ///
-    /// @param orderIds the orders whose payments will change
-    /// @param payers   the customers whose orders will be authorized. A new customer has no credit row to lock
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void lock(Set<UUID> orderIds, Set<String> payers) {
-        var userIds = new HashSet<>(payers);
-        payments.findByOrderIdInOrderByOrderId(orderIds).forEach(payment -> userIds.add(payment.userId()));
-        credits.findByUserIdInOrderByUserId(userIds);
     }
 
     /// Authorizes the amount if the credit covers it, unless the void has arrived first.
@@ -108,7 +88,6 @@ public class PaymentService {
 
     private PaymentReply decline(UUID sagaId, UUID orderId, Credit credit, long amountCents) {
         add(sagaId, orderId, credit.userId(), amountCents, State.DECLINED);
-        // A later order in the same batch may change the credit before the log line is written.
         var availableCents = credit.availableCents();
         AfterCommit.run(() -> LOG.atInfo()
                 .addKeyValue("amountCents", amountCents)
@@ -130,7 +109,7 @@ public class PaymentService {
     }
 
     private PaymentReply captureOnce(UUID sagaId, UUID orderId) {
-        var payment = paymentForUpdate(orderId).orElse(null);
+        var payment = payments.findForUpdate(orderId).orElse(null);
         if (payment == null) {
             return new PaymentDeclined(sagaId, orderId, "PAYMENT_DELETED", whyDeleted(orderId));
         }
@@ -155,7 +134,7 @@ public class PaymentService {
     }
 
     private PaymentReply voidOnce(UUID sagaId, UUID orderId) {
-        var payment = paymentForUpdate(orderId);
+        var payment = payments.findForUpdate(orderId);
         if (payment.isEmpty()) {
             add(sagaId, orderId, "", 0, State.VOIDED);
         } else {
@@ -185,7 +164,7 @@ public class PaymentService {
     }
 
     private PaymentReply refundOnce(UUID sagaId, UUID orderId) {
-        var payment = paymentForUpdate(orderId).orElse(null);
+        var payment = payments.findForUpdate(orderId).orElse(null);
         if (payment == null) {
             return new RefundDeclined(sagaId, orderId, "PAYMENT_DELETED", whyDeleted(orderId));
         }
@@ -216,14 +195,8 @@ public class PaymentService {
                 .formatted(expiry.keep().toDays());
     }
 
-    private Optional<Payment> paymentForUpdate(UUID orderId) {
-        return locked.find(Payment.class, payment -> payment.orderId().equals(orderId))
-                .or(() -> payments.findForUpdate(orderId));
-    }
-
     private Credit creditForUpdate(String userId) {
-        return locked.find(Credit.class, credit -> credit.userId().equals(userId))
-                .orElseGet(() -> credits.findForUpdate(userId, settings.defaultCredit()));
+        return credits.findForUpdate(userId, settings.defaultCredit());
     }
 
     private void add(UUID sagaId, UUID orderId, String userId, long amountCents, State state) {

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.highwater.contracts.payments.AuthorizePayment;
-import io.highwater.contracts.payments.CapturePayment;
 import io.highwater.contracts.payments.PaymentAuthorized;
 import io.highwater.contracts.payments.PaymentCaptured;
 import io.highwater.ledger.LedgerJson;
@@ -13,10 +11,8 @@ import io.highwater.ledger.LimitRepair;
 import io.highwater.ledger.LoggedMessage;
 import io.highwater.ledger.PaymentEntry;
 import io.highwater.ledger.PaymentRepair;
-import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.consume.EarlyMessageException;
-import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.payment.credit.persistence.PaymentRetentionConfiguration;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.sql.Statements;
@@ -27,10 +23,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,31 +122,6 @@ class PaymentServiceIT {
     }
 
     @Test
-    void ordersOfABatchShareTheirStatements() {
-        var statements = Statements.of(() ->
-                transactions.executeWithoutResult(_ -> BatchWriter.together(() -> IntStream.range(0, 5)
-                        .forEach(_ -> paymentService.authorize(UUID.randomUUID(), UUID.randomUUID(), user, 1)))));
-
-        assertThat(statements).hasSize(2 * 5 + 5);
-    }
-
-    @Test
-    void aBatchDoesNotQueryWhatItHasLocked() {
-        paymentService.authorize(saga, order, user, 600);
-
-        transactions.executeWithoutResult(_ -> BatchWriter.together(() -> {
-            paymentService.lock(Set.of(order), Set.of());
-
-            assertThat(Statements.of(() -> paymentService.capture(saga, order)))
-                    .singleElement()
-                    .asString()
-                    .contains("saga_step");
-        }));
-
-        assertCredit(1000, 0, 600);
-    }
-
-    @Test
     void whatWasOnlyReadIsStillLocked() {
         paymentService.authorize(saga, order, user, 600);
 
@@ -177,39 +146,6 @@ class PaymentServiceIT {
         assertThat(Statements.of(() -> paymentService.refund(saga, order))).hasSize(8);
         assertThat(Statements.of(() -> paymentService.voidPayment(other, other)))
                 .hasSize(8);
-    }
-
-    @Test
-    void batchesWhoseCustomersComeInAnotherOrderDoNotBlockEachOther(@Autowired PreparesBatches listener)
-            throws Exception {
-        var other = "other-" + user;
-        creditLimits.setLimit(other, 1000);
-
-        try (var threads = TestDatabase.rivals()) {
-            List<Callable<Object>> batches = IntStream.range(0, 24)
-                    .mapToObj(i -> i % 2 == 0
-                            ? captureAndAuthorize(listener, user, other)
-                            : captureAndAuthorize(listener, other, user))
-                    .map(Executors::callable)
-                    .toList();
-
-            for (var batch : threads.invokeAll(batches)) {
-                batch.get();
-            }
-        }
-        assertCredit(1000, 12, 12);
-    }
-
-    /// Returns a task that handles a batch of two messages as the listener does.
-    private Runnable captureAndAuthorize(PreparesBatches listener, String first, String second) {
-        var old = UUID.randomUUID();
-        var next = UUID.randomUUID();
-        paymentService.authorize(old, old, first, 1);
-        return () -> transactions.executeWithoutResult(_ -> {
-            listener.prepare(List.of(new CapturePayment(old, old), new AuthorizePayment(next, next, second, 1)));
-            paymentService.capture(old, old);
-            paymentService.authorize(next, next, second, 1);
-        });
     }
 
     @Test

@@ -11,10 +11,6 @@ import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.inventory.stock.ReservationRequest;
 import io.highwater.inventory.stock.ReservationService;
 import io.highwater.outbox.consume.EveryDelivery;
-import io.highwater.outbox.consume.PreparesBatches;
-import java.util.HashSet;
-import java.util.List;
-import java.util.UUID;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
@@ -24,27 +20,11 @@ import org.springframework.stereotype.Component;
 @KafkaListener(
         groupId = "inventory-service",
         topics = {Topics.INVENTORY_COMMANDS, Topics.ORDERS_EVENTS})
-class InventoryListener implements PreparesBatches {
+class InventoryListener {
     private final ReservationService reservationService;
 
     InventoryListener(ReservationService reservationService) {
         this.reservationService = reservationService;
-    }
-
-    @Override
-    public void prepare(List<Object> messages) {
-        var reserved = new HashSet<UUID>();
-        var wanted = new HashSet<String>();
-        for (var message : messages) {
-            switch (message) {
-                case ReserveStock command -> command.lines().forEach(line -> wanted.add(line.sku()));
-                case ReleaseStock command -> reserved.add(command.orderId());
-                case ReturnStock command -> reserved.add(command.orderId());
-                case OrderShipped event -> reserved.add(event.orderId());
-                default -> throw new IllegalArgumentException("no handler takes " + message.getClass());
-            }
-        }
-        reservationService.lock(reserved, wanted);
     }
 
     @KafkaHandler

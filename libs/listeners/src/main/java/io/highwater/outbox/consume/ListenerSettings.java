@@ -22,7 +22,7 @@ import org.springframework.util.unit.DataSize;
 /// @param notRetryableExceptions Exceptions that send a message to the dead letter topic without a retry.
 /// @param outageExceptions Exceptions that indicate a server outage. The listener waits until the outage ends.
 /// @param overrides Attempts, backoff, exceptions and concurrent keys of individual listeners, by id or group.
-/// @param maxBatchTime Time after which a batch calls no further handler, and is committed.
+/// @param maxBatchTime Time after which the rest of a poll takes turns with other partitions and with retries.
 /// @param retryBuffer Heap per consumer for records that wait for a retry or for a worker. When it is full, the
 ///     partitions that fill it are paused.
 /// @param concurrency Number of consumers per listener. They share its partitions.

@@ -6,6 +6,7 @@ import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.consume.internal.batch.BatchHandler;
 import io.highwater.outbox.consume.internal.batch.MessageMdc;
+import io.highwater.outbox.consume.internal.batch.SkippedRecordMetrics;
 import io.highwater.outbox.consume.internal.client.KafkaClients;
 import io.highwater.outbox.consume.internal.decode.MappedRecordDecoders;
 import io.highwater.outbox.consume.internal.decode.PositionIds;
@@ -22,7 +23,9 @@ import io.highwater.outbox.consume.internal.topic.DeadLetterTopics;
 import io.highwater.outbox.consume.internal.topic.RequiredTopics;
 import io.highwater.outbox.consume.internal.topic.TopicProvisioner;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
+import io.highwater.outbox.consume.internal.transaction.HandlerTransactionResolver;
 import io.highwater.outbox.consume.internal.transaction.ListenerTransactions;
+import io.highwater.outbox.consume.internal.transaction.RollbackCauseListener;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.housekeeping.HousekeepingSettings;
 import io.highwater.outbox.internal.testing.SchemaSetup;
@@ -60,6 +63,7 @@ import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -73,6 +77,7 @@ import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.transaction.KafkaAwareTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.interceptor.MethodRollbackEvent;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Auto-configuration for typed listeners. They have their own container factory, error handler and Kafka clients,
@@ -190,7 +195,9 @@ public final class ListenersAutoConfiguration {
             HandlerTimeout timeout,
             PlatformTransactionManager transactionManager,
             TransactionGuard guard,
+            ConfigurableListableBeanFactory beans,
             ObjectProvider<ObservationRegistry> observations,
+            ObjectProvider<MeterRegistry> registries,
             ListenerSettings settings,
             Environment environment) {
         if (transactionManager instanceof KafkaAwareTransactionManager) {
@@ -203,6 +210,7 @@ public final class ListenersAutoConfiguration {
                 payloads,
                 inbox,
                 transactions,
+                new HandlerTransactionResolver(transactionManager, beans),
                 new OutageProbe(transactions, inbox, new ClusterProbe(clients.cluster(), clients.admin())),
                 // The URL's query parameters may contain a password.
                 new OutageLog(environment.getProperty("spring.datasource.url", "the database")
@@ -210,6 +218,7 @@ public final class ListenersAutoConfiguration {
                 new DependencyOutages(settings.waitForOtherServers()),
                 observations.getIfUnique(() -> ObservationRegistry.NOOP),
                 new MessageMdc(settings.logFields(), settings.correlationLogKey()),
+                new SkippedRecordMetrics(registries.getIfUnique(() -> Metrics.globalRegistry)),
                 settings.maxBatchTime(),
                 settings.retryPolicies());
     }
@@ -299,6 +308,7 @@ public final class ListenersAutoConfiguration {
                     .run(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()));
             if (!factory.typedContainers().isEmpty() && schema.usesDatabase()) {
                 context.transactions().checkManager();
+                context.resolver().checkManagers(context.transactions());
             }
         });
     }
@@ -337,6 +347,18 @@ public final class ListenersAutoConfiguration {
                         () -> subscriptions.stopped().size())
                 .register(meters);
         return subscriptions;
+    }
+
+    /// Spring publishes the event from version 7.0.3 on.
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MethodRollbackEvent.class)
+    static final class RollbackCauseConfiguration {
+        private RollbackCauseConfiguration() {}
+
+        @Bean
+        static RollbackCauseListener highwaterRollbackCauseListener(ApplicationEventPublisher application) {
+            return new RollbackCauseListener(application);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -23,10 +23,12 @@ import io.highwater.outbox.consume.internal.endpoint.ContainerBeans;
 import io.highwater.outbox.consume.internal.endpoint.Deserializers;
 import io.highwater.outbox.consume.internal.endpoint.EndpointCheck;
 import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
+import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
 import io.highwater.outbox.consume.internal.failure.ExceptionWrappingInterceptor;
 import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
 import io.highwater.outbox.consume.internal.retry.KeyHandler;
 import io.highwater.outbox.consume.internal.retry.RetryingRecordListener;
+import io.highwater.outbox.consume.internal.transaction.HandlerTransaction;
 import io.highwater.outbox.schema.SetupException;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -72,7 +74,7 @@ import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.util.ClassUtils;
 
 /// Creates the containers of typed listeners: each [Receiver], and each `@KafkaListener` whose methods accept messages
-/// (records with a message type name). They receive their records in batches through a [BatchHandler].
+/// (records with a message type name). A [BatchHandler] handles the records of their polls.
 public final class MessageListenerContainerFactory extends ConcurrentKafkaListenerContainerFactory<byte[], byte[]> {
     /// The name of the bean.
     public static final String NAME = "highwaterListenerContainerFactory";
@@ -101,7 +103,6 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     /// @param concurrency the number of consumers per listener
     MessageListenerContainerFactory(
             BatchHandler.Context context, MeterRegistry meters, ConsumerDecorators decorators, int concurrency) {
-
         this.context = context;
         this.meters = meters;
         this.decorators = decorators;
@@ -197,6 +198,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         var check = new EndpointCheck(endpoint, declaration, beans());
         check.run(replyTemplate);
         var routes = TypedRoutes.of(declaration);
+        var declared = transactionsOf(declaration, endpoint.getBean());
         TypedListenerAdapter.prepare(
                 endpoint,
                 declaration,
@@ -208,13 +210,28 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         var listener = listener(container, groupOf(endpoint), decoder, preparationOf(endpoint.getBean()));
         var adapter = Objects.requireNonNull(container.getContainerProperties().getMessageListener());
         var hooks = new ListenerHooks(declaration, decoder, container, hookContext());
-        var typedAdapter = new TypedListenerAdapter(adapter, declaration, listener, hooks);
+        var typedAdapter = new TypedListenerAdapter(adapter, declaration, declared, listener, hooks);
         container.setupMessageListener(typedAdapter);
         container.setConcurrency(Objects.requireNonNullElse(endpoint.getConcurrency(), concurrency));
         commitPeriodically(container);
         super.customizeContainer(container, endpoint);
         check.checkContainer(container, AckMode.TIME);
         return register(container, listener, typedAdapter::invokerFor);
+    }
+
+    private Map<ListenerMethod, HandlerTransaction> transactionsOf(ListenerDeclaration declaration, Object bean) {
+        var declared = new LinkedHashMap<ListenerMethod, HandlerTransaction>();
+        for (var method : declaration.methods()) {
+            declared.put(
+                    method,
+                    context.resolver()
+                            .resolve(
+                                    method.toString(), method.method(), method.beanType(), TypedRoutes.isOnce(method)));
+        }
+        if (bean instanceof PreparesBatches) {
+            HandlerTransaction.requireShareable(List.copyOf(declared.values()));
+        }
+        return declared;
     }
 
     private RecordDecoder mappedDecoder(
@@ -293,26 +310,22 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                 receiver.group(),
                 receiver.topics(),
                 TypedRoutes.of(receiver),
-                receiver::handle,
+                ReceiverInvoker.of(receiver, context.resolver()),
                 preparationOf(receiver));
     }
 
     ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(
             String group, Set<String> topics, Routes routes, BiConsumer<Object, Envelope> handler) {
-        return createContainer(group, topics, routes, handler, Optional.empty());
+        Invoker invoker = delivery -> handler.accept(delivery.payload(), delivery.envelope());
+        return createContainer(group, topics, routes, invoker, Optional.empty());
     }
 
-    private ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(
-            String group,
-            Set<String> topics,
-            Routes routes,
-            BiConsumer<Object, Envelope> handler,
-            Optional<PreparesBatches> preparation) {
+    ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(
+            String group, Set<String> topics, Routes routes, Invoker invoker, Optional<PreparesBatches> preparation) {
         var container = createContainer(topics.toArray(String[]::new));
         container.setBeanName(group);
         container.getContainerProperties().setGroupId(group);
         var listener = listener(container, group, new CloudEventDecoder(routes, context.payloads()), preparation);
-        Invoker invoker = delivery -> handler.accept(delivery.payload(), delivery.envelope());
         container.setupMessageListener(new BatchConsumerAwareMessageListener<byte[], byte[]>() {
             @Override
             public void onMessage(List<ConsumerRecord<byte[], byte[]>> records, @Nullable Consumer<?, ?> consumer) {

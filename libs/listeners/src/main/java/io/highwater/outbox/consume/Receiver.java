@@ -15,6 +15,7 @@ public interface Receiver {
     /// skipped. If the set contains `Envelope.class`, other types and major versions arrive as envelopes.
     Set<Class<?>> messages();
 
-    /// Handles a message in the listener's transaction. An exception rolls it back, and the message is redelivered.
+    /// Handles a message in its own transaction, to which `@Transactional` applies.
+    /// An exception rolls it back, and the message is redelivered.
     void handle(Object message, Envelope envelope);
 }

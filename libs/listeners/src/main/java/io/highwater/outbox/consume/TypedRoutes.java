@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.kafka.support.KafkaNull;
-import org.springframework.util.ClassUtils;
 
 /// The routes of a typed listener, one for each parameter class that has a message type name. A sealed interface stands
 /// for all its messages.
@@ -55,13 +55,17 @@ final class TypedRoutes implements Routes {
 
     static TypedRoutes of(Receiver receiver) {
         var routes = new HashMap<String, Route>();
-        add(receiver.messages(), isOnce(ClassUtils.getUserClass(receiver)), false, routes);
+        add(receiver.messages(), isOnce(receiver), false, routes);
         return new TypedRoutes(
                 routes, receiver.messages().contains(Envelope.class) ? new Route(Envelope.class, false) : null, null);
     }
 
     static boolean isOnce(ListenerMethod method) {
-        return isOnce(method.method()) && isOnce(method.method().getDeclaringClass());
+        return isOnce(method.implementation()) && isOnce(method.beanType());
+    }
+
+    static boolean isOnce(Receiver receiver) {
+        return isOnce(AopUtils.getTargetClass(receiver));
     }
 
     private static boolean isOnce(AnnotatedElement listener) {

@@ -147,22 +147,6 @@ class BatchesIT {
     }
 
     @Test
-    void whatIsWaitingIsHandledInOneTransaction() {
-        var transactions = ConcurrentHashMap.<String>newKeySet();
-        send(0, 50, 5);
-
-        join(note -> {
-            transactions.add(jdbc.sql("SELECT pg_current_xact_id()::text")
-                    .query(String.class)
-                    .single());
-            handle(note);
-        });
-
-        awaitHandled(50);
-        assertThat(transactions).hasSize(1);
-    }
-
-    @Test
     void aListenerPreparesABatchInItsTransaction() {
         var seen = new CopyOnWriteArrayList<Object>();
         var sameTransaction = ConcurrentHashMap.<String>newKeySet();
@@ -216,7 +200,7 @@ class BatchesIT {
                 .filteredOn(note -> note.startsWith("0:"))
                 .hasSize(1);
         assertInOrder();
-        assertThat(attempts).hasValue(1 + 4); // the first one together with the others
+        assertThat(attempts).hasValue(4);
         assertThat(deadLetters())
                 .singleElement()
                 .satisfies(dead -> assertThat(dead.value()).isEqualTo(json("0:3")));
@@ -283,7 +267,7 @@ class BatchesIT {
         assertThatRuntimeException().isThrownBy(() -> batches.accept(records, call));
         assertThatRuntimeException().isThrownBy(() -> batches.accept(records, call));
 
-        assertThat(calls).containsExactly(0L, 0L, 1L, 2L, 0L);
+        assertThat(calls).containsExactly(0L, 1L, 2L, 0L);
     }
 
     @Test
@@ -544,7 +528,7 @@ class BatchesIT {
     }
 
     @Test
-    void aStopFinishesWhatAFilterHasSeenInOneTransaction() {
+    void aStopFinishesWhatAFilterHasSeen() {
         var transactionIds = new ArrayList<String>();
         var filtered = new Invoker() {
             @Override
@@ -556,13 +540,13 @@ class BatchesIT {
 
             @Override
             public boolean mayDefer(ConsumerRecord<?, ?> record) {
-                return record.offset() >= 3;
+                return record.offset() >= 3 || record.offset() == 1;
             }
         };
 
         everyDelivery(BatchLimit.Deferral.ALWAYS, true).accept(fetch(5), filtered);
 
-        assertThat(transactionIds).hasSize(3).containsOnly(transactionIds.getFirst());
+        assertThat(transactionIds).hasSize(3);
     }
 
     /// An outage that one handler can pretend.
@@ -606,11 +590,13 @@ class BatchesIT {
                 surroundings.inbox(),
                 new ListenerTransactions(
                         transactions, database, new TransactionGuard(database, new TransactionWatch()), timeout),
+                surroundings.resolver(),
                 surroundings.probe(),
                 surroundings.outages(),
                 surroundings.otherServers(),
                 surroundings.observations(),
                 surroundings.logKeys(),
+                surroundings.skipped(),
                 surroundings.maxBatchTime(),
                 surroundings.retryPolicies());
         var factory = new MessageListenerContainerFactory(limited, meters, decorators, 1);

@@ -36,6 +36,18 @@ abstract class ConfiguredListenerFixture extends ListenerFixture {
 
     /// @param settings properties under `highwater.listener`
     ApplicationContextRunner application(Consumer<String> handler, String... settings) {
+        return withoutListeners(settings)
+                .withBean(
+                        Desk.class,
+                        () -> new Desk(key -> {
+                            calls.add(key);
+                            handler.accept(key);
+                            AfterCommit.run(() -> handled.add(key));
+                        }));
+    }
+
+    /// @param settings properties under `highwater.listener`
+    ApplicationContextRunner withoutListeners(String... settings) {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         PropertyPlaceholderAutoConfiguration.class,
@@ -44,13 +56,6 @@ abstract class ConfiguredListenerFixture extends ListenerFixture {
                         JdbcOutboxAutoConfiguration.class,
                         ListenersAutoConfiguration.class))
                 .withBean(DataSource.class, () -> database, definition -> definition.setDestroyMethodName(""))
-                .withBean(
-                        Desk.class,
-                        () -> new Desk(key -> {
-                            calls.add(key);
-                            handler.accept(key);
-                            AfterCommit.run(() -> handled.add(key));
-                        }))
                 .withPropertyValues(
                         Stream.of(settings).map("highwater.listener."::concat).toArray(String[]::new))
                 .withPropertyValues(

@@ -107,7 +107,7 @@ class ListenerFaultsIT {
         THROWS_ONCE(true),
         /// Slow enough to cause a keep-alive poll during the handler.
         SLOW_ONCE(true),
-        /// Slow enough to end its batch.
+        /// Slow enough to defer the rest of its poll.
         SLOW(true),
         THROWS_SLOWLY(false),
         UNDECODABLE(false),
@@ -168,6 +168,7 @@ class ListenerFaultsIT {
 
     private final Map<TopicPartition, Long> highestCommits = new ConcurrentHashMap<>();
     private Map<String, String> protocol = CONSUMER;
+    private int started;
     private int concurrentKeys = 1;
     private long recordCount;
     private volatile Runnable beforeHandler = () -> {};
@@ -477,11 +478,13 @@ class ListenerFaultsIT {
                 context.payloads(),
                 context.inbox(),
                 context.transactions(),
+                context.resolver(),
                 context.probe(),
                 context.outages(),
                 context.otherServers(),
                 context.observations(),
                 context.logKeys(),
+                context.skipped(),
                 MAX_BATCH_TIME,
                 context.retryPolicies());
         var containers = new MessageListenerContainerFactory(shortBatches, meters, decorators, 1);
@@ -491,7 +494,9 @@ class ListenerFaultsIT {
                 group,
                 Set.copyOf(topics),
                 (_, _) -> Optional.of(new Routes.Route(Task.class, true)),
-                (task, _) -> handle((Task) task, isKilled));
+                delivery -> handle((Task) delivery.payload(), isKilled),
+                // Every second instance asks for batches, so that both kinds of transaction meet the disturbances.
+                started++ % 2 == 0 ? Optional.empty() : Optional.of(_ -> {}));
         var errors = DeliveryFailures.errorHandler(clients.deadLetters(), ATTEMPTS, new OutageLog("the database"));
         errors.setBackOffFunction((_, thrown) -> thrown.getCause() instanceof NoSuchElementException
                 ? new FixedBackOff(200)

@@ -2,21 +2,17 @@ package io.highwater.outbox.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
@@ -111,15 +107,12 @@ class SlowHandlersIT extends ConfiguredListenerFixture {
                 });
     }
 
-    /// After quick messages, the filter gets a whole poll at once.
-    @ParameterizedTest
-    @ValueSource(ints = {0, 100})
-    void aStopLosesNothingToAFilterOfRepetitions(int quickOnes) {
-        send(0, Collections.nCopies(quickOnes, "quick").toArray(String[]::new));
+    @Test
+    void aStopLosesNothingToAFilterOfRepetitions() {
         send(0, "ann", "ben", "cem");
         var seen = ConcurrentHashMap.<Long>newKeySet();
         RecordFilterStrategy<Object, Object> filter = record -> !seen.add(record.offset());
-        var end = new Semaphore(quickOnes);
+        var end = new Semaphore(0);
 
         application(_ -> end.acquireUninterruptibly())
                 .withBean(RecordFilterStrategy.class, () -> filter)
@@ -132,44 +125,7 @@ class SlowHandlersIT extends ConfiguredListenerFixture {
                     awaitThat(stopped::get);
                 });
 
-        assertThat(handled).hasSameSizeAs(seen).contains("ann");
-        if (quickOnes == 0) {
-            assertThat(handled).containsExactly("ann");
-        }
-    }
-
-    /// Records that a filter has seen cannot be deferred, so their failures would hold up the other partitions.
-    @Test
-    void afterASlowFailureAFilterSeesNoRecordInAdvance(@Autowired JdbcClient jdbc) {
-        send(0, "quick", "quick", "bad");
-        var seen = new AtomicInteger();
-        var seenAtEachCall = new CopyOnWriteArrayList<Integer>();
-        RecordFilterStrategy<Object, Object> filter = _ -> {
-            seen.incrementAndGet();
-            return false;
-        };
-
-        application(
-                        key -> {
-                            seenAtEachCall.add(seen.get());
-                            if (key.startsWith("bad")) {
-                                jdbc.sql("SELECT pg_sleep(0.03)").query().listOfRows();
-                                throw new IllegalStateException("timed out");
-                            }
-                        },
-                        "attempts=1")
-                .withBean(RecordFilterStrategy.class, () -> filter)
-                .run(context -> {
-                    desk(context).start();
-                    awaitThat(() -> committed() == 3);
-                    desk(context).stop();
-                    seenAtEachCall.clear();
-                    send(0, "bad1", "bad2", "bad3");
-                    desk(context).start();
-                    awaitThat(() -> calls.contains("bad3"));
-                });
-
-        assertThat(seenAtEachCall).containsExactly(4, 5, 6);
+        assertThat(handled).hasSameSizeAs(seen).containsExactly("ann");
     }
 
     @Test

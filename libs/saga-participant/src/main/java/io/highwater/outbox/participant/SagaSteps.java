@@ -1,6 +1,6 @@
 package io.highwater.outbox.participant;
 
-import io.highwater.outbox.BatchWriter;
+import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -33,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// therefore needs `@EveryDelivery`.
 ///
 /// While a command for one element of a `ForEach` step is handled, the element's index is appended to the step name
-/// (`book-hotel[3]`), so each element is executed and compensated once. The name then has at most 53 characters. This
-/// requires the [current message][io.highwater.outbox.CurrentMessage], which a batch listener does not have.
+/// (`book-hotel[3]`), so each element is executed and compensated once. The name then has at most 53 characters. The
+/// index comes from the [CurrentMessage], so a listener method that takes a list gets an [IllegalStateException].
 ///
 /// Thread-safety: any thread, inside a transaction.
 public class SagaSteps {
@@ -59,7 +58,6 @@ public class SagaSteps {
     private final JsonMapper json;
     private final ExactReader reader;
     private final Clock clock;
-    private final BatchWriter<Done> replied = new BatchWriter<>(this::store);
 
     public SagaSteps(JdbcClient jdbc, Outbox outbox, JsonMapper json, Clock clock) {
         this(jdbc, Tables.DEFAULT, outbox, json, clock);
@@ -107,7 +105,7 @@ public class SagaSteps {
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void executeOnce(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
-        var name = step + ElementCommands.suffixOfCurrent(sagaId);
+        var name = nameOf(sagaId, step);
         requireName(name, MAX_STEP_CHARS);
         execute(replyTopic, sagaId, name, replies, action);
     }
@@ -121,7 +119,7 @@ public class SagaSteps {
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void compensate(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Consumer<? super R> undo, R reply) {
-        var name = step + ElementCommands.suffixOfCurrent(sagaId);
+        var name = nameOf(sagaId, step);
         requireName(name, MAX_STEP_CHARS - COMPENSATION.length());
         executeOnce(replyTopic, sagaId, COMPENSATION + step, replies, () -> {
             // If the step has no row yet, this inserts one without a reply, which blocks the step.
@@ -145,7 +143,7 @@ public class SagaSteps {
                 .isPresent()) {
             return false;
         }
-        store(List.of(new Done(sagaId, step, replyId, reply)));
+        store(sagaId, step, replyId, reply);
         return true;
     }
 
@@ -172,10 +170,20 @@ public class SagaSteps {
             var reply = action.get();
             var id = UuidV7.next(clock);
             send(replyTopic, sagaId, id, reply);
-            replied.add(List.of(new Done(sagaId, step, id, reply)));
+            store(sagaId, step, id, reply);
         } else {
             stored(sagaId, step).ifPresent(stored -> send(replyTopic, sagaId, stored.replyId(), read(stored, replies)));
         }
+    }
+
+    /// Returns the step's name in the table. Without its command, all elements of a `ForEach` would count as one step.
+    private static String nameOf(UUID sagaId, String step) {
+        if (CurrentMessage.isList()) {
+            throw new IllegalStateException(("SagaSteps cannot run the step %s in a listener method that takes a list,"
+                            + " because it needs the step's own command: take one message in each call")
+                    .formatted(step));
+        }
+        return step + ElementCommands.suffixOfCurrent(sagaId);
     }
 
     private static void requireName(String step, int maxChars) {
@@ -193,34 +201,22 @@ public class SagaSteps {
                 == 1;
     }
 
-    /// Stores the replies by upsert. A join's plan would depend on the row count, and be rebuilt for each call.
-    private void store(List<Done> steps) {
+    private void store(UUID sagaId, String step, UUID replyId, Object reply) {
         jdbc.sql(tables.in("""
-            INSERT INTO saga_step (saga_id, step, reply_id, reply_type, reply)
-            SELECT saga_id::uuid, step, reply_id::uuid, reply_type, reply
-            FROM unnest(:sagas, :steps, :ids, :types, :replies) AS done (saga_id, step, reply_id, reply_type, reply)
+            INSERT INTO saga_step (saga_id, step, reply_id, reply_type, reply) VALUES (:saga, :step, :id, :type, :reply)
             ON CONFLICT (saga_id, step) DO UPDATE
             SET reply_id = excluded.reply_id, reply_type = excluded.reply_type, reply = excluded.reply\
             """))
-                .param("sagas", column(steps, done -> done.sagaId().toString()))
-                .param("steps", column(steps, Done::step))
-                .param("ids", column(steps, done -> done.replyId().toString()))
-                .param(
-                        "types",
-                        column(
-                                steps,
-                                done -> MessageTypes.of(done.reply().getClass()).orElseThrow()))
-                .param("replies", column(steps, done -> json.writeValueAsString(done.reply())))
+                .param("saga", sagaId)
+                .param("step", step)
+                .param("id", replyId)
+                .param("type", MessageTypes.of(reply.getClass()).orElseThrow())
+                .param("reply", json.writeValueAsString(reply))
                 .update();
-    }
-
-    private static String[] column(List<Done> steps, Function<Done, String> value) {
-        return steps.stream().map(value).toArray(String[]::new);
     }
 
     /// Returns the stored reply, or empty if the step is blocked.
     private Optional<Stored> stored(UUID sagaId, String step) {
-        replied.flush(); // This transaction may still have the reply in its write buffer.
         return jdbc.sql(tables.in("""
             SELECT reply_id, reply_type, reply FROM saga_step
             WHERE saga_id = :saga AND step = :step AND reply_id IS NOT NULL\
@@ -249,8 +245,6 @@ public class SagaSteps {
                 ? Stream.of(type.getPermittedSubclasses()).flatMap(SagaSteps::classesOf)
                 : Stream.of(type);
     }
-
-    private record Done(UUID sagaId, String step, UUID replyId, Object reply) {}
 
     private record Stored(UUID replyId, String replyType, String reply) {}
 }

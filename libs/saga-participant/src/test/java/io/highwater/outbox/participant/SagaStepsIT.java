@@ -1,10 +1,10 @@
 package io.highwater.outbox.participant;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.highwater.contracts.MessageType;
-import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.OutboxMessage;
@@ -58,8 +58,8 @@ class SagaStepsIT {
 
     @Test
     void aRepeatedCommandGetsTheSameReplyOnTheSagasTopic() {
-        inOneBatch(this::book);
-        inOneBatch(this::book);
+        inOneTransaction(this::book);
+        inOneTransaction(this::book);
 
         assertThat(bookings).isOne();
         assertThat(sent)
@@ -76,7 +76,7 @@ class SagaStepsIT {
     void withoutATopicTheReplyGoesToSagaReplies() {
         Runnable book = () -> steps.executeOnce(saga, "book", Booked.class, () -> new Booked(++bookings));
 
-        inOneBatch(book, book);
+        inOneTransaction(book, book);
 
         assertThat(sent)
                 .extracting(OutboxMessage::topic, OutboxMessage::payload)
@@ -85,7 +85,7 @@ class SagaStepsIT {
 
     @Test
     void aCompensationUndoesOnceWhatTheStepReplied() {
-        inOneBatch(this::book, this::cancel, this::cancel);
+        inOneTransaction(this::book, this::cancel, this::cancel);
 
         assertThat(undone).containsExactly(new Booked(1));
         assertThat(sent)
@@ -95,8 +95,8 @@ class SagaStepsIT {
 
     @Test
     void aCompensationThatOvertakesItsStepBlocksIt() {
-        inOneBatch(this::cancel);
-        inOneBatch(this::book);
+        inOneTransaction(this::cancel);
+        inOneTransaction(this::book);
 
         assertThat(bookings).isZero();
         assertThat(undone).isEmpty();
@@ -106,7 +106,8 @@ class SagaStepsIT {
     @Test
     @SuppressWarnings("deprecation")
     void carryOutSharesItsStepsWithExecuteOnce() {
-        inOneBatch(() -> steps.carryOut(saga, "book", HotelReply.class, () -> new Booked(++bookings)), this::book);
+        inOneTransaction(
+                () -> steps.carryOut(saga, "book", HotelReply.class, () -> new Booked(++bookings)), this::book);
 
         assertThat(sent)
                 .extracting(OutboxMessage::topic, OutboxMessage::payload)
@@ -115,8 +116,8 @@ class SagaStepsIT {
 
     @Test
     void theElementsOfAStepAreExecutedAndCompensatedApart() {
-        inOneBatch(asElement(0, this::book), asElement(1, this::book), asElement(1, this::book));
-        inOneBatch(asElement(1, this::cancel), asElement(2, this::cancel), asElement(2, this::book));
+        inOneTransaction(asElement(0, this::book), asElement(1, this::book), asElement(1, this::book));
+        inOneTransaction(asElement(1, this::cancel), asElement(2, this::cancel), asElement(2, this::book));
 
         assertThat(bookings).isEqualTo(2);
         assertThat(undone).containsExactly(new Booked(2));
@@ -126,9 +127,20 @@ class SagaStepsIT {
     void otherIdsOfCommandsMakeNoElements() {
         var otherSaga = "00000000-0000-8000-9abc-def012340003";
 
-        inOneBatch(asCommand(otherSaga, this::book), asCommand("any text", this::book), this::book);
+        inOneTransaction(asCommand(otherSaga, this::book), asCommand("any text", this::book), this::book);
 
         assertThat(bookings).isOne();
+    }
+
+    @Test
+    void aListenerOfListsIsRefusedBecauseItsElementsWouldCountAsOneStep() {
+        for (var step : List.<Runnable>of(this::book, this::cancel)) {
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> inOneTransaction(() -> CurrentMessage.duringList(step)))
+                    .withMessageContainingAll("book", "takes a list");
+        }
+
+        assertThat(sent).isEmpty();
     }
 
     private Runnable asElement(int index, Runnable handler) {
@@ -153,9 +165,8 @@ class SagaStepsIT {
         return Objects.requireNonNull(message.id());
     }
 
-    private static void inOneBatch(Runnable... handlers) {
+    private static void inOneTransaction(Runnable... handlers) {
         new TransactionTemplate(new JdbcTransactionManager(DATABASE))
-                .executeWithoutResult(
-                        _ -> BatchWriter.together(() -> List.of(handlers).forEach(Runnable::run)));
+                .executeWithoutResult(_ -> List.of(handlers).forEach(Runnable::run));
     }
 }

@@ -1,6 +1,5 @@
 package io.highwater.saga.store;
 
-import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.schema.Catalog;
 import io.highwater.outbox.schema.Schema;
@@ -13,7 +12,6 @@ import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,18 +19,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import javax.sql.DataSource;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
-import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
-import org.springframework.jdbc.core.namedparam.SqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Writes sagas, and locks those that it reads until the caller's transaction ends.
-///
-/// While a listener handles a batch, changes are buffered and written together at its end. They are flushed earlier if
-/// a changed saga is read again.
 ///
 /// Thread-safety: any thread.
 public final class SagaStore {
@@ -65,12 +55,9 @@ public final class SagaStore {
             ", resumed AS (UPDATE saga_input i SET deferred_until = NULL FROM s WHERE " + ParkedInputs.IS_FOR_SAGA
                     + ")";
 
-    private final NamedParameterJdbcTemplate batches;
     private final JdbcClient jdbc;
     private final Tables tables;
     private final ExactDataRows exactRows;
-    private final BatchWriter<SqlParameterSource> states = new BatchWriter<>(this::update);
-    private final BatchWriter<Line> timelines = new BatchWriter<>(this::insert);
 
     /// The version of the database schema; 0 until it is first queried.
     private volatile int schemaVersion;
@@ -81,12 +68,9 @@ public final class SagaStore {
 
     public SagaStore(DataSource database, Tables tables) {
         this.tables = tables;
-        this.batches = new NamedParameterJdbcTemplate(new JdbcTemplate(database));
-        this.jdbc = JdbcClient.create(batches);
+        this.jdbc = JdbcClient.create(database);
         this.exactRows = new ExactDataRows(jdbc, tables);
     }
-
-    private record Line(UUID sagaId, TimelineEntry entry) {}
 
     /// Inserts a saga unless one with its type and business key exists. Waits for a concurrent insert of that key.
     ///
@@ -115,9 +99,6 @@ public final class SagaStore {
 
     /// Locks and returns a saga. The data of a saga with a `ForEach` step is not loaded; see [#withData].
     public Optional<StoredSaga> lock(UUID sagaId) {
-        if (changed().contains(sagaId)) {
-            states.flush();
-        }
         return locking("saga_id = :id")
                 .param("id", sagaId)
                 .query(SagaStore::lockedSaga)
@@ -130,7 +111,7 @@ public final class SagaStore {
         Optional<StoredSaga> saga;
         // A statement that waited for the lock while the key passed to a new saga finds neither row, so retry.
         do {
-            saga = current(locking(HAS_KEY).params(params));
+            saga = locking(HAS_KEY).params(params).query(SagaStore::lockedSaga).optional();
         } while (saga.isEmpty()
                 && jdbc.sql(exists).params(params).query(Boolean.class).single());
         return saga;
@@ -278,13 +259,32 @@ public final class SagaStore {
     /// Stores the next state, data and replies of a saga that the caller has locked.
     public void move(StoredSaga before, StoredSaga after) {
         var data = after.data().equals(before.data()) ? null : SagaColumns.json(after.data());
-        changed().add(after.id());
-        states.add(List.of(columnsOf(after).addValue("data", data, Types.VARCHAR)));
+        jdbc.sql(tables.in("""
+            UPDATE saga_instance SET state = :state::jsonb, status = :status, step = :step, reason = left(:reason, 64),
+                wake_at = :wakeAt::timestamptz, failed_turns = 0, updated_at = :now, data = coalesce(:data::jsonb, data)
+            WHERE saga_id = :id\
+            """))
+                .paramSource(columnsOf(after).addValue("data", data, Types.VARCHAR))
+                .update();
     }
 
     /// Appends entries to a saga's timeline.
     public void note(UUID sagaId, List<TimelineEntry> entries) {
-        timelines.add(entries.stream().map(entry -> new Line(sagaId, entry)).toList());
+        if (entries.isEmpty()) {
+            return;
+        }
+        jdbc.sql(tables.in("""
+            INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
+            SELECT :id, at::timestamptz, what, actor, step, detail
+            FROM unnest(:times, :whats, :actors, :steps, :details) AS entry (at, what, actor, step, detail)\
+            """))
+                .param("id", sagaId)
+                .param("times", column(entries, entry -> entry.at().toString()))
+                .param("whats", column(entries, entry -> entry.what().name()))
+                .param("actors", column(entries, TimelineEntry::actor))
+                .param("steps", column(entries, TimelineEntry::step))
+                .param("details", column(entries, entry -> SagaColumns.text(entry.detail())))
+                .update();
     }
 
     /// Appends a timeline entry, unless the latest consecutive entries of its kind include the same detail. Does
@@ -303,12 +303,6 @@ public final class SagaStore {
                 .param("step", entry.step())
                 .param("detail", SagaColumns.text(entry.detail()))
                 .update();
-    }
-
-    /// Writes the changes that are buffered until the end of a listener's batch.
-    public void flush() {
-        states.flush();
-        timelines.flush();
     }
 
     /// Marks a locked saga's row as having a parked input. A transaction that waits for the lock sees the updated
@@ -364,7 +358,6 @@ public final class SagaStore {
 
     /// Deletes a saga that the caller has locked, with its timeline.
     public void delete(UUID sagaId) {
-        flush();
         jdbc.sql(tables.in("DELETE FROM saga_instance WHERE saga_id = ?"))
                 .param(sagaId)
                 .update();
@@ -396,30 +389,8 @@ public final class SagaStore {
                 .formatted(SagaColumns.SAGA_WITHOUT_LISTS, hasParked, condition)));
     }
 
-    private Optional<StoredSaga> current(JdbcClient.StatementSpec statement) {
-        var select = statement.query(SagaStore::lockedSaga);
-        var found = select.optional();
-        if (found.isEmpty() || !changed().contains(found.get().id())) {
-            return found;
-        }
-        states.flush();
-        return select.optional();
-    }
-
     private static StoredSaga lockedSaga(ResultSet row, int number) throws SQLException {
         return SagaColumns.saga(row, row.getBoolean("has_parked"));
-    }
-
-    /// Returns the ids of the sagas changed in this thread's transaction. A surplus id only costs a query, so inner
-    /// transactions and savepoints need no special handling.
-    private Set<UUID> changed() {
-        if (TransactionSynchronizationManager.getResource(this) instanceof Changed changed) {
-            return changed.sagaIds;
-        }
-        var changed = new Changed();
-        TransactionSynchronizationManager.registerSynchronization(changed);
-        TransactionSynchronizationManager.bindResource(this, changed);
-        return changed.sagaIds;
     }
 
     private static MapSqlParameterSource columnsOf(StoredSaga saga) {
@@ -436,42 +407,7 @@ public final class SagaStore {
                 .addValue("now", SagaColumns.time(saga.updatedAt()));
     }
 
-    private void update(List<SqlParameterSource> rows) {
-        batches.batchUpdate(tables.in("""
-            UPDATE saga_instance SET state = :state::jsonb, status = :status, step = :step, reason = left(:reason, 64),
-                wake_at = :wakeAt::timestamptz, failed_turns = 0, updated_at = :now, data = coalesce(:data::jsonb, data)
-            WHERE saga_id = :id\
-            """), rows.toArray(SqlParameterSource[]::new));
-    }
-
-    private void insert(List<Line> lines) {
-        jdbc.sql(tables.in("""
-            INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
-            SELECT saga_id::uuid, at::timestamptz, what, actor, step, detail
-            FROM unnest(:sagas, :times, :whats, :actors, :steps, :details)
-                AS entry (saga_id, at, what, actor, step, detail)\
-            """))
-                .param("sagas", column(lines, line -> line.sagaId().toString()))
-                .param("times", column(lines, line -> line.entry().at().toString()))
-                .param("whats", column(lines, line -> line.entry().what().name()))
-                .param("actors", column(lines, line -> line.entry().actor()))
-                .param("steps", column(lines, line -> line.entry().step()))
-                .param(
-                        "details",
-                        column(lines, line -> SagaColumns.text(line.entry().detail())))
-                .update();
-    }
-
-    private static String[] column(List<Line> lines, Function<Line, String> value) {
-        return lines.stream().map(value).toArray(String[]::new);
-    }
-
-    private final class Changed implements TransactionSynchronization {
-        private final Set<UUID> sagaIds = new HashSet<>();
-
-        @Override
-        public void afterCompletion(int status) {
-            TransactionSynchronizationManager.unbindResourceIfPossible(SagaStore.this);
-        }
+    private static String[] column(List<TimelineEntry> entries, Function<TimelineEntry, String> value) {
+        return entries.stream().map(value).toArray(String[]::new);
     }
 }

@@ -1,6 +1,5 @@
 package io.highwater.saga.store;
 
-import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.schema.Tables;
 import io.highwater.saga.engine.SagaStatus;
@@ -206,7 +205,6 @@ public final class SagaViews {
     }
 
     private JdbcClient.StatementSpec select(String sql) {
-        BatchWriter.flushAll();
         return jdbc.sql(tables.in(sql));
     }
 

@@ -1,18 +1,13 @@
 package io.highwater.order.ordering.messaging;
 
-import static java.util.stream.Collectors.toSet;
-
 import io.highwater.contracts.Topics;
 import io.highwater.contracts.orders.CompleteReturn;
 import io.highwater.contracts.orders.ConfirmOrder;
-import io.highwater.contracts.orders.OrderCommand;
 import io.highwater.contracts.orders.RejectOrder;
 import io.highwater.contracts.orders.RejectReturn;
 import io.highwater.contracts.orders.ShipOrder;
 import io.highwater.order.ordering.OrderCommandHandler;
 import io.highwater.outbox.consume.EveryDelivery;
-import io.highwater.outbox.consume.PreparesBatches;
-import java.util.List;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
@@ -21,18 +16,11 @@ import org.springframework.stereotype.Component;
 @Component
 @EveryDelivery
 @KafkaListener(groupId = "order-service", topics = Topics.ORDER_COMMANDS)
-class OrderCommandListener implements PreparesBatches {
+class OrderCommandListener {
     private final OrderCommandHandler commandHandler;
 
     OrderCommandListener(OrderCommandHandler commandHandler) {
         this.commandHandler = commandHandler;
-    }
-
-    @Override
-    public void prepare(List<Object> messages) {
-        commandHandler.lock(messages.stream()
-                .map(message -> ((OrderCommand) message).orderId())
-                .collect(toSet()));
     }
 
     @KafkaHandler

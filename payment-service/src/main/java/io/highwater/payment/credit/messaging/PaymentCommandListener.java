@@ -6,11 +6,7 @@ import io.highwater.contracts.payments.CapturePayment;
 import io.highwater.contracts.payments.RefundPayment;
 import io.highwater.contracts.payments.VoidPayment;
 import io.highwater.outbox.consume.EveryDelivery;
-import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.payment.credit.PaymentService;
-import java.util.HashSet;
-import java.util.List;
-import java.util.UUID;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
@@ -19,27 +15,11 @@ import org.springframework.stereotype.Component;
 @Component
 @EveryDelivery
 @KafkaListener(groupId = "payment-service", topics = Topics.PAYMENT_COMMANDS)
-class PaymentCommandListener implements PreparesBatches {
+class PaymentCommandListener {
     private final PaymentService paymentService;
 
     PaymentCommandListener(PaymentService paymentService) {
         this.paymentService = paymentService;
-    }
-
-    @Override
-    public void prepare(List<Object> messages) {
-        var orderIds = new HashSet<UUID>();
-        var payers = new HashSet<String>();
-        for (var message : messages) {
-            switch (message) {
-                case AuthorizePayment command -> payers.add(command.userId());
-                case CapturePayment command -> orderIds.add(command.orderId());
-                case VoidPayment command -> orderIds.add(command.orderId());
-                case RefundPayment command -> orderIds.add(command.orderId());
-                default -> throw new IllegalArgumentException("no handler takes " + message.getClass());
-            }
-        }
-        paymentService.lock(orderIds, payers);
     }
 
     @KafkaHandler

@@ -1,6 +1,7 @@
 package io.highwater.outbox.consume.forms;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.highwater.outbox.consume.forms.AttributeForms.WithoutAnn;
 import io.highwater.outbox.consume.internal.endpoint.RecordFormat;
@@ -233,7 +234,10 @@ interface BeanForms {
 
         @Override
         void verify() {
-            assertThat(notes).contains("assigned on desk", "visits");
+            assertThat(notes).contains("assigned on desk");
+            // Once for each transaction: the failed call, its retry, the duplicate, and bob's visit.
+            await().untilAsserted(
+                            () -> assertThat(notes).filteredOn("visits"::equals).hasSize(4));
         }
     }
 

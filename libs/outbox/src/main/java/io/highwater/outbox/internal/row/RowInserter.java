@@ -10,16 +10,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.RecoverableDataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.SqlParameterValue;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Inserts any number of rows with one statement. Columns that later migrations add are used only if a row needs them,
-/// so an older table still accepts all other rows.
+/// Inserts rows into the outbox. Columns that later migrations add are used only if a row needs them, so an older table
+/// still accepts all other rows.
 ///
 /// Thread-safety: any thread.
 public final class RowInserter {
@@ -30,30 +28,12 @@ public final class RowInserter {
 
     private static final String UNDEFINED_COLUMN = "42703";
 
-    private static final String INSERT_ALL = """
-        INSERT INTO outbox_event (id, source, %1$s)
-        SELECT id::uuid, ?, %1$s FROM unnest(?, %2$s) AS message (id, %1$s)\
-        """;
-
-    /// A separate statement for one row, because unnesting single-element arrays takes PostgreSQL 50 % longer.
-    private static final String INSERT_ONE = "INSERT INTO outbox_event (source, id, %s) VALUES (?, ?::uuid, %s)";
-
     private final JdbcClient jdbc;
     private final Tables tables;
     private final String source;
     private final Map<Shape, Insert> inserts = new ConcurrentHashMap<>();
 
-    /// The statement for one JSON row without headers, held here to avoid the map lookup.
-    private final Insert usual;
-
-    private record Shape(boolean isSingle, boolean hasHeaders, boolean isBinary) {
-        static Shape of(List<Row> rows) {
-            return new Shape(
-                    rows.size() == 1,
-                    rows.stream().anyMatch(row -> row.headers() != null),
-                    rows.stream().anyMatch(Row::isBinary));
-        }
-    }
+    private record Shape(boolean hasHeaders, boolean isBinary) {}
 
     /// @param columns the statement's parameters after the source and the id
     private record Insert(String sql, List<Column> columns) {}
@@ -63,41 +43,45 @@ public final class RowInserter {
         this.jdbc = jdbc;
         this.tables = tables;
         this.source = source;
-        this.usual = insertOf(new Shape(true, false, false));
     }
 
-    /// @throws RecoverableDataAccessException if a row is binary and the table lacks the binary columns. It has no
+    /// @throws RecoverableDataAccessException if the row is binary and the table lacks the binary columns. It has no
     ///     SQL cause, so that a listener retries instead of treating its message as faulty
-    public void insert(List<Row> rows) {
-        var isUsual = rows.size() == 1
-                && rows.getFirst().headers() == null
-                && !rows.getFirst().isBinary();
-        var insert = isUsual ? usual : inserts.computeIfAbsent(Shape.of(rows), this::insertOf);
+    public void insert(Row row) {
+        var insert = inserts.computeIfAbsent(new Shape(row.headers() != null, row.isBinary()), this::insertOf);
         var parameters = new ArrayList<Object>(insert.columns().size() + 2);
         parameters.add(source);
-        parameters.add(parameter(rows, Row::id));
+        parameters.add(row.id());
         for (var column : insert.columns()) {
-            parameters.add(parameter(rows, column.value()));
+            // The value has a type, because Spring queries the driver's metadata for an untyped null.
+            parameters.add(new SqlParameterValue(Types.VARCHAR, column.value().apply(row)));
         }
         try {
             jdbc.sql(insert.sql()).params(parameters).update();
         } catch (BadSqlGrammarException e) {
-            throw lacksBinaryColumns(rows, e) ? new RecoverableDataAccessException(NOT_MIGRATED) : e;
+            throw lacksBinaryColumns(row, e) ? new RecoverableDataAccessException(NOT_MIGRATED) : e;
         }
     }
 
     /// Aborts the transaction like a constraint violation: it can only be rolled back, fully or to a savepoint.
-    public void abortTransaction() {
+    ///
+    /// @param reason the text of PostgreSQL's error, which the driver repeats if the transaction is used again
+    public void abortTransaction(String reason) {
         try {
-            jdbc.sql("DO $$ BEGIN RAISE check_violation USING MESSAGE = 'the outbox has refused a message'; END $$")
+            // A DO block takes no parameters, so the text reaches it through a setting of the transaction.
+            jdbc.sql("SELECT set_config('highwater.refusal', ?, true)")
+                    .param("the outbox has refused a message: " + reason)
+                    .query()
+                    .singleValue();
+            jdbc.sql("DO $$ BEGIN RAISE check_violation USING MESSAGE = current_setting('highwater.refusal'); END $$")
                     .update();
         } catch (DataAccessException expected) {
             // Any error suffices, including that of an already aborted transaction. The caller reports the reason.
         }
     }
 
-    private static boolean lacksBinaryColumns(List<Row> rows, BadSqlGrammarException refusal) {
-        return Shape.of(rows).isBinary()
+    private static boolean lacksBinaryColumns(Row row, BadSqlGrammarException refusal) {
+        return row.isBinary()
                 && refusal.getCause() instanceof SQLException sql
                 && UNDEFINED_COLUMN.equals(sql.getSQLState());
     }
@@ -112,14 +96,7 @@ public final class RowInserter {
         }
         var names = columns.stream().map(Column::name).collect(joining(", "));
         var placeholders = String.join(", ", Collections.nCopies(columns.size(), "?"));
-        var sql = shape.isSingle() ? INSERT_ONE : INSERT_ALL;
-        return new Insert(tables.in(sql.formatted(names, placeholders)), List.copyOf(columns));
-    }
-
-    /// Binds a single value with its type, because Spring queries the driver's metadata for an untyped null.
-    private static Object parameter(List<Row> rows, Function<Row, @Nullable String> value) {
-        return rows.size() == 1
-                ? new SqlParameterValue(Types.VARCHAR, value.apply(rows.getFirst()))
-                : rows.stream().map(value).toArray(String[]::new);
+        var sql = "INSERT INTO outbox_event (source, id, %s) VALUES (?, ?::uuid, %s)".formatted(names, placeholders);
+        return new Insert(tables.in(sql), List.copyOf(columns));
     }
 }

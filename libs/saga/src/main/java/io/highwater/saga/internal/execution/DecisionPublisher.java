@@ -2,7 +2,6 @@ package io.highwater.saga.internal.execution;
 
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.CommitCheck;
-import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
 import io.highwater.saga.SagaEnded;
@@ -53,12 +52,9 @@ public final class DecisionPublisher {
         AfterCommit.run(() -> moved.timeline().forEach(entry -> report(saga, entry)));
         var state = moved.state();
         if (moved.timeline().stream().anyMatch(it -> it.what() == What.COMPLETED || it.what() == What.REJECTED)) {
-            store.flush(); // Event listeners may query the saga tables directly.
             application.publishEvent(
                     new SagaEnded(saga.id(), saga.type(), saga.businessKey(), state.status(), state.failure()));
-            if (CurrentMessage.get().isEmpty()) { // A message listener checks once for its whole batch.
-                commitCheck.register();
-            }
+            commitCheck.register();
         }
     }
 

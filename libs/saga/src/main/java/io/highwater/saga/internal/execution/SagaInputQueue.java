@@ -104,10 +104,19 @@ public final class SagaInputQueue {
 
     /// Locks a saga, and delivers its parked inputs up to this sequence number.
     public Optional<StoredSaga> open(Address address, long upTo) {
-        var saga = address.sagaId() == null
+        return lock(address).map(saga -> catchUpIfParked(saga, upTo));
+    }
+
+    /// Locks a saga, and leaves its parked inputs where they are.
+    public Optional<StoredSaga> lock(Address address) {
+        return address.sagaId() == null
                 ? store.lock(address.type(), address.businessKey())
                 : store.lock(address.sagaId());
-        return saga.map(it -> it.hasParked() ? catchUp(it, upTo) : it);
+    }
+
+    /// Opens a saga that the caller has locked, like [#open(Address, long)].
+    public StoredSaga catchUpIfParked(StoredSaga locked, long upTo) {
+        return locked.hasParked() ? catchUp(locked, upTo) : locked;
     }
 
     /// Returns the earlier saga with the same business key whose command this reply answers, if any. Such a late
@@ -126,10 +135,9 @@ public final class SagaInputQueue {
         try {
             moved = recordFailures(saga, nameOf(event), () -> executor.decide(saga, event));
         } catch (StrandedSagaException e) {
-            if (!park(toPark.apply(Address.of(saga.id())))) {
+            if (!parkFor(saga, toPark)) {
                 throw e;
             }
-            store.markParked(saga.id());
             AfterCommit.run(() -> LOG.info(
                     "parked an input of saga {} for an instance that runs {} version {}",
                     saga.id(),
@@ -169,6 +177,15 @@ public final class SagaInputQueue {
         }
         parked.add(input, clock.instant());
         return true;
+    }
+
+    /// Parks an input for a saga that the caller has locked, like [#park].
+    public boolean parkFor(StoredSaga locked, Function<Address, ParkedInput> toPark) {
+        var isParked = park(toPark.apply(Address.of(locked.id())));
+        if (isParked) {
+            store.markParked(locked.id());
+        }
+        return isParked;
     }
 
     /// Decodes a parked message. Returns empty if no definition of this instance reads its type.

@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionOperations;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Tracks the message types that other instances read and this one does not, as during a rolling upgrade. Each instance
 /// announces its routes before it starts a saga.
@@ -75,16 +73,9 @@ public final class PeerRoutes {
         return recent.readersOf(message);
     }
 
-    /// Returns the saga types that read this message only on other instances, queried once per transaction.
+    /// Queries the saga types that read this message only on other instances.
     List<String> currentReadersOf(Envelope message) {
-        for (var synchronization : TransactionSynchronizationManager.getSynchronizations()) {
-            if (synchronization instanceof Snapshot current) {
-                return current.readersOf(message);
-            }
-        }
-        var current = read();
-        TransactionSynchronizationManager.registerSynchronization(current);
-        return current.readersOf(message);
+        return read().readersOf(message);
     }
 
     private Snapshot read() {
@@ -94,10 +85,10 @@ public final class PeerRoutes {
                 all.stream().filter(route -> !own.routes().contains(route)).toList(), readAtNs);
     }
 
-    /// The routes of other instances. Registering it as a synchronization caches it for one transaction.
+    /// The routes of other instances.
     ///
     /// @param readAtNs from `System.nanoTime`, because a test may have stopped the application's `Clock`
-    private record Snapshot(List<Route> routes, long readAtNs) implements TransactionSynchronization {
+    private record Snapshot(List<Route> routes, long readAtNs) {
         Duration age() {
             return Duration.ofNanos(System.nanoTime() - readAtNs);
         }

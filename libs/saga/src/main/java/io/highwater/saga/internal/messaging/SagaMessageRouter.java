@@ -6,6 +6,7 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.saga.Sagas;
 import io.highwater.saga.engine.Input;
 import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.SagaEvent;
 import io.highwater.saga.engine.SagaEvent.Replied;
 import io.highwater.saga.internal.execution.BusinessKeys;
 import io.highwater.saga.internal.execution.SagaInputQueue;
@@ -21,8 +22,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -30,7 +33,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.CannotAcquireLockException;
 
 /// Finds the sagas that a message starts, cancels or replies to. A message for a missing saga is parked: the start may
-/// be unread in another partition, and PostgreSQL shows a commit to the relay before other sessions see it.
+/// be unread in another partition, and PostgreSQL shows a commit to the relay before other sessions see it. A
+/// message for several sagas is parked too, so that each takes it in a transaction of its own.
 ///
 /// Thread-safety: any thread, inside a transaction.
 public final class SagaMessageRouter {
@@ -60,6 +64,13 @@ public final class SagaMessageRouter {
         }
     }
 
+    /// A saga that this transaction has locked, and what the message means to it.
+    private record Recipient(StoredSaga saga, SagaEvent event, Function<Address, ParkedInput> toPark) {
+        boolean isRunning() {
+            return !saga.state().status().isFinal();
+        }
+    }
+
     /// Routes a message, and returns the types of the existing sagas that it addresses as a reply.
     Set<String> route(Received received) {
         // Deduplicated by address: several versions yield the same input, and several types may name one saga.
@@ -82,8 +93,10 @@ public final class SagaMessageRouter {
         }
         starts.keySet().removeIf(address -> !received.isFor(address));
         cancels.keySet().removeIf(address -> !received.isFor(address));
-        var reached = reply(received, replies, starts.keySet());
-        cancels.forEach((address, reason) -> cancel(received, address, reason, starts.keySet()));
+        var recipients = new ArrayList<Recipient>();
+        var reached = reply(received, replies, starts.keySet(), recipients);
+        cancels.forEach((address, reason) -> cancel(address, reason, starts.keySet(), recipients));
+        deliver(recipients, starts.keySet(), received.number());
         starts.forEach((address, data) -> sagas.startIfAbsent(address.type(), address.businessKey(), data));
         return reached;
     }
@@ -96,7 +109,9 @@ public final class SagaMessageRouter {
     /// names, and to those that have a wait for it.
     ///
     /// @param started the sagas that this message starts, for which it is not parked as a reply
-    private Set<String> reply(Received received, Set<Address> addresses, Set<Address> started) {
+    /// @param recipients gets the sagas that are to take the reply
+    private Set<String> reply(
+            Received received, Set<Address> addresses, Set<Address> started, List<Recipient> recipients) {
         var reply = SagaInputQueue.replied(received.message(), received.envelope());
         var found = new LinkedHashMap<UUID, StoredSaga>();
         var busy = new HashSet<UUID>();
@@ -105,7 +120,7 @@ public final class SagaMessageRouter {
             var inLocalStep = inputQueue.findLockedInLocalStep(address);
             inLocalStep.ifPresent(saga -> busy.add(saga.id()));
             inLocalStep
-                    .or(() -> inputQueue.open(address, received.number()))
+                    .or(() -> inputQueue.lock(address))
                     .map(saga -> address.sagaId() == null ? orPredecessor(saga, reply) : saga)
                     .ifPresentOrElse(saga -> found.put(saga.id(), saga), () -> missing.add(address));
         }
@@ -124,36 +139,34 @@ public final class SagaMessageRouter {
                         .log("{} for an unknown saga: {}; {}", reply.name(), saga, outcome);
             }
         }
-        deliver(received, reply, found.values(), busy);
+        recipients.addAll(recipientsAmong(found.values(), received, reply, busy));
         return found.values().stream().map(StoredSaga::type).collect(Collectors.toSet());
     }
 
     private StoredSaga orPredecessor(StoredSaga saga, Replied reply) {
         return inputQueue
                 .predecessorAskedFor(reply, saga)
-                .flatMap(inputQueue::open)
+                .flatMap(inputQueue::lock)
                 .orElse(saga);
     }
 
-    /// @param busy the ids of the sagas that are locked in a local step
-    private void deliver(Received received, Replied reply, Collection<StoredSaga> found, Set<UUID> busy) {
+    /// @param busy the ids of the sagas that are locked in a local step, for which the reply is parked at once
+    private List<Recipient> recipientsAmong(
+            Collection<StoredSaga> found, Received received, Replied reply, Set<UUID> busy) {
+        Function<Address, ParkedInput> toPark = to -> new ParkedInput(Kind.REPLY, to, received.envelope());
         var hasAsker = found.size() > 1 && found.stream().anyMatch(saga -> hasAsked(saga, reply));
+        var recipients = new ArrayList<Recipient>();
         for (var saga : found) {
             if (received.sagaTypes().test(saga.type())
                     && (!hasAsker || hasAsked(saga, reply) || definitions.isSignal(saga.type(), reply.message()))) {
                 if (busy.contains(saga.id())) {
-                    inputQueue.park(new ParkedInput(Kind.REPLY, Address.of(saga.id()), received.envelope()));
-                    continue;
+                    inputQueue.park(toPark.apply(Address.of(saga.id())));
+                } else {
+                    recipients.add(new Recipient(saga, reply, toPark));
                 }
-                // Reload, because a SagaEnded listener of the previous saga may have changed this one.
-                var current = found.size() == 1
-                        ? saga
-                        : inputQueue
-                                .open(Address.of(saga.id()), received.number())
-                                .orElseThrow();
-                inputQueue.deliver(current, reply, to -> new ParkedInput(Kind.REPLY, to, received.envelope()));
             }
         }
+        return recipients;
     }
 
     private static boolean hasAsked(StoredSaga saga, Replied reply) {
@@ -161,17 +174,39 @@ public final class SagaMessageRouter {
     }
 
     /// @param started the sagas that this message starts, for which it is not parked as a cancellation
-    private void cancel(Received received, Address address, String reason, Set<Address> started) {
+    /// @param recipients gets the saga if it is to take the cancellation
+    private void cancel(Address address, String reason, Set<Address> started, List<Recipient> recipients) {
         if (inputQueue.findLockedInLocalStep(address).isPresent()) {
             inputQueue.park(ParkedInput.cancellation(address, reason));
             return;
         }
-        var saga = inputQueue.open(address, received.number());
+        var saga = inputQueue.lock(address);
         if (saga.isPresent()) {
-            inputQueue.cancel(saga.get(), reason);
+            recipients.add(new Recipient(
+                    saga.get(), new SagaEvent.CancelRequested(reason), to -> ParkedInput.cancellation(to, reason)));
         } else if (!started.contains(address)) {
             var outcome = park(ParkedInput.cancellation(address, reason));
             LOG.atWarn().log("a request to cancel {}, which has no saga; {}", LogText.of(address), outcome);
+        }
+    }
+
+    /// Delivers the message, or parks it if it moves several sagas. Their `SagaEnded` listeners would otherwise share a
+    /// persistence context, and the failure of one would roll back the others.
+    private void deliver(List<Recipient> recipients, Set<Address> started, long number) {
+        var moving = new HashSet<>(started);
+        recipients.stream()
+                .filter(Recipient::isRunning)
+                .forEach(it -> moving.add(Address.of(it.saga().type(), it.saga().businessKey())));
+        for (var recipient : recipients) {
+            var saga = recipient.saga();
+            if (moving.size() > 1 && recipient.isRunning() && inputQueue.parkFor(saga, recipient.toPark())) {
+                continue;
+            }
+            // With several recipients, an earlier delivery may have changed this saga.
+            var current = recipients.size() == 1
+                    ? inputQueue.catchUpIfParked(saga, number)
+                    : inputQueue.open(Address.of(saga.id()), number).orElseThrow();
+            inputQueue.deliver(current, recipient.event(), recipient.toPark());
         }
     }
 

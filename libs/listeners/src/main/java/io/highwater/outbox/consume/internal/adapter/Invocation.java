@@ -2,12 +2,15 @@ package io.highwater.outbox.consume.internal.adapter;
 
 import io.highwater.outbox.consume.internal.batch.Delivery;
 import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
+import io.highwater.outbox.consume.internal.failure.Causes;
 import io.highwater.outbox.consume.internal.failure.NackException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
 import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.messaging.MessagingException;
 import org.springframework.util.Assert;
 
 /// One call of a listener method. It implements `Acknowledgment`, so that spring-kafka's adapter passes it on to the
@@ -22,6 +25,7 @@ final class Invocation implements Acknowledgment {
     final @Nullable Exception earlierFailure;
 
     private @Nullable Exception failure;
+    private @Nullable Exception committedFailure;
     private @Nullable Duration nackSleep;
     private boolean acknowledged;
     private boolean ended;
@@ -57,11 +61,27 @@ final class Invocation implements Acknowledgment {
     }
 
     synchronized boolean lacksAcknowledgment() {
-        return signature.takesAcknowledgment() && !acknowledged && earlierFailure == null;
+        return signature.takesAcknowledgment() && !acknowledged && earlierFailure == null && committedFailure == null;
     }
 
     synchronized void failed(Exception thrown) {
         failure = thrown;
+    }
+
+    /// Notes and returns whether the transaction commits despite the method's exception. It does not if an argument
+    /// could not be resolved, or if the exception may have left other messages of a list unhandled.
+    synchronized boolean commitsDespite(Exception thrown) {
+        var commits = deliveries.size() == 1
+                && !(thrown instanceof MessagingException)
+                && signature.transaction().commitsDespite(thrown);
+        committedFailure = commits ? thrown : null;
+        return commits;
+    }
+
+    /// Returns the exception despite which the transaction commits, if it is the cause of the adapter's.
+    synchronized Optional<Exception> committedFailureIn(Exception ofAdapter) {
+        return Optional.ofNullable(committedFailure)
+                .filter(thrown -> Causes.causes(ofAdapter).anyMatch(thrown::equals));
     }
 
     /// Ends the call, and throws if the transaction must be rolled back.

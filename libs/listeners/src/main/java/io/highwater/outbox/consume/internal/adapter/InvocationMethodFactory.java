@@ -50,7 +50,7 @@ record InvocationMethodFactory(MessageHandlerMethodFactory usual, boolean defers
         try {
             return AsyncResults.await(handler.invoke(message, arguments));
         } catch (Exception e) {
-            if (!defersFailures) {
+            if (invocation.commitsDespite(e) || !defersFailures) {
                 throw e;
             }
             invocation.failed(e);

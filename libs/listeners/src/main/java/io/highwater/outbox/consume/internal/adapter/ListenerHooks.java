@@ -164,10 +164,6 @@ public final class ListenerHooks {
                         .matches();
     }
 
-    boolean hasFilter() {
-        return filter != null;
-    }
-
     boolean filterHasSeen(ConsumerRecord<?, ?> record) {
         return filter != null && filter.hasSeen(record);
     }

@@ -5,6 +5,7 @@ import io.highwater.outbox.consume.internal.batch.Invoker;
 import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
 import io.highwater.outbox.consume.internal.failure.Causes;
 import io.highwater.outbox.consume.internal.retry.ConcurrentConsumer;
+import io.highwater.outbox.consume.internal.transaction.HandlerTransaction;
 import io.highwater.outbox.outage.Failure;
 import java.sql.SQLException;
 import java.util.List;
@@ -36,8 +37,16 @@ record MethodInvoker(
     }
 
     @Override
-    public boolean sharesTransactions() {
-        return listener.sharesTransactions();
+    public boolean allowsBatches() {
+        return listener.allowsBatches();
+    }
+
+    /// Returns empty for the error handler, to which the method's `@Transactional` does not apply.
+    @Override
+    public Optional<HandlerTransaction> transactionOf(Delivery delivery) {
+        return earlierFailure == null
+                ? Optional.of(listener.signatureOf(delivery).transaction())
+                : Optional.empty();
     }
 
     @Override

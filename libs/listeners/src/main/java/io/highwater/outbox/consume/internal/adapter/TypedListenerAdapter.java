@@ -6,7 +6,7 @@ import io.highwater.outbox.consume.internal.batch.HandlerConsumer;
 import io.highwater.outbox.consume.internal.batch.Invoker;
 import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
 import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
-import java.time.Duration;
+import io.highwater.outbox.consume.internal.transaction.HandlerTransaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +23,7 @@ import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.listener.BatchAcknowledgingConsumerAwareMessageListener;
 import org.springframework.kafka.listener.BatchMessageListener;
 import org.springframework.kafka.listener.DelegatingMessageListener;
+import org.springframework.kafka.listener.ListenerExecutionFailedException;
 import org.springframework.kafka.listener.MessageListener;
 import org.springframework.kafka.listener.adapter.AbstractDelegatingMessageListenerAdapter;
 import org.springframework.kafka.listener.adapter.BatchMessagingMessageListenerAdapter;
@@ -40,28 +41,31 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         implements BatchAcknowledgingConsumerAwareMessageListener<byte[], byte[]> {
     private static final Logger LOG = LoggerFactory.getLogger(TypedListenerAdapter.class);
 
-    /// Call duration above which a shared transaction saves little.
-    private static final Duration SLOW_CALL = Duration.ofMillis(20);
-
     private final ListenerDeclaration declaration;
+    private final Map<ListenerMethod, HandlerTransaction> transactions;
     private final BatchListener batches;
     private final ListenerHooks hooks;
     private final Map<Class<?>, Signature> signatures = new ConcurrentHashMap<>();
     private final boolean takesLists;
     private final boolean hasEffectsOutsideTransaction;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private volatile boolean lastCallWasQuick;
 
     /// @param adapter the message listener that the endpoint has set up after [#prepare]
     public TypedListenerAdapter(
-            Object adapter, ListenerDeclaration declaration, BatchListener batches, ListenerHooks hooks) {
+            Object adapter,
+            ListenerDeclaration declaration,
+            Map<ListenerMethod, HandlerTransaction> transactions,
+            BatchListener batches,
+            ListenerHooks hooks) {
         super(withoutFilter(adapter));
         this.declaration = declaration;
+        this.transactions = transactions;
         this.batches = batches;
         this.hooks = hooks;
         this.takesLists = declaration.any(ListenerMethod::takesList);
         this.hasEffectsOutsideTransaction = declaration.any(
                 method -> method.returnsAsyncResult() || method.replies() || method.takes(Acknowledgment.class));
+        ((MessagingMessageListenerAdapter<?, ?>) delegate).setObservationRegistry(new EmptyObservationRegistry());
         // The payloads are decoded already, whatever converters the factory has.
         if (delegate instanceof BatchMessagingMessageListenerAdapter<?, ?> lists) {
             lists.setBatchMessageConverter(new BatchMessagingMessageConverter(null));
@@ -115,31 +119,32 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
         return takesLists;
     }
 
-    /// Whether messages may share a transaction. An interceptor may bind a tenant or user to the thread, which the
-    /// commit still needs. A filter sees all the records in advance, so even slow ones must then be finished.
-    boolean sharesTransactions() {
-        return takesLists
-                || (!hasEffectsOutsideTransaction
-                        && hooks.interception().isEmpty()
-                        && (lastCallWasQuick || !hooks.hasFilter()));
+    /// Whether messages can share a transaction. An interceptor may bind a tenant or user to the thread, which the
+    /// commit still needs.
+    boolean allowsBatches() {
+        return !hasEffectsOutsideTransaction && hooks.interception().isEmpty();
+    }
+
+    Signature signatureOf(Delivery delivery) {
+        return signatures.computeIfAbsent(delivery.payload().getClass(), type -> {
+            var method = declaration.methodFor(delivery.payload());
+            return Signature.of(method, Objects.requireNonNull(transactions.get(method)));
+        });
     }
 
     /// @param deliveries exactly one, unless the method accepts lists
     /// @param earlierFailure if not null, the error handler is called with it instead of the method
     void call(List<Delivery> deliveries, Consumer<Object, Object> consumer, @Nullable Exception earlierFailure) {
-        var payload = deliveries.getFirst().payload();
-        var signature =
-                signatures.computeIfAbsent(payload.getClass(), type -> Signature.of(declaration.methodFor(payload)));
+        var signature = signatureOf(deliveries.getFirst());
         var records = new ArrayList<ConsumerRecord<Object, Object>>();
         deliveries.forEach(delivery -> records.add(signature.format().apply(delivery.unwrapped(), delivery.payload())));
         var invocation = new Invocation(signature, deliveries, earlierFailure);
-        var startNs = System.nanoTime();
         try {
             callDelegate(records, invocation, consumer);
-            invocation.end();
-        } finally {
-            lastCallWasQuick = System.nanoTime() - startNs < SLOW_CALL.toNanos();
+        } catch (ListenerExecutionFailedException e) {
+            signature.transaction().logIgnored(invocation.committedFailureIn(e).orElseThrow(() -> e));
         }
+        invocation.end();
         if (invocation.lacksAcknowledgment() && !hasWarned.getAndSet(true)) {
             LOG.warn(
                     "The typed listener {} has returned without acknowledge(), which counts as success. To have a message redelivered, throw or call nack().",

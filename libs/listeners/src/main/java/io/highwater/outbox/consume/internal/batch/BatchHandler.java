@@ -7,6 +7,7 @@ import io.highwater.outbox.consume.internal.failure.OutageProbe;
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import io.highwater.outbox.consume.internal.failure.RetryPolicies;
 import io.highwater.outbox.consume.internal.retry.RecordKey;
+import io.highwater.outbox.consume.internal.transaction.HandlerTransactionResolver;
 import io.highwater.outbox.consume.internal.transaction.ListenerTransactions;
 import io.highwater.outbox.outage.OutageLog;
 import io.micrometer.observation.ObservationRegistry;
@@ -19,11 +20,12 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/// Handles the records of a poll in one transaction, as far as the [BatchLimit] allows. The larger the backlog, the
-/// lower the cost per message.
+/// Handles the records of a poll in order, each in its own transaction, as far as the [BatchLimit] allows. A failed
+/// record blocks only later records of the same key. Failures are passed to the container's error handler, which has
+/// the unfinished records redelivered.
 ///
-/// If that transaction fails, each record gets its own. A failed record blocks only later records of the same key.
-/// Failures are passed to the container's error handler, which has the unfinished records redelivered.
+/// A listener that asks for batches gets one transaction for all records. If that fails, each record gets its own,
+/// which shows the one at fault.
 ///
 /// Thread-safety: any thread; the records of a key are handled by one at a time.
 public final class BatchHandler {
@@ -34,9 +36,6 @@ public final class BatchHandler {
     /// fetched again is a different object, and is deduplicated by the inbox.
     private final Map<ConsumerRecord<?, ?>, Result> results = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /// Adaptive transaction size, so that a large poll is not decoded and locked again after every few messages.
-    private volatile long maxRecords = Integer.MAX_VALUE;
-
     public BatchHandler(TransactionalHandler transactions) {
         this.transactions = transactions;
     }
@@ -46,11 +45,13 @@ public final class BatchHandler {
             PayloadReader payloads,
             Inbox inbox,
             ListenerTransactions transactions,
+            HandlerTransactionResolver resolver,
             OutageProbe probe,
             OutageLog outages,
             DependencyOutages otherServers,
             ObservationRegistry observations,
             MessageMdc logKeys,
+            SkippedRecordMetrics skipped,
             Duration maxBatchTime,
             RetryPolicies retryPolicies) {}
 
@@ -62,8 +63,8 @@ public final class BatchHandler {
         return transactions.decoder();
     }
 
-    boolean isPrepared() {
-        return transactions.preparation().isPresent();
+    boolean takesBatches(Invoker invoker) {
+        return transactions.takesBatches(invoker);
     }
 
     /// Handles the records, and returns those that were not attempted because of the limit.
@@ -72,28 +73,15 @@ public final class BatchHandler {
     public List<ConsumerRecord<byte[], byte[]>> handle(
             List<ConsumerRecord<byte[], byte[]>> records, Invoker invoker, BatchLimit limit) {
         transactions.assignIds(records);
-        var rest = records;
-        while (rest.size() > 1 && invoker.sharesTransactions() && rest.stream().noneMatch(results::containsKey)) {
-            if (!limit.allowsTransaction(false) && rest.stream().allMatch(invoker::mayDefer)) {
-                return rest;
-            }
+        if (records.size() > 1 && takesBatches(invoker) && records.stream().noneMatch(results::containsKey)) {
             try {
-                rest = rest.subList(handleTogether(rest, invoker, limit), rest.size());
-            } catch (RecordFailure.Defect e) {
-                rest.forEach(record -> results.put(record, Result.PENDING));
+                transactions.handle(records, invoker);
+                return List.of();
+            } catch (RecordFailure.Defect | RecordFailure.OutageElsewhere e) { // One message can cause either.
+                records.forEach(record -> results.put(record, Result.PENDING));
             }
         }
-        return handleOneByOne(rest, invoker, limit);
-    }
-
-    private int handleTogether(List<ConsumerRecord<byte[], byte[]>> records, Invoker invoker, BatchLimit limit) {
-        var allowed = maxRecords;
-        var offered = (int) Math.min(records.size(), allowed);
-        var handled = transactions.handle(records.subList(0, offered), invoker, limit);
-        if (handled < offered || handled == allowed) {
-            maxRecords = 2L * handled;
-        }
-        return handled;
+        return handleOneByOne(records, invoker, limit);
     }
 
     private List<ConsumerRecord<byte[], byte[]>> handleOneByOne(
@@ -107,7 +95,6 @@ public final class BatchHandler {
                 waiting.add(key);
             }
             if (waiting.contains(key) || results.get(record) == Result.DONE) {
-                results.remove(record, Result.PENDING); // Waiting records may share a transaction later.
                 continue;
             }
             if (!limit.allowsTransaction(!defects.isEmpty())
@@ -116,7 +103,7 @@ public final class BatchHandler {
                 break;
             }
             try {
-                transactions.handle(List.of(record), invoker, limit);
+                transactions.handle(List.of(record), invoker);
                 results.put(record, Result.DONE);
             } catch (RecordFailure.Outage e) {
                 if (defects.isEmpty()) {

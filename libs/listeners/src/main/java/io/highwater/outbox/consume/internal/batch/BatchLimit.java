@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
 
-/// Ends the processing of a poll early, when `max-batch-time` has elapsed or the container stops.
+/// Defers the rest of a poll between two transactions, when `max-batch-time` has elapsed or the container stops.
 ///
 /// Thread-safety: none.
 public final class BatchLimit {
@@ -42,8 +42,7 @@ public final class BatchLimit {
     private final Deferral deferral;
     private final BooleanSupplier isStopping;
     private final LongSupplier nowNs;
-    private OptionalLong batchStartNs = OptionalLong.empty();
-    private long handlersStartNs;
+    private OptionalLong startNs = OptionalLong.empty();
 
     public BatchLimit(Duration maxTime, Deferral deferral, BooleanSupplier isStopping, LongSupplier nowNs) {
         this.maxTime = maxTime;
@@ -54,31 +53,18 @@ public final class BatchLimit {
 
     /// Whether another transaction may begin. The first always may, so that each poll makes progress.
     boolean allowsTransaction(boolean hasFailures) {
-        if (batchStartNs.isEmpty()) {
-            batchStartNs = OptionalLong.of(nowNs.getAsLong());
+        if (startNs.isEmpty()) {
+            startNs = OptionalLong.of(nowNs.getAsLong());
             return true;
         }
         return switch (deferral) {
             case NEVER -> true;
             case AT_STOP -> hasFailures || !isStopping.getAsBoolean();
-            case ALWAYS -> !isStopping.getAsBoolean() && hasTimeLeft(batchStartNs.getAsLong());
+            case ALWAYS -> !isStopping.getAsBoolean() && hasTimeLeft();
         };
     }
 
-    /// Whether the transaction may call another handler. The time before the first handler does not count, because
-    /// a database that is slow to lock needs large batches most.
-    ///
-    /// @param mayDefer false if the record must be finished despite a stop, which is quickest in this transaction
-    boolean allowsHandler(int index, boolean mayDefer) {
-        if (index == 0) {
-            handlersStartNs = nowNs.getAsLong();
-            return true;
-        }
-        var endsForStop = mayDefer && deferral != Deferral.NEVER && isStopping.getAsBoolean();
-        return !endsForStop && hasTimeLeft(handlersStartNs);
-    }
-
-    private boolean hasTimeLeft(long startNs) {
-        return Duration.ofNanos(nowNs.getAsLong() - startNs).compareTo(maxTime) < 0;
+    private boolean hasTimeLeft() {
+        return Duration.ofNanos(nowNs.getAsLong() - startNs.getAsLong()).compareTo(maxTime) < 0;
     }
 }

@@ -1,5 +1,6 @@
 package io.highwater.outbox.consume.internal.batch;
 
+import io.highwater.outbox.consume.internal.transaction.HandlerTransaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,9 +19,14 @@ public interface Invoker {
         return Optional.empty();
     }
 
-    /// Whether messages may share a transaction, so that one is handled again when another fails.
-    default boolean sharesTransactions() {
+    /// Whether a bean that prepares batches can have them.
+    default boolean allowsBatches() {
         return true;
+    }
+
+    /// Returns the transaction that the handler of this message declares, or empty for the default one.
+    default Optional<HandlerTransaction> transactionOf(Delivery delivery) {
+        return Optional.empty();
     }
 
     /// Whether the record may be deferred. A filter that has seen it might discard it as a duplicate the next time.

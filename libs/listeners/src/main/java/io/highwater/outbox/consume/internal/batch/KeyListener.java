@@ -6,7 +6,6 @@ import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
 import io.highwater.outbox.consume.internal.retry.ConcurrentConsumer;
 import io.highwater.outbox.consume.internal.retry.KeyHandler;
 import io.highwater.outbox.schema.SetupException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -23,9 +22,6 @@ import org.springframework.util.backoff.BackOffExecution;
 /// @param invokers creates the invoker of the application's code for a consumer
 public record KeyListener(BatchListener listener, Function<Consumer<?, ?>, Invoker> invokers, int concurrentKeys)
         implements KeyHandler {
-    /// Slower messages do not share a transaction, because it would hold their locks and block other keys.
-    private static final Duration SLOW_MESSAGE = Duration.ofMillis(20);
-
     /// @throws SetupException if the container treats a record as finished as soon as its listener returns
     public void checkContainer() {
         if (BatchLimit.Deferral.of(listener.container()) != BatchLimit.Deferral.ALWAYS) {
@@ -64,38 +60,29 @@ public record KeyListener(BatchListener listener, Function<Consumer<?, ?>, Invok
     /// One run of a worker for one key.
     private record Turn(
             BatchListener listener, Invoker invoker, ConcurrentConsumer consumer, BooleanSupplier isCancelled) {
+        /// Handles one transaction's worth of records, so that keys take turns.
         void run(List<ConsumerRecord<byte[], byte[]>> records) {
-            if (records.size() == 1
-                    || invoker.listHandler().isPresent()
-                    || listener.batches().isPrepared()) {
-                handle(records);
-                return;
-            }
-            var startNs = System.nanoTime();
-            if (handle(records.subList(0, 1)) && System.nanoTime() - startNs < SLOW_MESSAGE.toNanos()) {
-                handle(records.subList(1, records.size()));
-            }
+            handle(listener.batches().takesBatches(invoker) ? records : records.subList(0, 1));
         }
 
-        /// Handles the records with in-place retries. Returns false after a failure or a cancellation.
-        private boolean handle(List<ConsumerRecord<byte[], byte[]>> records) {
+        /// Handles the records with in-place retries, until one fails or the run is cancelled.
+        private void handle(List<ConsumerRecord<byte[], byte[]>> records) {
             var policy = listener.context().retryPolicies().of(listener.container());
             var retries = new InPlaceRetries(policy);
             var rest = records;
             while (!isCancelled.getAsBoolean()) {
                 try {
                     attempt(rest);
-                    return true;
+                    return;
                 } catch (RecordFailure failure) {
                     var finished = rest.indexOf(failure.getRecord());
                     rest = completeFirst(rest, finished);
                     retries = finished > 0 ? new InPlaceRetries(policy) : retries;
                     if (!awaitRetry(failure, rest.getFirst(), retries)) {
-                        return false;
+                        return;
                     }
                 }
             }
-            return false;
         }
 
         private void attempt(List<ConsumerRecord<byte[], byte[]>> records) {

@@ -1,18 +1,19 @@
 package io.highwater.outbox.consume.internal.batch;
 
-import io.highwater.outbox.BatchWriter;
 import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.Inbox;
+import io.highwater.outbox.consume.internal.failure.Causes;
 import io.highwater.outbox.consume.internal.failure.OutageProbe;
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import io.highwater.outbox.consume.internal.failure.RetryPolicy;
 import io.highwater.outbox.consume.internal.failure.ServerUnavailableException;
-import java.util.ArrayDeque;
+import io.highwater.outbox.consume.internal.transaction.SharedTransaction;
+import io.micrometer.observation.Observation;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -20,7 +21,8 @@ import org.springframework.kafka.support.micrometer.KafkaListenerObservation;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservation.DefaultKafkaListenerObservationConvention;
 import org.springframework.kafka.support.micrometer.KafkaRecordReceiverContext;
 
-/// Handles records in one transaction, which covers the inbox, the handlers and their outbox appends.
+/// Handles a record in one transaction, which covers its inbox row, its handler and its outbox appends. A listener that
+/// asks for batches gets one such transaction for several records.
 ///
 /// Thread-safety: any thread.
 ///
@@ -40,24 +42,26 @@ public record TransactionalHandler(
         }
     }
 
-    /// Handles records in order, and returns how many are finished, which is at least one.
-    ///
+    /// Whether the listener asks for batches, by taking a list or by preparing them.
+    boolean takesBatches(Invoker invoker) {
+        return invoker.listHandler().isPresent() || (preparation.isPresent() && invoker.allowsBatches());
+    }
+
+    /// @param records one record, unless the listener [#takesBatches]
     /// @throws RecordFailure for the first record as it was fetched, even if an interceptor has replaced it
-    int handle(List<ConsumerRecord<byte[], byte[]>> records, Invoker invoker, BatchLimit limit) {
+    void handle(List<ConsumerRecord<byte[], byte[]>> records, Invoker invoker) {
         var first = records.getFirst();
-        var unhandled = new ArrayList<Delivery>();
         try {
             invoker.intercept(records, intercepted -> {
-                var deliveries = decode(first, intercepted);
+                var unknown = new ArrayList<ConsumerRecord<byte[], byte[]>>();
+                var deliveries = decode(first, intercepted, unknown::add);
                 if (records.size() == 1) {
-                    executeWithErrorHandler(first, deliveries, invoker, limit);
+                    executeWithErrorHandler(first, deliveries, invoker);
                 } else {
-                    unhandled.addAll(execute(first, deliveries, invoker, limit));
+                    execute(first, deliveries, invoker);
                 }
+                unknown.forEach(record -> context.skipped().unknownType(group, record));
             });
-            return unhandled.isEmpty()
-                    ? records.size()
-                    : records.indexOf(unhandled.getFirst().record());
         } catch (RecordFailure e) {
             throw e;
         } catch (ServerUnavailableException e) {
@@ -69,31 +73,53 @@ public record TransactionalHandler(
         }
     }
 
-    private void executeWithErrorHandler(
-            ConsumerRecord<byte[], byte[]> record, List<Delivery> deliveries, Invoker invoker, BatchLimit limit) {
+    private List<Delivery> decode(
+            ConsumerRecord<byte[], byte[]> first,
+            List<ConsumerRecord<byte[], byte[]>> records,
+            Consumer<ConsumerRecord<byte[], byte[]>> onUnknownType) {
         try {
-            execute(record, deliveries, invoker, limit);
-        } catch (RecordFailure.Defect | RecordFailure.OutageElsewhere e) {
-            var errorHandler = invoker.errorHandlerFor(Objects.requireNonNull(e.getCause()));
-            execute(record, deliveries, errorHandler.orElseThrow(() -> e), limit);
+            var deliveries = new ArrayList<Delivery>();
+            for (var record : records) {
+                decoder.decode(record).ifPresentOrElse(deliveries::add, () -> onUnknownType.accept(record));
+            }
+            return deliveries;
+        } catch (ServerUnavailableException e) {
+            throw new RecordFailure.OutageElsewhere(first, e);
+        } catch (RuntimeException | StackOverflowError e) {
+            throw new RecordFailure.Defect(first, e);
         }
     }
 
-    /// Runs the transaction, and returns the deliveries that were not handled because of the limit.
-    private List<Delivery> execute(
-            ConsumerRecord<byte[], byte[]> first, List<Delivery> deliveries, Invoker invoker, BatchLimit limit) {
-        if (deliveries.isEmpty()) {
-            return List.of();
+    private void executeWithErrorHandler(
+            ConsumerRecord<byte[], byte[]> record, List<Delivery> deliveries, Invoker invoker) {
+        try {
+            execute(record, deliveries, invoker);
+        } catch (RecordFailure.Defect | RecordFailure.OutageElsewhere e) {
+            var errorHandler = invoker.errorHandlerFor(Objects.requireNonNull(e.getCause()));
+            execute(record, deliveries, errorHandler.orElseThrow(() -> e));
         }
-        var unhandled = new ArrayList<Delivery>();
+    }
+
+    private void execute(ConsumerRecord<byte[], byte[]> first, List<Delivery> deliveries, Invoker invoker) {
+        if (deliveries.isEmpty()) {
+            return;
+        }
+        var transaction = invoker.transactionOf(deliveries.getFirst()).orElseGet(context.transactions()::byDefault);
+        var subject = deliveries.size() == 1
+                ? subjectOf(deliveries.getFirst())
+                : "the batch at " + RecordFailure.position(first);
+        var duplicates = new ArrayList<Delivery>();
         var reachedHandlers = new AtomicBoolean();
         try {
-            context.transactions().execute(group, "the batch at " + RecordFailure.position(first), transaction -> {
-                var open = withoutRepetitions(deliveries);
-                reachedHandlers.set(true);
-                unhandled.addAll(callHandlers(open, invoker, limit));
-                context.inbox().forgetAll(group, identitiesOf(unhandled));
-            });
+            inScopeOf(
+                    deliveries,
+                    invoker,
+                    () -> context.transactions().execute(transaction, group, subject, status -> {
+                        var open = withoutDuplicates(deliveries, duplicates::add);
+                        reachedHandlers.set(true);
+                        context.transactions().beginHandler(subject);
+                        callHandlers(open, deliveries.size() > 1, invoker);
+                    }));
         } catch (RuntimeException e) {
             throw failureOf(
                     first,
@@ -101,7 +127,7 @@ public record TransactionalHandler(
                     reachedHandlers.get() ? context.probe().explains(group, e) : OutageProbe.isUnavailability(e));
         }
         context.outages().up();
-        return unhandled;
+        duplicates.forEach(delivery -> context.skipped().duplicate(group, delivery.record()));
     }
 
     private RecordFailure failureOf(ConsumerRecord<byte[], byte[]> first, RuntimeException thrown, boolean isOutage) {
@@ -115,75 +141,104 @@ public record TransactionalHandler(
                 : new RecordFailure.Defect(first, thrown);
     }
 
-    private Collection<Delivery> callHandlers(List<Delivery> deliveries, Invoker invoker, BatchLimit limit) {
-        if (deliveries.size() > 1) {
-            preparation.ifPresent(
-                    it -> it.accept(deliveries.stream().map(Delivery::payload).toList()));
-        }
-        var listHandler = invoker.listHandler().filter(any -> !deliveries.isEmpty());
-        if (listHandler.isPresent()) {
-            BatchWriter.together(() -> observe(
-                    deliveries.getFirst(), invoker, () -> listHandler.get().accept(deliveries)));
-            return List.of();
-        }
-        var unhandled = new ArrayDeque<>(deliveries);
-        BatchWriter.together(() -> {
-            for (var index = 0; !unhandled.isEmpty(); index++) {
-                var next = unhandled.element();
-                if (!limit.allowsHandler(index, invoker.mayDefer(next.record()))) {
-                    break;
-                }
-                callHandler(unhandled.remove(), invoker);
-            }
-        });
-        return unhandled;
-    }
-
-    private static List<Inbox.Identity> identitiesOf(List<Delivery> deliveries) {
-        return deliveries.stream()
+    /// Inserts the inbox rows, and returns the deliveries that are new.
+    private List<Delivery> withoutDuplicates(List<Delivery> deliveries, Consumer<Delivery> onDuplicate) {
+        var identities = deliveries.stream()
                 .filter(Delivery::once)
                 .map(delivery -> Inbox.Identity.of(delivery.envelope()))
                 .toList();
-    }
-
-    /// Inserts the inbox rows, and returns the deliveries without the duplicates.
-    private List<Delivery> withoutRepetitions(List<Delivery> deliveries) {
-        var unknown = context.inbox().acceptAll(group, identitiesOf(deliveries));
+        var unknown = context.inbox().acceptAll(group, identities);
         var open = new ArrayList<Delivery>();
         for (var delivery : deliveries) {
             if (!delivery.once() || unknown.remove(Inbox.Identity.of(delivery.envelope()))) {
                 open.add(delivery);
+            } else {
+                onDuplicate.accept(delivery);
             }
         }
         return open;
     }
 
-    private List<Delivery> decode(ConsumerRecord<byte[], byte[]> first, List<ConsumerRecord<byte[], byte[]>> records) {
-        try {
-            return records.stream()
-                    .flatMap(record -> decoder.decode(record).stream())
-                    .toList();
-        } catch (ServerUnavailableException e) {
-            throw new RecordFailure.OutageElsewhere(first, e);
-        } catch (RuntimeException | StackOverflowError e) {
-            throw new RecordFailure.Defect(first, e);
+    private void callHandlers(List<Delivery> deliveries, boolean isBatch, Invoker invoker) {
+        if (deliveries.isEmpty()) {
+            return;
+        }
+        if (deliveries.size() > 1) {
+            preparation.ifPresent(
+                    it -> it.accept(deliveries.stream().map(Delivery::payload).toList()));
+        }
+        var listHandler = invoker.listHandler();
+        if (listHandler.isPresent()) {
+            listHandler.get().accept(deliveries);
+        } else if (isBatch) {
+            var transaction = SharedTransaction.begin();
+            deliveries.forEach(delivery -> callInBatch(delivery, invoker, transaction));
+        } else {
+            invoker.invoke(deliveries.getFirst());
         }
     }
 
-    private void callHandler(Delivery delivery, Invoker invoker) {
-        context.transactions().beginHandler("the message at " + RecordFailure.position(delivery.record()));
-        Runnable handling = () -> CurrentMessage.during(delivery.envelope(), () -> invoker.invoke(delivery));
-        observe(delivery, invoker, () -> context.logKeys().during(delivery.envelope(), delivery.payload(), handling));
+    private void callInBatch(Delivery delivery, Invoker invoker, SharedTransaction transaction) {
+        var subject = subjectOf(delivery);
+        var observation = observationOf(delivery, invoker);
+        Executor callbackScope = callback -> {
+            context.transactions().restartTimeout(subject);
+            observation.scoped(() -> withCurrent(delivery, callback));
+        };
+        context.transactions().beginHandler(subject);
+        observe(
+                observation,
+                () -> withCurrent(delivery, () -> {
+                    invoker.invoke(delivery);
+                    transaction.endHandler(subject + " in the group " + group, callbackScope);
+                }));
     }
 
-    /// Runs `work` in an observation that continues the trace in the record's headers.
-    private void observe(Delivery delivery, Invoker invoker, Runnable work) {
-        KafkaListenerObservation.LISTENER_OBSERVATION
-                .observation(
-                        invoker.observationConvention(),
-                        DefaultKafkaListenerObservationConvention.INSTANCE,
-                        () -> new KafkaRecordReceiverContext(delivery.unwrapped(), group, group, group, () -> null),
-                        context.observations())
-                .observe(work);
+    /// Runs a transaction in the trace of its message, and with that as the current one, which the callbacks around
+    /// the commit need too. In a prepared batch, each handler gets its own scope instead.
+    private void inScopeOf(List<Delivery> deliveries, Invoker invoker, Runnable transaction) {
+        var first = deliveries.getFirst();
+        if (invoker.listHandler().isPresent()) {
+            observe(observationOf(first, invoker), () -> CurrentMessage.duringList(transaction));
+        } else if (deliveries.size() == 1) {
+            observe(observationOf(first, invoker), () -> withCurrent(first, transaction));
+        } else {
+            transaction.run();
+        }
+    }
+
+    private void withCurrent(Delivery delivery, Runnable work) {
+        context.logKeys()
+                .during(
+                        delivery.envelope(),
+                        delivery.payload(),
+                        () -> CurrentMessage.during(delivery.envelope(), work));
+    }
+
+    /// Creates an observation that continues the trace in the record's headers.
+    private Observation observationOf(Delivery delivery, Invoker invoker) {
+        return KafkaListenerObservation.LISTENER_OBSERVATION.observation(
+                invoker.observationConvention(),
+                DefaultKafkaListenerObservationConvention.INSTANCE,
+                () -> new KafkaRecordReceiverContext(delivery.unwrapped(), group, group, group, () -> null),
+                context.observations());
+    }
+
+    /// Runs `work` in the observation, whose error is the handler's own exception instead of the adapter's wrapper.
+    private static void observe(Observation observation, Runnable work) {
+        var scope = observation.start().openScope();
+        try {
+            work.run();
+        } catch (RuntimeException | Error e) {
+            observation.error(Causes.causeOf(e));
+            throw e;
+        } finally {
+            scope.close();
+            observation.stop();
+        }
+    }
+
+    private static String subjectOf(Delivery delivery) {
+        return "the message at " + RecordFailure.position(delivery.record());
     }
 }

@@ -99,6 +99,10 @@ public final class ListenerMethod {
         return method;
     }
 
+    public Class<?> beanType() {
+        return beanType;
+    }
+
     /// Returns the mapping on the method, or else that on the bean's class.
     public Optional<RecordMapping> mapping() {
         return mapping;
@@ -255,7 +259,7 @@ public final class ListenerMethod {
     }
 
     /// Returns the method of the bean's class. For a JDK proxy, the endpoint has that of the interface.
-    Method implementation() {
+    public Method implementation() {
         return AopUtils.getMostSpecificMethod(method, beanType);
     }
 

@@ -20,7 +20,7 @@ public final class Causes {
     private Causes() {}
 
     /// Returns the handler's exception without the container's wrappers.
-    static Throwable causeOf(@Nullable Throwable thrown) {
+    public static Throwable causeOf(@Nullable Throwable thrown) {
         return switch (thrown) {
             case ListenerExecutionFailedException container
             when container.getCause() != null -> causeOf(container.getCause());

@@ -3,7 +3,8 @@ package io.highwater.outbox.consume.internal.transaction;
 import io.highwater.outbox.CommitCheck;
 import io.highwater.outbox.schema.SetupException;
 import io.highwater.outbox.transaction.TransactionGuard;
-import io.highwater.outbox.transaction.TransactionHeartbeat;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +14,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /// Runs handlers in database transactions. Whatever a handler catches, throws or waits for, the caller reliably learns
 /// whether its work was committed.
@@ -24,7 +26,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class ListenerTransactions {
     private static final Logger LOG = LoggerFactory.getLogger(ListenerTransactions.class);
 
-    private final TransactionTemplate transactions;
+    private final HandlerTransaction byDefault;
     private final DataSource database;
     private final JdbcClient jdbc;
     private final CommitCheck commitCheck;
@@ -33,8 +35,7 @@ public final class ListenerTransactions {
 
     public ListenerTransactions(
             PlatformTransactionManager manager, DataSource database, TransactionGuard guard, HandlerTimeout timeout) {
-        this.transactions = new TransactionTemplate(manager);
-        this.transactions.setName(TransactionHeartbeat.LIBRARY_TRANSACTION);
+        this.byDefault = new HandlerTransaction("the handler", manager, new DefaultTransactionAttribute());
         this.database = database;
         this.jdbc = JdbcClient.create(database);
         this.commitCheck = new CommitCheck(database);
@@ -46,9 +47,19 @@ public final class ListenerTransactions {
         return timeout;
     }
 
-    /// @throws SetupException if the transaction manager does not manage the inbox's data source
+    /// Returns the transaction of a handler without `@Transactional`.
+    public HandlerTransaction byDefault() {
+        return byDefault;
+    }
+
+    /// @throws SetupException if the primary transaction manager does not manage the inbox's data source
     public void checkManager() {
-        transactions.executeWithoutResult(transaction -> requireOwnTransaction());
+        byDefault.template().executeWithoutResult(status -> requireOwnTransaction());
+    }
+
+    /// Whether the handler's transaction manager manages the inbox's data source.
+    boolean coversInbox(HandlerTransaction transaction) {
+        return transaction.template().execute(status -> guard.isOwnTransaction());
     }
 
     /// Requires a transaction on the inbox's data source, or an inbox row would survive its handler's rollback.
@@ -59,48 +70,90 @@ public final class ListenerTransactions {
         }
     }
 
+    /// Runs `work` in a default transaction, like [#execute(HandlerTransaction, String, String, Consumer)].
+    public void execute(String group, String subject, Consumer<TransactionStatus> work) {
+        execute(byDefault, group, subject, work);
+    }
+
     /// Runs `work` in a transaction. Throws unless the commit is certain, or `work` has requested the rollback.
     ///
     /// @param subject a description of the work, for health details and error messages
-    public void execute(String group, String subject, Consumer<TransactionStatus> work) {
+    public void execute(
+            HandlerTransaction transaction, String group, String subject, Consumer<TransactionStatus> work) {
         var run = timeout.begin(group, subject);
-        var completion = new Completion(run);
+        var completion = new Completion(run, subject);
+        var rollbackCause = new RollbackCause();
         try (run) {
-            transactions.executeWithoutResult(transaction -> {
+            transaction.template().executeWithoutResult(status -> {
                 requireOwnTransaction();
                 TransactionSynchronizationManager.registerSynchronization(completion);
-                completion.backend = Backend.of(DataSourceUtils.getConnection(database));
+                TransactionSynchronizationManager.registerSynchronization(rollbackCause);
+                completion.pooled = DataSourceUtils.getConnection(database);
+                completion.backend = Backend.of(completion.pooled);
                 run.uses(completion.backend);
-                work.accept(transaction);
+                work.accept(status);
+                if (status.isRollbackOnly() && rollbackCause.failure().isEmpty()) {
+                    commitCheck.run(); // It names a failed statement, but Spring would roll back without asking it.
+                }
                 commitCheck.register();
             });
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
-            if (!completion.committed) {
-                if (completion.backend != null) {
-                    completion.backend.cancelAbandonedStatement(jdbc);
-                }
-                run.throwIfAborted();
-                throw e;
+            if (completion.committed) {
+                logFailedCallback(subject + " in the group " + group, e);
+                return;
             }
-            LOG.atError()
-                    .addKeyValue("group", group)
-                    .setCause(e)
-                    .log("a callback failed after the commit of {} in the group {}", subject, group);
+            if (completion.backend != null) {
+                completion.backend.cancelAbandonedStatement(jdbc);
+            }
+            run.throwIfAborted();
+            if (e instanceof UnexpectedRollbackException) {
+                throw rollbackCause.failure().orElseGet(() -> markedByOther(transaction, e));
+            }
+            throw e;
         }
     }
 
-    /// Restarts the timeout for the current transaction's next handler, and again for its callbacks.
-    ///
-    /// @param subject a description of the work, for health details and error messages
-    public void beginHandler(String subject) {
-        var run = timeout.current();
-        run.restart(subject);
-        run.throwIfAborted();
-        TransactionSynchronizationManager.registerSynchronization(new TimeoutRestart(run, subject));
+    /// Explains a rollback-only mark for which Spring has published no exception.
+    private static UnexpectedRollbackException markedByOther(HandlerTransaction transaction, Throwable rollback) {
+        return new UnexpectedRollbackException(
+                ("The transaction of %s was marked as rollback-only: by setRollbackOnly(), or by an exception that was"
+                                + " caught around a TransactionTemplate or an EntityManager.")
+                        .formatted(transaction),
+                rollback);
     }
 
-    /// Restarts the timeout before a handler's synchronizations, as Spring calls them in the order of registration.
-    private record TimeoutRestart(HandlerTimeout.Run run, String subject) implements TransactionSynchronization {
+    static void logFailedCallback(String subject, Throwable thrown) {
+        LOG.error("a callback failed after the commit of {}", subject, thrown);
+    }
+
+    /// Restarts the timeout of the current transaction, for its next handler or callback.
+    ///
+    /// @param subject a description of the work, for health details and error messages
+    public void restartTimeout(String subject) {
+        timeout.current().restart(subject);
+    }
+
+    /// Restarts the timeout for the next handler.
+    ///
+    /// @throws org.springframework.transaction.TransactionTimedOutException if the transaction was aborted already
+    public void beginHandler(String subject) {
+        restartTimeout(subject);
+        timeout.current().throwIfAborted();
+    }
+
+    /// Notes the outcome, and gives the callbacks of each phase their own time. It is registered before them.
+    private static final class Completion implements TransactionSynchronization {
+        private final HandlerTimeout.Run run;
+        private final String subject;
+        private @Nullable Connection pooled;
+        private @Nullable Backend backend;
+        private boolean committed;
+
+        Completion(HandlerTimeout.Run run, String subject) {
+            this.run = run;
+            this.subject = subject;
+        }
+
         @Override
         public void beforeCommit(boolean readOnly) {
             run.restart(subject);
@@ -113,23 +166,25 @@ public final class ListenerTransactions {
 
         @Override
         public void afterCompletion(int status) {
-            run.restart(subject);
-        }
-    }
-
-    private static final class Completion implements TransactionSynchronization {
-        private final HandlerTimeout.Run run;
-        private @Nullable Backend backend;
-        private boolean committed;
-
-        Completion(HandlerTimeout.Run run) {
-            this.run = run;
-        }
-
-        @Override
-        public void afterCompletion(int status) {
             committed = status == STATUS_COMMITTED;
             run.uses(null); // The connection goes back to the pool next.
+            run.restart(subject);
+            if (status == STATUS_UNKNOWN && pooled != null) {
+                rollback(pooled);
+            }
+        }
+
+        /// Spring skips the rollback if a callback throws a `TransactionException`, as a statement does after the
+        /// timeout. JDBC would then commit when the connection is released, and Hibernate would keep it.
+        ///
+        /// @param pooled the pool's proxy, which refuses calls once another thread may have the connection
+        private static void rollback(Connection pooled) {
+            try {
+                pooled.rollback();
+            } catch (SQLException e) { // closed or released, which has ended the transaction
+                LOG.debug("could not roll back the transaction of a handler", e);
+            }
+            PersistenceContexts.rollback();
         }
     }
 }

@@ -1,0 +1,28 @@
+package io.highwater.outbox.consume.internal.adapter;
+
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import org.jspecify.annotations.Nullable;
+
+/// The registry of spring-kafka's adapter, which stops the current observation when the method
+/// returns. That of a message
+/// must last until its commit, and `ObservationRegistry.NOOP` would still reveal it.
+final class EmptyObservationRegistry implements ObservationRegistry {
+    @Override
+    public @Nullable Observation getCurrentObservation() {
+        return null;
+    }
+
+    @Override
+    public Observation.@Nullable Scope getCurrentObservationScope() {
+        return null;
+    }
+
+    @Override
+    public void setCurrentObservationScope(Observation.@Nullable Scope scope) {}
+
+    @Override
+    public ObservationConfig observationConfig() {
+        return NOOP.observationConfig();
+    }
+}
