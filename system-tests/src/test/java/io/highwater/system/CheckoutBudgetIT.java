@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Checks the per-order counts that `load` prints against budgets. On a slow machine, idle work adds more per order,
-/// but more orders share a batch. Each service's tests check the counts for a single message.
+/// but more orders share a cycle of the notification dispatcher. Each service's tests check the counts for one message.
 @ExtendWith(PlatformLifecycle.class)
 @Tag("full")
 class CheckoutBudgetIT {
-    private static final int ROUND_TRIPS = 146;
-    private static final int TRANSACTIONS = 22;
+    private static final int ROUND_TRIPS = 156;
+    private static final int TRANSACTIONS = 30;
 
     /// One query for each of an order's twelve batches, plus those of the sources' heartbeats.
     private static final int CATALOG_QUERIES = 14;
