@@ -45,6 +45,7 @@ import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
 import java.time.Clock;
 import java.util.Map;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -59,6 +60,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -210,7 +212,10 @@ public final class SagaAutoConfiguration {
 
     @Bean
     SagaMessageRouter highwaterSagaRouter(SagaDefinitionRegistry definitions, Sagas sagas, SagaInputQueue inputQueue) {
-        return new SagaMessageRouter(definitions, sagas, inputQueue, clock);
+        var newTransactions =
+                new TransactionTemplate(Objects.requireNonNull(transactions.getTransactionManager()), transactions);
+        newTransactions.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        return new SagaMessageRouter(definitions, sagas, inputQueue, newTransactions, clock);
     }
 
     @Bean

@@ -209,12 +209,12 @@ class SagasIT extends BareApplication {
             var balance = app.getBean(Sagas.class).start("balance", "a", ADA);
 
             deliver(app, "someone", "", List.of(new Sorry("a")));
-            app.getBean(DueSagas.class).scan();
 
             assertThat(JDBC.sql("SELECT saga_id FROM saga_instance WHERE status = 'REJECTED'")
                             .query(UUID.class)
                             .list())
                     .containsExactly(balance);
+            app.getBean(DueSagas.class).scan();
             assertThat(JDBC.sql("SELECT failure FROM saga_input")
                             .query(String.class)
                             .single())

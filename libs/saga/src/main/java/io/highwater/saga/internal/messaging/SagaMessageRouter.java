@@ -1,5 +1,6 @@
 package io.highwater.saga.internal.messaging;
 
+import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.UuidV7;
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.transaction.support.TransactionOperations;
 
 /// Finds the sagas that a message starts, cancels or replies to. A message for a missing saga is parked: the start may
 /// be unread in another partition, and PostgreSQL shows a commit to the relay before other sessions see it. A
@@ -47,12 +49,20 @@ public final class SagaMessageRouter {
     private final SagaDefinitionRegistry definitions;
     private final Sagas sagas;
     private final SagaInputQueue inputQueue;
+    private final TransactionOperations newTransactions;
     private final Clock clock;
 
-    public SagaMessageRouter(SagaDefinitionRegistry definitions, Sagas sagas, SagaInputQueue inputQueue, Clock clock) {
+    /// @param newTransactions begins a transaction even in a callback after the commit
+    public SagaMessageRouter(
+            SagaDefinitionRegistry definitions,
+            Sagas sagas,
+            SagaInputQueue inputQueue,
+            TransactionOperations newTransactions,
+            Clock clock) {
         this.definitions = definitions;
         this.sagas = sagas;
         this.inputQueue = inputQueue;
+        this.newTransactions = newTransactions;
         this.clock = clock;
     }
 
@@ -96,8 +106,16 @@ public final class SagaMessageRouter {
         var recipients = new ArrayList<Recipient>();
         var reached = reply(received, replies, starts.keySet(), recipients);
         cancels.forEach((address, reason) -> cancel(address, reason, starts.keySet(), recipients));
-        deliver(recipients, starts.keySet(), received.number());
-        starts.forEach((address, data) -> sagas.startIfAbsent(address.type(), address.businessKey(), data));
+        Runnable start = () ->
+                starts.forEach((address, data) -> sagas.startIfAbsent(address.type(), address.businessKey(), data));
+        // A message that was parked before keeps its place, because parking it again would let later inputs pass.
+        if (received.number() == SagaInputQueue.LATEST && movesSeveral(recipients, starts.keySet())) {
+            start.run(); // It comes first, because a repeated start would deliver the inputs that are parked next.
+            recipients.forEach(this::deliverApart);
+        } else {
+            recipients.forEach(recipient -> deliver(recipient, recipients.size() == 1, received.number()));
+            start.run();
+        }
         return reached;
     }
 
@@ -190,23 +208,42 @@ public final class SagaMessageRouter {
         }
     }
 
-    /// Delivers the message, or parks it if it moves several sagas. Their `SagaEnded` listeners would otherwise share a
-    /// persistence context, and the failure of one would roll back the others.
-    private void deliver(List<Recipient> recipients, Set<Address> started, long number) {
+    private static boolean movesSeveral(List<Recipient> recipients, Set<Address> started) {
         var moving = new HashSet<>(started);
         recipients.stream()
                 .filter(Recipient::isRunning)
                 .forEach(it -> moving.add(Address.of(it.saga().type(), it.saga().businessKey())));
-        for (var recipient : recipients) {
-            var saga = recipient.saga();
-            if (moving.size() > 1 && recipient.isRunning() && inputQueue.parkFor(saga, recipient.toPark())) {
-                continue;
-            }
-            // With several recipients, an earlier delivery may have changed this saga.
-            var current = recipients.size() == 1
-                    ? inputQueue.catchUpIfParked(saga, number)
-                    : inputQueue.open(Address.of(saga.id()), number).orElseThrow();
-            inputQueue.deliver(current, recipient.event(), recipient.toPark());
+        return moving.size() > 1;
+    }
+
+    /// @param isFresh false if the saga must be read again, because another delivery may have changed it
+    private void deliver(Recipient recipient, boolean isFresh, long number) {
+        var saga = isFresh
+                ? inputQueue.catchUpIfParked(recipient.saga(), number)
+                : inputQueue.open(Address.of(recipient.saga().id()), number).orElseThrow();
+        inputQueue.deliver(saga, recipient.event(), recipient.toPark());
+    }
+
+    /// Parks the input, and delivers it after the commit in a transaction of its own. The `SagaEnded` listeners of
+    /// several sagas would otherwise share a persistence context, and the failure of one would roll back
+    /// the others.
+    private void deliverApart(Recipient recipient) {
+        if (recipient.isRunning() && inputQueue.parkFor(recipient.saga(), recipient.toPark())) {
+            AfterCommit.run(() -> deliverParked(Address.of(recipient.saga().id())));
+        } else {
+            deliver(recipient, false, SagaInputQueue.LATEST);
+        }
+    }
+
+    private void deliverParked(Address saga) {
+        try {
+            newTransactions.executeWithoutResult(transaction -> {
+                if (inputQueue.findLockedInLocalStep(saga).isEmpty()) {
+                    inputQueue.open(saga);
+                }
+            });
+        } catch (RuntimeException e) { // The input is still parked. The next scan tries again, and reports a failure.
+            LOG.debug("could not deliver the parked input of saga {} at once", saga, e);
         }
     }
 
