@@ -38,7 +38,9 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.listener.KafkaListenerErrorHandler;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.TransactionTimedOutException;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -165,9 +167,11 @@ class HandlerTransactionsIT extends JpaListenerFixture {
         assertThat(handled).isEmpty();
     }
 
-    static class LateBeforeCommit extends Handler {
+    static class FailingBeforeCommit extends Handler {
+        @Autowired
+        private PlatformTransactionManager transactions;
+
         @KafkaListener(groupId = NAME, topics = NAME)
-        @Transactional(transactionManager = "${manager}")
         void on(Note note) {
             journal.jdbc()
                     .sql("INSERT INTO jpa_shelf VALUES (?, 1)")
@@ -176,28 +180,36 @@ class HandlerTransactionsIT extends JpaListenerFixture {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
                 public void beforeCommit(boolean readOnly) {
-                    throw new TransactionTimedOutException("as from a statement after the deadline");
+                    if (note.key().startsWith("late")) {
+                        throw new TransactionTimedOutException("as from a statement after the deadline");
+                    }
+                    if (note.key().startsWith("inner")) {
+                        throw new UnexpectedRollbackException("as from an inner transaction");
+                    }
+                    new TransactionTemplate(transactions).executeWithoutResult(TransactionStatus::setRollbackOnly);
                 }
             });
         }
     }
 
-    /// Spring itself skips the rollback after such an exception.
-    @ParameterizedTest
-    @ValueSource(strings = {"transactionManager", "named"})
-    void aTimeoutInACallbackBeforeTheCommitRollsBackAndFreesTheConnection(String manager) {
-        send(0, name);
+    /// Spring itself skips the rollback in these cases.
+    @ParameterizedTest(name = "with JPA: {0}")
+    @ValueSource(booleans = {true, false})
+    void aFailureInACallbackBeforeTheCommitRollsBackAndFreesTheConnection(boolean withJpa) {
+        var keys = Stream.of("late", "inner", "marked").map(kind -> kind + name).toList();
+        send(0, keys.toArray(String[]::new));
 
-        applicationWith(LateBeforeCommit.class)
-                .withPropertyValues("manager=" + manager)
-                .withBean("named", PlatformTransactionManager.class, () -> new JdbcTransactionManager(database))
-                .run(_ -> assertThat(deadLetterCauses(1))
-                        .singleElement()
-                        .asString()
-                        .contains("deadline"));
+        (withJpa ? jpaApplication() : withoutListeners("attempts=1"))
+                .withBean(Journal.class, () -> new Journal(jdbc, calls, handled))
+                .withBean(FailingBeforeCommit.class)
+                .run(_ -> assertThat(deadLetterCauses(3))
+                        .satisfiesExactly(
+                                cause -> assertThat(cause).contains("deadline"),
+                                cause -> assertThat(cause).contains("inner transaction"),
+                                cause -> assertThat(cause).contains("rollback-only")));
 
         assertThat(jdbc.sql("SELECT id FROM jpa_shelf").query(String.class).list())
-                .doesNotContain(name);
+                .doesNotContainAnyElementsOf(keys);
         awaitThat(() ->
                 database.unwrap(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections() == 0);
     }

@@ -10,12 +10,13 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
-import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
+import org.springframework.transaction.support.AbstractTransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -92,10 +93,15 @@ public final class ListenerTransactions {
                 completion.backend = Backend.of(completion.pooled);
                 run.uses(completion.backend);
                 work.accept(status);
-                if (status.isRollbackOnly() && rollbackCause.failure().isEmpty()) {
-                    commitCheck.run(); // It names a failed statement, but Spring would roll back without asking it.
-                }
+                failIfDoomed(transaction, status, rollbackCause);
                 commitCheck.register();
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void beforeCommit(boolean readOnly) {
+                        // Spring's JDBC manager would commit despite a mark that an earlier callback has caused.
+                        failIfDoomed(transaction, status, rollbackCause);
+                    }
+                });
             });
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             if (completion.committed) {
@@ -106,20 +112,21 @@ public final class ListenerTransactions {
                 completion.backend.cancelAbandonedStatement(jdbc);
             }
             run.throwIfAborted();
-            if (e instanceof UnexpectedRollbackException) {
-                throw rollbackCause.failure().orElseGet(() -> markedByOther(transaction, e));
-            }
             throw e;
         }
     }
 
-    /// Explains a rollback-only mark for which Spring has published no exception.
-    private static UnexpectedRollbackException markedByOther(HandlerTransaction transaction, Throwable rollback) {
-        return new UnexpectedRollbackException(
-                ("The transaction of %s was marked as rollback-only: by setRollbackOnly(), or by an exception that was"
-                                + " caught around a TransactionTemplate or an EntityManager.")
-                        .formatted(transaction),
-                rollback);
+    /// Throws the best explanation if code that has joined the transaction has marked it as rollback-only.
+    private void failIfDoomed(HandlerTransaction transaction, TransactionStatus status, RollbackCause cause) {
+        if (status instanceof AbstractTransactionStatus own && own.isGlobalRollbackOnly()) {
+            throw cause.failure().orElseGet(() -> {
+                commitCheck.run(); // It throws if a statement has failed, and names that error.
+                return new InvalidDataAccessApiUsageException(
+                        ("The transaction of %s was marked as rollback-only: by setRollbackOnly(), or by an exception"
+                                        + " that was caught around a TransactionTemplate or an EntityManager.")
+                                .formatted(transaction));
+            });
+        }
     }
 
     static void logFailedCallback(String subject, Throwable thrown) {
@@ -169,13 +176,15 @@ public final class ListenerTransactions {
             committed = status == STATUS_COMMITTED;
             run.uses(null); // The connection goes back to the pool next.
             run.restart(subject);
-            if (status == STATUS_UNKNOWN && pooled != null) {
+            if (!committed && pooled != null) {
                 rollback(pooled);
             }
         }
 
         /// Spring skips the rollback if a callback throws a `TransactionException`, as a statement does after the
         /// timeout. JDBC would then commit when the connection is released, and Hibernate would keep it.
+        /// After a real
+        /// rollback, this does nothing.
         ///
         /// @param pooled the pool's proxy, which refuses calls once another thread may have the connection
         private static void rollback(Connection pooled) {

@@ -2,7 +2,7 @@ package io.highwater.outbox.consume.internal.transaction;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -11,7 +11,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 ///
 /// Thread-safety: the transaction's thread.
 final class RollbackCause implements TransactionSynchronization {
-    private @Nullable UnexpectedRollbackException failure;
+    private @Nullable InvalidDataAccessApiUsageException failure;
 
     /// Returns that of the current transaction, or empty if no listener has begun it.
     static Optional<RollbackCause> current() {
@@ -26,7 +26,7 @@ final class RollbackCause implements TransactionSynchronization {
     /// Keeps the first exception, because later ones may only be its consequences.
     void record(String method, Throwable thrown) {
         if (failure == null) {
-            failure = new UnexpectedRollbackException(
+            failure = new InvalidDataAccessApiUsageException(
                     ("%s threw %s. The exception was caught, but it had marked the transaction as rollback-only."
                                     + " Give that method noRollbackFor, or the propagation REQUIRES_NEW.")
                             .formatted(method, thrown),
@@ -34,7 +34,7 @@ final class RollbackCause implements TransactionSynchronization {
         }
     }
 
-    Optional<UnexpectedRollbackException> failure() {
+    Optional<InvalidDataAccessApiUsageException> failure() {
         return Optional.ofNullable(failure);
     }
 
