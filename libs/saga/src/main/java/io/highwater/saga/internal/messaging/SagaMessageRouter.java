@@ -224,9 +224,8 @@ public final class SagaMessageRouter {
         inputQueue.deliver(saga, recipient.event(), recipient.toPark());
     }
 
-    /// Parks the input, and delivers it after the commit in a transaction of its own. The `SagaEnded` listeners of
-    /// several sagas would otherwise share a persistence context, and the failure of one would roll back
-    /// the others.
+    /// Parks the input, and delivers it after the commit in a transaction of its own. Otherwise the `SagaEnded`
+    /// listeners of several sagas would share a persistence context, and one's failure would roll back all.
     private void deliverApart(Recipient recipient) {
         if (recipient.isRunning() && inputQueue.parkFor(recipient.saga(), recipient.toPark())) {
             AfterCommit.run(() -> deliverParked(Address.of(recipient.saga().id())));

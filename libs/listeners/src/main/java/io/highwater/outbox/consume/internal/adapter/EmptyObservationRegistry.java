@@ -4,9 +4,8 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 
-/// The registry of spring-kafka's adapter, which stops the current observation when the method
-/// returns. That of a message
-/// must last until its commit, and `ObservationRegistry.NOOP` would still reveal it.
+/// Hides a message's observation from spring-kafka's adapter, which would stop it when the method returns instead of
+/// after the commit. `ObservationRegistry.NOOP` would still reveal it.
 final class EmptyObservationRegistry implements ObservationRegistry {
     @Override
     public @Nullable Observation getCurrentObservation() {

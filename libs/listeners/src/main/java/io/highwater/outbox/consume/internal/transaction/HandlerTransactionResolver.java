@@ -35,7 +35,6 @@ public final class HandlerTransactionResolver extends TransactionAspectSupport {
         this.primary = primary;
         this.attributes = beans.getBeanProvider(TransactionAttributeSource.class)
                 .getIfUnique(() -> new AnnotationTransactionAttributeSource(false));
-        setTransactionAttributeSource(attributes);
         setTransactionManager(beans.getBeanProvider(TransactionManagementConfigurer.class).stream()
                 .findFirst()
                 .map(TransactionManagementConfigurer::annotationDrivenTransactionManager)
