@@ -90,7 +90,7 @@ class ListenerFaultsIT {
     enum Disturbance {
         RESTART,
         REBALANCE,
-        STOP_INSIDE_A_BATCH,
+        STOP_INSIDE_A_POLL,
         OUTAGE,
         RESTART_IN_OUTAGE,
         REBALANCE_WHILE_RECORDS_WAIT,
@@ -296,7 +296,7 @@ class ListenerFaultsIT {
                 sendAndAwaitAny(round);
                 instances.remove(random.nextInt(2)).stop();
             }
-            case STOP_INSIDE_A_BATCH -> stopInsideABatch(round, random);
+            case STOP_INSIDE_A_POLL -> stopInsideAPoll(round, random);
             case REBALANCE -> {
                 sendAndAwaitAny(round);
                 rebalance(instances.get(random.nextInt(2)));
@@ -340,7 +340,7 @@ class ListenerFaultsIT {
     }
 
     /// Stops an instance from a handler. The records are sent before it starts, so that it polls many at once.
-    private void stopInsideABatch(List<Task> round, Random random) {
+    private void stopInsideAPoll(List<Task> round, Random random) {
         stopAll();
         send(round);
         var callsLeft = new AtomicInteger(2 + random.nextInt(10));
@@ -352,7 +352,7 @@ class ListenerFaultsIT {
                 }
             }
         };
-        startInstance();
+        startInstance(false); // A stop does not cut a requested batch short.
         await().atMost(TIMEOUT).untilTrue(stopped);
         assertThat(callsLeft).as("no worker takes a further record").hasValueBetween(1 - concurrentKeys, 0);
         instances.clear();
@@ -470,7 +470,13 @@ class ListenerFaultsIT {
         }
     }
 
+    /// Every second instance asks for batches, so that both kinds of transaction meet the disturbances.
     private void startInstance() {
+        startInstance(started % 2 == 1);
+    }
+
+    private void startInstance(boolean asksForBatches) {
+        started++;
         var isKilled = new AtomicBoolean();
         var consumers = new KafkaClients(clients.consumers().getConfigurationProperties(), Map.of(), true).consumers();
         consumers.addPostProcessor(consumer -> new Commits(consumer, isKilled));
@@ -495,8 +501,7 @@ class ListenerFaultsIT {
                 Set.copyOf(topics),
                 (_, _) -> Optional.of(new Routes.Route(Task.class, true)),
                 delivery -> handle((Task) delivery.payload(), isKilled),
-                // Every second instance asks for batches, so that both kinds of transaction meet the disturbances.
-                started++ % 2 == 0 ? Optional.empty() : Optional.of(_ -> {}));
+                asksForBatches ? Optional.of(_ -> {}) : Optional.empty());
         var errors = DeliveryFailures.errorHandler(clients.deadLetters(), ATTEMPTS, new OutageLog("the database"));
         errors.setBackOffFunction((_, thrown) -> thrown.getCause() instanceof NoSuchElementException
                 ? new FixedBackOff(200)
