@@ -37,7 +37,7 @@ highwater:
     data-directory: ${HIGHWATER_RELAY_DATA_DIRECTORY:data/relay}
     host: ${HIGHWATER_POSTGRES_HOST:localhost}
     port: ${HIGHWATER_POSTGRES_PORT:15432}
-    password: ${HIGHWATER_POSTGRES_PASSWORD_RELAY:relay}
+    password: ${HIGHWATER_POSTGRES_PASSWORD_RELAY:}
   catalog:
     # Adds a source for each database in services.yml. By default, these are disabled if any source has a url.
     relay-sources: true

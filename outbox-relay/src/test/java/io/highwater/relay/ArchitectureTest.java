@@ -28,7 +28,7 @@ class ArchitectureTest {
     @CsvSource(delimiter = '|', textBlock = """
         operations  | source quarantine
         supervision | source continuity forwarding lease offset backfill run
-        run         | source continuity forwarding lease offset backfill engine
+        run         | source continuity forwarding lease offset backfill engine quarantine
         quarantine  | source forwarding
         backfill    | source continuity forwarding lease
         offset      | source continuity lease

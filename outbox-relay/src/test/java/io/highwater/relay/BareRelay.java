@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
@@ -23,13 +24,17 @@ record BareRelay(Relays relays, MeterRegistry meters) implements AutoCloseable {
     }
 
     static BareRelay start(String bootstrapServers, Path directory, Map<String, String> more) {
+        return start(bootstrapServers, directory, more, _ -> {});
+    }
+
+    static BareRelay start(String bootstrapServers, Path directory, Map<String, String> more, Consumer<String> onSent) {
         var values = new HashMap<>(more);
         values.put("relay.bootstrap-servers", bootstrapServers);
         values.put("relay.data-directory", directory.toString());
         var settings =
                 new Binder(new MapConfigurationPropertySource(values)).bindOrCreate("relay", RelaySettings.class);
         var meters = new SimpleMeterRegistry();
-        var relays = new Relays(settings, meters);
+        var relays = new Relays(settings, meters, onSent);
         relays.start();
         return new BareRelay(relays, meters);
     }

@@ -223,6 +223,9 @@ class RelayIT {
         awaitStreaming();
         var late = topic + "_late";
         var wide = "\"" + "ü".repeat(440_000) + "\"";
+        admin.createTopics(List.of(new NewTopic(late, 1, (short) 1).configs(Map.of("max.message.bytes", "100000"))))
+                .all()
+                .get();
         database.insert(late, "alice", wide);
         database.insert(late, "", "{}");
         await().until(() -> quarantined(late).size() == 2);
@@ -230,13 +233,15 @@ class RelayIT {
         var redrive = "{\"action\": \"redrive\", \"reason\": \"topic created\", \"operator\": \"olga\"}";
         var first = "/quarantine/" + rows.getFirst().get("id").asString();
         var second = "/quarantine/" + rows.getLast().get("id").asString();
-        assertThat(rows.getFirst().get("reason").asString()).startsWith("UNKNOWN_TOPIC");
+        assertThat(rows.getFirst().get("reason").asString()).startsWith("TOO_LARGE");
         assertThat(rows.getFirst().get("payload").asString()).hasSizeLessThan(300);
         assertThat(actuator().get("/health").at("/components/quarantine/status").asString())
                 .isEqualTo("WAITING");
-        assertThat(actuator().post(first, redrive).body()).contains("409", "does not exist");
-
-        createTopic(late);
+        assertThat(actuator().post(first, redrive).body()).contains("409", "still refuses");
+        var raise = new AlterConfigOp(new ConfigEntry("max.message.bytes", "1000000"), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, late), List.of(raise)))
+                .all()
+                .get();
         assertThat(actuator().post(first, redrive).statusCode()).isEqualTo(200);
         assertThat(actuator().post(second, redrive).body()).contains("409", "message_key is missing");
         assertThat(actuator()
@@ -456,8 +461,7 @@ class RelayIT {
                 "--highwater.relay.sources.orders.database=postgres",
                 "--highwater.catalog.relay-sources=false",
                 "--highwater.relay.heartbeat-interval=500ms",
-                "--highwater.relay.lag-interval=500ms",
-                "--highwater.relay.topic-patience=1s");
+                "--highwater.relay.lag-interval=500ms");
     }
 
     private void awaitStreaming() {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -88,21 +89,18 @@ class RestoreIT {
         assertThat(relay.status().heals()).isZero();
     }
 
-    /// A row in the middle has a missing topic, which pauses the stream there.
     @Test
     void aPositionWithinATransactionIsNoRestore() throws Exception {
-        try (var late = new Trial()) {
-            database.execute(("INSERT INTO outbox_event (id, topic, message_key, type, source, payload) SELECT"
-                            + " gen_random_uuid(), CASE n WHEN 2000 THEN '%s' ELSE '%s' END, n, 'T.v1', '/s', n FROM"
-                            + " generate_series(1, 3000) n")
-                    .formatted(late.name(), trial.name()));
-            relay = trial.relay(database, directory);
-            Trial.awaitWaiting(relay, BlockedComponent.TOPIC, late.name());
-            trial.stop(relay, database);
-            late.createTopic();
-        }
+        database.execute("""
+            INSERT INTO outbox_event (id, topic, message_key, type, source, payload)
+            SELECT gen_random_uuid(), '%s', n, 'T.v1', '/s', n FROM generate_series(1, 6000) n\
+            """.formatted(trial.name()));
+        var inTheMiddle = trial.standStillAfter(2000);
+        relay = trial.relay(database, directory);
+        inTheMiddle.get(1, TimeUnit.MINUTES);
+        trial.stop(relay, database);
 
-        assertThat(sentByNextRelay()).hasSize(3000).doesNotHaveDuplicates();
+        assertThat(sentByNextRelay()).hasSize(6001).doesNotHaveDuplicates();
         assertThat(relay.status().heals()).isZero();
     }
 

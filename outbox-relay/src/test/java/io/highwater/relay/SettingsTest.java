@@ -41,7 +41,7 @@ class SettingsTest {
     void aNameMayHaveSeveralWords(String name, CapturedOutput log) {
         var prefix = "HIGHWATER_RELAY_SOURCES_" + name;
 
-        with(Map.of(prefix + "_URL", URL, prefix + "_PASSWORD", "secret", "HIGHWATER_RELAY_TOPIC_PATIENCE", "1s"))
+        with(Map.of(prefix + "_URL", URL, prefix + "_PASSWORD", "secret", "HIGHWATER_RELAY_BROKER_PATIENCE", "1s"))
                 .run(context -> assertThat(context.getBean(RelaySettings.class).enabledSources())
                         .singleElement()
                         .returns(name.toLowerCase(Locale.ROOT), Source::name)

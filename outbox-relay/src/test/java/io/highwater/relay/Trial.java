@@ -14,12 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
@@ -28,6 +33,8 @@ final class Trial implements AutoCloseable {
     private final String name = "trial" + UUID.randomUUID().toString().substring(0, 8);
     private final List<BareRelay> relays = new ArrayList<>();
     private final Admin admin = Admin.create(Map.of("bootstrap.servers", TestBroker.bootstrapServers()));
+
+    private volatile Consumer<String> onSent = _ -> {};
 
     /// Returns the name of both the source and the topic.
     String name() {
@@ -59,8 +66,27 @@ final class Trial implements AutoCloseable {
         var settings = new HashMap<>(Map.of("relay.heartbeat-interval", "100ms", "relay.lag-interval", "100ms"));
         settings.put("relay.sources.%s.url".formatted(name), database.url());
         ofSource.forEach((key, value) -> settings.put("relay.sources.%s.%s".formatted(name, key), value));
-        relays.add(BareRelay.start(TestBroker.bootstrapServers(), directory, settings));
+        relays.add(BareRelay.start(TestBroker.bootstrapServers(), directory, settings, id -> onSent.accept(id)));
         return relays.getLast();
+    }
+
+    /// Makes the relay that sends the `count`th row from now on stand still, until its engine is stopped.
+    ///
+    /// @return completes when it stands still
+    CompletableFuture<Void> standStillAfter(int count) {
+        var left = new AtomicInteger(count);
+        var stands = new CompletableFuture<Void>();
+        onSent = _ -> {
+            if (left.decrementAndGet() == 0) {
+                stands.complete(null);
+                try {
+                    new CountDownLatch(1).await();
+                } catch (InterruptedException stopped) {
+                    throw new InterruptException(stopped);
+                }
+            }
+        };
+        return stands;
     }
 
     /// Stops the relay, and waits until its PostgreSQL sessions have ended.

@@ -30,6 +30,7 @@ public final class GapDetector implements AutoCloseable {
     private static final int LOOK_AHEAD = 50_000;
 
     private final Source source;
+    private final SlotLease lease;
     private final OutboxCatalog catalog;
     private final Table table;
     private final StartMode start;
@@ -39,14 +40,18 @@ public final class GapDetector implements AutoCloseable {
     /// Null unless a backfill is reading the table.
     private @Nullable BackfillDeduplicator sentRows;
 
+    private boolean vouches;
+
     private GapDetector(
             Source source,
+            SlotLease lease,
             OutboxCatalog catalog,
             Table table,
             StartMode start,
             CheckpointTracker checkpoints,
             BackfillListener listener) {
         this.source = source;
+        this.lease = lease;
         this.catalog = catalog;
         this.table = table;
         this.start = start;
@@ -90,7 +95,7 @@ public final class GapDetector implements AutoCloseable {
             new SourceDatabase(source).dropSlot(session);
         }
         var gapDetector =
-                new GapDetector(source, catalog, table, start, new CheckpointTracker(start, snapshot), listener);
+                new GapDetector(source, lease, catalog, table, start, new CheckpointTracker(start, snapshot), listener);
         if (start instanceof StartMode.Backfill(var _, var gap)) {
             listener.backfillStarted(gap);
             var followsBackfill = gap == StartMode.Gap.SNAPSHOT_INTERRUPTED;
@@ -141,8 +146,7 @@ public final class GapDetector implements AutoCloseable {
                         "publication %s or table %s was changed".formatted(source.publication(), source.table()));
             }
         } catch (SQLException failed) {
-            throw new ForwardingFailedException(
-                    "database cannot be reached, or has ended the lease: " + SourceDatabase.firstLine(failed), failed);
+            throw unreachable(failed);
         }
         for (var event : events) {
             var fields = (Map<String, Object>) event.sourceOffset();
@@ -156,6 +160,7 @@ public final class GapDetector implements AutoCloseable {
     public void sent() {
         checkpoints.completeUpTo().ifPresent(time -> {
             endBackfill();
+            vouch();
             listener.completeUpTo(time);
         });
         if (checkpoints.isDrained()) {
@@ -163,8 +168,27 @@ public final class GapDetector implements AutoCloseable {
         }
     }
 
+    private void vouch() {
+        if (!vouches) {
+            vouches = true;
+            try {
+                lease.vouchFor(table.oid());
+            } catch (SQLException failed) {
+                throw unreachable(failed);
+            }
+        }
+    }
+
+    private static ForwardingFailedException unreachable(SQLException failed) {
+        return new ForwardingFailedException(
+                "database cannot be reached, or has ended the lease: " + SourceDatabase.firstLine(failed), failed);
+    }
+
     @Override
     public void close() {
+        if (vouches) {
+            lease.stopVouchingFor(table.oid());
+        }
         endBackfill();
     }
 

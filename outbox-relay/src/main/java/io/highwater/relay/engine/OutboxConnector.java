@@ -3,7 +3,7 @@ package io.highwater.relay.engine;
 import io.debezium.connector.postgresql.PostgresConnector;
 import org.apache.kafka.connect.connector.Task;
 
-/// Debezium's PostgreSQL connector with a task that blocks instead of polling while the WAL is idle.
+/// Debezium's PostgreSQL connector with a task that blocks on its queue instead of polling it.
 public final class OutboxConnector extends PostgresConnector {
     @Override
     public Class<? extends Task> taskClass() {

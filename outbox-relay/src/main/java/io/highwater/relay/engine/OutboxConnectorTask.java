@@ -12,18 +12,13 @@ import io.debezium.pipeline.ChangeEventSourceCoordinator;
 import io.debezium.pipeline.ErrorHandler;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.jspecify.annotations.Nullable;
 
-/// A connector task that blocks on the [WakingQueue] for each batch. It confirms the LSN on a separate thread, so that
-/// no row waits for the confirmation.
+/// A connector task that blocks on the [WakingQueue] for each batch.
 public final class OutboxConnectorTask extends PostgresConnectorTask {
     /// The longest time until a stop or a failed WAL reader is noticed; neither adds an event to the queue.
     private static final Duration LONGEST_SLEEP = Duration.ofMillis(500);
 
-    private final AtomicBoolean confirming = new AtomicBoolean();
-    private volatile @Nullable RuntimeException unconfirmed;
     private volatile String source = "";
     private volatile Configuration given = Configuration.empty();
 
@@ -69,30 +64,5 @@ public final class OutboxConnectorTask extends PostgresConnectorTask {
 
     private boolean hasReaderFailed() {
         return getErrorHandler().map(ErrorHandler::getProducerThrowable).isPresent();
-    }
-
-    /// Confirms the LSN asynchronously. A request during a confirmation is deferred to a later poll.
-    @Override
-    public void performCommit() {
-        var failure = unconfirmed;
-        if (failure != null) {
-            throw failure;
-        }
-        if (confirming.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("confirm-" + source).start(this::confirm);
-        } else {
-            shouldPerformCommit.set(true);
-        }
-    }
-
-    private void confirm() {
-        try {
-            super.performCommit();
-        } catch (RuntimeException failure) {
-            unconfirmed = failure;
-            shouldPerformCommit.set(true);
-        } finally {
-            confirming.set(false);
-        }
     }
 }

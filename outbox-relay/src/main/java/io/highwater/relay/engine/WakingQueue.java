@@ -11,14 +11,14 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
-/// The queue between Debezium's WAL reader and the sending thread. [#take] blocks until the reader has drained the
-/// socket, and returns all events as one batch. Debezium's own poll instead ends with up to a millisecond of spinning,
-/// because its clock counts whole milliseconds.
+/// The queue between Debezium's WAL reader and the sending thread. [#take] blocks until there is an event, whereas
+/// Debezium's own poll ends with up to a millisecond of spinning, because its clock counts whole milliseconds.
 ///
-/// The connector instantiates it through its `ServiceLoader`, so the task and the socket look it up by source name.
+/// The connector instantiates it through its `ServiceLoader`, so the task looks it up by source name.
 ///
 /// Thread-safety: one producer and one consumer; `size` from any thread.
 public final class WakingQueue implements QueueProvider<DataChangeEvent> {
@@ -27,6 +27,13 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
 
     /// The setting for the queue's memory limit, in bytes. Debezium's own limit works only with its own poll.
     public static final String MEMORY = "highwater.queue.memory";
+
+    /// The least time between two batches, and so the longest delay that batching adds to a row. Each batch costs a
+    /// query and a Kafka transaction.
+    private static final long BETWEEN_BATCHES_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /// How long the first row waits for the other rows of its transaction, which the reader is still decoding.
+    private static final long LINGER_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
     private static final String CAPACITY = "max.queue.size";
     private static final String SOURCE = "topic.prefix";
@@ -37,7 +44,7 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
     private int capacity = 2048;
     private long memory = 8 * 1024 * 1024;
     private long usedMemory;
-    private boolean reading;
+    private long lastBatchNs = System.nanoTime() - BETWEEN_BATCHES_NS;
 
     /// A queued event with its size in bytes, which is expensive to compute.
     private record Waiting(DataChangeEvent event, long size) {}
@@ -66,36 +73,32 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
         synchronized (this) {
             waiting.add(new Waiting(event, size));
             usedMemory += size;
-            if (isBatch()) {
-                notifyAll();
-            }
-        }
-    }
-
-    /// Signals that the WAL reader has received data. The following events belong to one batch.
-    synchronized void readerResumes() {
-        reading = true;
-    }
-
-    /// Signals that the WAL reader has drained the socket, which completes the batch.
-    synchronized void readerPauses() {
-        reading = false;
-        if (isBatch()) {
             notifyAll();
         }
     }
 
-    /// Whether a batch is ready. A reader with a backlog never pauses, so a half-full queue is a batch too.
-    private boolean isBatch() {
-        return !waiting.isEmpty() && (!reading || size() >= capacity / 2);
+    /// Waits up to `limit` for an event, and then removes and returns all queued records.
+    List<SourceRecord> take(Duration limit) throws InterruptedException {
+        if (!awaitEvent(limit)) {
+            return List.of();
+        }
+        // A queue that is half full has a backlog behind it, and the reader would soon have to stop.
+        if (size() < capacity / 2) {
+            LockSupport.parkNanos(Math.max(LINGER_NS, lastBatchNs + BETWEEN_BATCHES_NS - System.nanoTime()));
+        }
+        lastBatchNs = System.nanoTime();
+        return drain();
     }
 
-    /// Waits up to `limit` for a batch, and then removes and returns all queued records.
-    synchronized List<SourceRecord> take(Duration limit) throws InterruptedException {
+    private synchronized boolean awaitEvent(Duration limit) throws InterruptedException {
         var deadline = System.nanoTime() + limit.toNanos();
-        for (var left = limit.toNanos(); !isBatch() && left > 0; left = deadline - System.nanoTime()) {
+        for (var left = limit.toNanos(); waiting.isEmpty() && left > 0; left = deadline - System.nanoTime()) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
+        return !waiting.isEmpty();
+    }
+
+    private synchronized List<SourceRecord> drain() {
         var batch = new ArrayList<SourceRecord>(waiting.size());
         while (!waiting.isEmpty()) {
             batch.add(poll().getRecord());

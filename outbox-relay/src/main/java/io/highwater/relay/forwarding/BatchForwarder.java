@@ -22,7 +22,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.connect.source.SourceRecord;
-import org.jspecify.annotations.Nullable;
 
 /// Forwards the batches of one engine run at least once. Sends all rows of a batch, awaits the acknowledgements in row
 /// order, and only then commits the offset. A crash in between repeats a batch.
@@ -37,9 +36,13 @@ public final class BatchForwarder implements Forwarder {
     private final Producer<byte[], byte[]> producer;
     private final KnownTopics topics;
     private final QuarantineRecords quarantine;
+    private final HeldRows held;
     private final ForwardingListener listener;
     private final ForwardingTimeouts timeouts;
     private final OutboxEventRouter router;
+
+    /// The topics that have accepted a record during this run.
+    private final Set<String> provenTopics = new HashSet<>();
 
     /// The topics that have accepted a record without a key during this run.
     private final Set<String> topicsThatNeedNoKey = new HashSet<>();
@@ -49,12 +52,14 @@ public final class BatchForwarder implements Forwarder {
             OutboxEventRouter router,
             TopicLookup topics,
             QuarantineRecords quarantine,
+            HeldRows held,
             ForwardingListener listener,
             ForwardingTimeouts timeouts) {
         this.producer = producer;
-        this.topics = new KnownTopics(topics, listener, timeouts);
+        this.topics = new KnownTopics(topics, held, listener, timeouts);
         this.router = router;
         this.quarantine = quarantine;
+        this.held = held;
         this.listener = listener;
         this.timeouts = timeouts;
     }
@@ -69,44 +74,79 @@ public final class BatchForwarder implements Forwarder {
             List<RecordChangeEvent<SourceRecord>> events,
             DebeziumEngine.RecordCommitter<RecordChangeEvent<SourceRecord>> committer)
             throws InterruptedException {
+        held.release(this::release);
         var mappings =
                 events.stream().map(event -> router.route(event.record())).toList();
         announce(mappings);
-        var from = 0;
-        for (var i = 0; i < mappings.size(); i++) {
-            if (mustGoAlone(mappings.get(i))) {
-                forward(mappings.subList(from, i), events.subList(from, i), committer);
-                forward(mappings.subList(i, i + 1), events.subList(i, i + 1), committer);
-                from = i + 1;
-            }
+        hold(forward(mappings));
+        for (var event : events) {
+            committer.markProcessed(event);
         }
-        forward(mappings.subList(from, mappings.size()), events.subList(from, events.size()), committer);
         committer.markBatchFinished();
         listener.settled();
     }
 
-    /// Whether to send a record alone. A compacted topic rejects a keyless record along with its producer batch.
-    private boolean mustGoAlone(RoutingResult mapping) {
-        return mapping instanceof RoutingResult.Forward(var _, var record)
-                && record.key() == null
-                && !topicsThatNeedNoKey.contains(record.topic());
+    private void release(List<HeldRows.Row> rows) throws InterruptedException {
+        var mappings =
+                rows.stream().map(row -> OutboxEventRouter.route(row.columns())).toList();
+        if (forward(mappings).isEmpty()) {
+            var receipt = rows.getLast().receipt().get();
+            try {
+                await(receipt.topic(), enqueueOwn(receipt));
+            } catch (ExecutionException failed) {
+                throw new ForwardingFailedException("the receipt for held rows failed: " + failed.getCause(), failed);
+            }
+        }
     }
 
-    private void forward(
-            List<RoutingResult> mappings,
-            List<RecordChangeEvent<SourceRecord>> events,
-            DebeziumEngine.RecordCommitter<RecordChangeEvent<SourceRecord>> committer)
-            throws InterruptedException {
-        var sends = new ArrayList<Optional<PendingSend>>(mappings.size());
-        for (var mapping : mappings) {
-            sends.add(start(mapping));
+    private void hold(List<OutboxRow> rows) throws InterruptedException {
+        var holds = rows.stream().map(held::hold).toList();
+        var acknowledgements = new ArrayList<Future<RecordMetadata>>(holds.size());
+        for (var hold : holds) {
+            acknowledgements.add(enqueueOwn(hold.record()));
         }
-        for (var i = 0; i < sends.size(); i++) {
-            if (sends.get(i).isPresent()) {
-                settle(sends.get(i).get());
+        for (var i = 0; i < holds.size(); i++) {
+            var hold = holds.get(i);
+            settleQuarantine(hold.cause(), hold.record(), acknowledgements.get(i));
+            listener.quarantined(hold.cause().reason());
+        }
+    }
+
+    /// Sends or quarantines the rows, and returns those whose topic is blocked.
+    private List<OutboxRow> forward(List<RoutingResult> mappings) throws InterruptedException {
+        var blocked = new ArrayList<OutboxRow>();
+        var from = 0;
+        for (var i = 0; i < mappings.size(); i++) {
+            if (mustGoAlone(mappings.get(i))) {
+                blocked.addAll(forwardTogether(mappings.subList(from, i)));
+                blocked.addAll(forwardTogether(mappings.subList(i, i + 1)));
+                from = i + 1;
             }
-            committer.markProcessed(events.get(i));
         }
+        blocked.addAll(forwardTogether(mappings.subList(from, mappings.size())));
+        return blocked;
+    }
+
+    /// Whether to send a record alone. If a topic is forbidden and then allowed, the records in flight behind the first
+    /// one would overtake it. A compacted topic rejects a keyless record along with its producer batch.
+    private boolean mustGoAlone(RoutingResult mapping) {
+        return mapping instanceof RoutingResult.Forward(var _, var record)
+                && !held.isBlocked(record.topic())
+                && !(record.key() == null ? topicsThatNeedNoKey : provenTopics).contains(record.topic());
+    }
+
+    private List<OutboxRow> forwardTogether(List<RoutingResult> mappings) throws InterruptedException {
+        var sends = new ArrayList<PendingSend>(mappings.size());
+        for (var mapping : mappings) {
+            start(mapping).ifPresent(sends::add);
+        }
+        var blocked = new ArrayList<OutboxRow>();
+        for (var send : sends) {
+            if (!settle(send)) {
+                blocked.add(send.row());
+            }
+        }
+        return blocked;
     }
 
     private void announce(List<RoutingResult> mappings) {
@@ -133,35 +173,54 @@ public final class BatchForwarder implements Forwarder {
         };
     }
 
-    /// Passes a record to the producer, and retries while `send` times out because the topic's metadata is missing
-    /// or the buffer is full.
+    /// Passes a row's record to the producer, unless its topic is blocked. Retries while `send` times out because the
+    /// topic's metadata is missing or the buffer is full.
     private Future<RecordMetadata> enqueue(ProducerRecord<byte[], byte[]> record) throws InterruptedException {
-        while (topics.contains(record.topic())) {
-            topics.stopIfAsked();
-            var acknowledgement = producer.send(record);
-            if (!(failureOf(acknowledgement) instanceof TimeoutException)) {
-                return acknowledgement;
+        while (topics.accepts(record.topic())) {
+            var acknowledgement = offer(record);
+            if (acknowledgement.isPresent()) {
+                return acknowledgement.get();
             }
-            topics.forget(record.topic());
         }
-        return CompletableFuture.failedFuture(new MissingTopic(record.topic()));
+        return CompletableFuture.failedFuture(new BlockedTopic());
     }
 
-    private static @Nullable Throwable failureOf(Future<?> acknowledgement) {
-        return acknowledgement.state() == Future.State.FAILED ? acknowledgement.exceptionNow() : null;
+    private Future<RecordMetadata> enqueueOwn(ProducerRecord<byte[], byte[]> record) throws InterruptedException {
+        while (true) {
+            topics.await(record.topic());
+            var acknowledgement = offer(record);
+            if (acknowledgement.isPresent()) {
+                return acknowledgement.get();
+            }
+        }
     }
 
-    private void settle(PendingSend send) throws InterruptedException {
+    private Optional<Future<RecordMetadata>> offer(ProducerRecord<byte[], byte[]> record) {
+        topics.stopIfAsked();
+        var acknowledgement = producer.send(record);
+        if (acknowledgement.state() == Future.State.FAILED
+                && acknowledgement.exceptionNow() instanceof TimeoutException) {
+            topics.forget(record.topic());
+            return Optional.empty();
+        }
+        return Optional.of(acknowledgement);
+    }
+
+    /// Waits for the row's acknowledgement, or quarantines it. Returns false if it has to be held instead.
+    private boolean settle(PendingSend send) throws InterruptedException {
         var row = send.row();
         try {
             sent(row, await(row.topic(), send.acknowledgement()));
         } catch (ExecutionException failed) {
             var cause = Objects.requireNonNullElse(failed.getCause(), failed);
-            var reason = cause instanceof MissingTopic
-                    ? QuarantineCause.Reason.UNKNOWN_TOPIC
-                    : QuarantineCause.reasonOf(cause).orElseThrow(() -> notAboutTheRow(row.columns(), cause));
+            if (cause instanceof BlockedTopic || topics.blockIfForbidden(cause, Set.of(row.topic()))) {
+                provenTopics.remove(row.topic());
+                return false;
+            }
+            var reason = QuarantineCause.reasonOf(cause).orElseThrow(() -> notAboutTheRow(row.columns(), cause));
             quarantineRow(new QuarantineCause(reason, Objects.toString(cause.getMessage(), ""), row.columns()));
         }
+        return true;
     }
 
     private static ForwardingFailedException notAboutTheRow(Map<String, String> row, Throwable cause) {
@@ -172,6 +231,7 @@ public final class BatchForwarder implements Forwarder {
     }
 
     private void sent(OutboxRow row, RecordMetadata metadata) {
+        provenTopics.add(row.topic());
         if (row.orderingKey().isEmpty()) {
             topicsThatNeedNoKey.add(row.topic());
         }
@@ -202,33 +262,30 @@ public final class BatchForwarder implements Forwarder {
 
     private void quarantineRow(QuarantineCause refusal) throws InterruptedException {
         RowLogger.refused(refusal);
-        quarantine(refusal, quarantine.record(refusal));
+        var record = quarantine.record(refusal);
+        settleQuarantine(refusal, record, enqueueOwn(record));
         listener.quarantined(refusal.reason());
     }
 
-    private void quarantine(QuarantineCause refusal, ProducerRecord<byte[], byte[]> record)
+    private void settleQuarantine(
+            QuarantineCause refusal, ProducerRecord<byte[], byte[]> record, Future<RecordMetadata> acknowledgement)
             throws InterruptedException {
         try {
-            await(record.topic(), enqueue(record));
+            await(record.topic(), acknowledgement);
         } catch (ExecutionException failed) {
             var cause = Objects.requireNonNullElse(failed.getCause(), failed);
-            if (!(cause instanceof MissingTopic)
-                    && QuarantineCause.reasonOf(cause).isEmpty()) {
+            if (QuarantineCause.reasonOf(cause).isEmpty()) {
                 throw notAboutTheRow(refusal.columns(), cause);
             }
             var excerpt = quarantine.excerpt(refusal, record);
             if (excerpt.isPresent()) {
-                quarantine(refusal, excerpt.get());
+                settleQuarantine(refusal, excerpt.get(), enqueueOwn(excerpt.get()));
             } else {
                 RowLogger.left(refusal, cause.toString());
             }
         }
     }
 
-    /// Signals that a record's topic does not exist.
-    private static final class MissingTopic extends Exception {
-        private MissingTopic(String topic) {
-            super("topic %s does not exist".formatted(topic));
-        }
-    }
+    /// Signals that a record was not sent because its topic is blocked.
+    private static final class BlockedTopic extends Exception {}
 }

@@ -2,6 +2,7 @@ package io.highwater.relay.forwarding;
 
 import io.highwater.router.internal.OutboxRow;
 import java.time.Instant;
+import java.util.SortedMap;
 
 /// Receives the forwarding events of one source, on the engine's thread.
 public interface ForwardingListener {
@@ -25,8 +26,10 @@ public interface ForwardingListener {
     /// Called repeatedly while the batch in flight waits for the broker.
     void waits(String reason);
 
-    /// Called repeatedly while the batch in flight waits for a topic to be created.
-    void waitsForTopic(String topic);
+    /// Called when the topics whose rows are [held][HeldRows] have changed.
+    ///
+    /// @param problems a sentence for each such topic
+    void holds(SortedMap<String, String> problems);
 
     /// Called when the broker has accepted a record, which ends any wait.
     void resumes();

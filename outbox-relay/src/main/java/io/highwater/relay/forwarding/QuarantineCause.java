@@ -23,8 +23,10 @@ public record QuarantineCause(Reason reason, String detail, Map<String, String> 
         MALFORMED_ROW,
         /// The topic name is illegal, or is that of an internal topic.
         INVALID_TOPIC,
-        /// The broker is reachable, but the topic was missing for longer than `highwater.relay.topic-patience`.
+        /// The topic does not exist. The row is [held][HeldRows].
         UNKNOWN_TOPIC,
+        /// The relay may not write to the topic. The row is [held][HeldRows].
+        FORBIDDEN_TOPIC,
         /// The record is larger than the producer or the topic allows.
         TOO_LARGE,
         /// The broker rejected the record with a non-retriable error.

@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Headers;
 
 /// Builds and parses the records of the quarantine topic, which hold a row's readable columns and why it was rejected.
 ///
@@ -22,6 +24,10 @@ public final class QuarantineRecords {
     public static final String REASON = "hw_reason";
     public static final String DETAIL = "hw_detail";
     public static final String SOURCE = "hw_relay_source";
+
+    /// The number of a [held row][HeldRows]. A source's numbers rise with their records' offsets.
+    public static final String HELD = "hw_held";
+
     public static final String COLUMN = "hw_column_";
 
     private static final String PAYLOAD_DECODED = "hw_payload_decoded";
@@ -52,6 +58,23 @@ public final class QuarantineRecords {
     /// Returns the quarantine record for `refusal`, keyed by the row's id.
     public ProducerRecord<byte[], byte[]> record(QuarantineCause refusal) {
         return record(refusal, MAX_PAYLOAD_BYTES);
+    }
+
+    /// Returns the record of a held row. All go to the first partition, which keeps their order. A truncated row cannot
+    /// be released, so it gets no number and waits for an operator.
+    public ProducerRecord<byte[], byte[]> held(QuarantineCause cause, long number) {
+        var record = record(cause);
+        if (isWhole(record.headers())) {
+            add(record, HELD, Long.toString(number));
+        }
+        return new ProducerRecord<>(topic, 0, record.key(), record.value(), record.headers());
+    }
+
+    /// Returns the number of a held row, or empty for another record.
+    public static OptionalLong heldNumber(ConsumerRecord<byte[], byte[]> record) {
+        var header = record.headers().lastHeader(HELD);
+        var number = header == null || header.value() == null ? "" : new String(header.value(), UTF_8);
+        return number.matches("[0-9]{1,18}") ? OptionalLong.of(Long.parseLong(number)) : OptionalLong.empty();
     }
 
     /// Returns a replacement with truncated payload and headers for a record that the quarantine topic rejected, or
@@ -86,10 +109,11 @@ public final class QuarantineRecords {
 
     /// Returns the row's columns from a quarantine record, or empty if any was truncated.
     public static Optional<Map<String, String>> wholeColumns(ConsumerRecord<byte[], byte[]> record) {
-        var headers = record.headers();
-        return headers.lastHeader(PAYLOAD_TRUNCATED) == null && headers.lastHeader(COLUMNS_TRUNCATED) == null
-                ? Optional.of(columns(record))
-                : Optional.empty();
+        return isWhole(record.headers()) ? Optional.of(columns(record)) : Optional.empty();
+    }
+
+    private static boolean isWhole(Headers headers) {
+        return headers.lastHeader(PAYLOAD_TRUNCATED) == null && headers.lastHeader(COLUMNS_TRUNCATED) == null;
     }
 
     /// Returns the row's columns from a quarantine record, possibly truncated.

@@ -6,7 +6,7 @@ public interface TopicLookup {
     /// Looks up the topic, blocking for a few seconds at most.
     Presence lookUp(String topic);
 
-    /// Returns the operator-facing reason for the last [Presence#UNREACHABLE].
+    /// Returns the operator-facing reason for the last [Presence#UNREACHABLE] or [Presence#FORBIDDEN].
     default String problem() {
         return "the broker does not answer";
     }
@@ -15,6 +15,8 @@ public interface TopicLookup {
     enum Presence {
         PRESENT,
         ABSENT,
+        /// The relay may not even describe the topic.
+        FORBIDDEN,
         /// No broker responded.
         UNREACHABLE
     }

@@ -7,10 +7,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -23,8 +24,9 @@ import org.apache.kafka.connect.source.SourceRecord;
 /// one transaction with its offset.
 ///
 /// A rejected row aborts its transaction, and the client fails all rows in it. The batch is therefore bisected until
-/// the row is alone, and its quarantine record is sent instead. Any other failure, including being fenced by another
-/// relay, ends the run, and the next run reads the transaction's outcome from the cluster.
+/// the row is alone, and its quarantine record is sent instead. A forbidden topic aborts it too, and that topic's
+/// rows are [held][HeldRows]. Any other failure, including being fenced by another relay, ends the run,
+/// and the next run reads the transaction's outcome from the cluster.
 ///
 /// Thread-safety: {@link #handleBatch} runs on the engine's thread, {@link #stop} on any thread.
 public final class TransactionalForwarder implements Forwarder {
@@ -34,6 +36,7 @@ public final class TransactionalForwarder implements Forwarder {
     private final OffsetRecordFactory positions;
     private final KnownTopics topics;
     private final QuarantineRecords quarantine;
+    private final HeldRows held;
     private final ForwardingListener listener;
     private final ForwardingTimeouts timeouts;
     private final OutboxEventRouter router;
@@ -45,13 +48,15 @@ public final class TransactionalForwarder implements Forwarder {
             OutboxEventRouter router,
             TopicLookup topics,
             QuarantineRecords quarantine,
+            HeldRows held,
             ForwardingListener listener,
             ForwardingTimeouts timeouts) {
         this.producer = producer;
         this.positions = positions;
-        this.topics = new KnownTopics(topics, listener, timeouts);
+        this.topics = new KnownTopics(topics, held, listener, timeouts);
         this.router = router;
         this.quarantine = quarantine;
+        this.held = held;
         this.listener = listener;
         this.timeouts = timeouts;
     }
@@ -66,11 +71,15 @@ public final class TransactionalForwarder implements Forwarder {
             List<RecordChangeEvent<SourceRecord>> events,
             DebeziumEngine.RecordCommitter<RecordChangeEvent<SourceRecord>> committer)
             throws InterruptedException {
+        held.release(this::release);
         var entries = new ArrayList<Entry>(events.size());
         for (var event : events) {
-            entries.add(pack(event.record()));
+            entries.add(pack(taken -> positions.after(event.record(), taken), router.route(event.record())));
         }
-        send(entries);
+        var unsent = send(entries);
+        while (!unsent.isEmpty()) {
+            unsent = send(holdBlocked(unsent));
+        }
         for (var event : events) {
             committer.markProcessed(event);
         }
@@ -78,67 +87,108 @@ public final class TransactionalForwarder implements Forwarder {
         listener.settled();
     }
 
-    /// The record, if any, to send for one event.
+    private void release(List<HeldRows.Row> rows) throws InterruptedException {
+        topics.await(rows.getLast().receipt().get().topic());
+        var entries = new ArrayList<Entry>(rows.size());
+        for (var row : rows) {
+            entries.add(pack(_ -> row.receipt().get(), OutboxEventRouter.route(row.columns())));
+        }
+        // If the topic is blocked again, the rows stay where they are. Holding them anew would put them behind others.
+        if (entries.stream().noneMatch(Entry.Held.class::isInstance)) {
+            var _ = send(entries);
+        }
+    }
+
+    /// Creates the record that marks everything up to an entry as done.
+    private interface Progress {
+        /// @param taken the transaction's other records in flight
+        ProducerRecord<byte[], byte[]> record(List<ProducerRecord<byte[], byte[]>> taken);
+    }
+
+    /// The record, if any, to send for one event or released row.
     private sealed interface Entry {
-        SourceRecord event();
+        Progress progress();
 
-        record Row(SourceRecord event, OutboxRow row, ProducerRecord<byte[], byte[]> record) implements Entry {}
+        record Row(Progress progress, OutboxRow row, ProducerRecord<byte[], byte[]> record) implements Entry {}
 
-        record Refused(SourceRecord event, QuarantineCause refusal, ProducerRecord<byte[], byte[]> record)
+        record Held(Progress progress, OutboxRow row, HeldRows.Hold hold) implements Entry {}
+
+        record Refused(Progress progress, QuarantineCause refusal, ProducerRecord<byte[], byte[]> record)
                 implements Entry {}
 
         /// An event that only advances the offset.
-        record Nothing(SourceRecord event) implements Entry {}
+        record Nothing(Progress progress) implements Entry {}
     }
 
-    /// Routes an event. Waits for its topic here, while no transaction is open that could time out.
-    private Entry pack(SourceRecord event) throws InterruptedException {
-        return switch (router.route(event)) {
+    /// Looks up the topic here, while no transaction is open that could time out.
+    private Entry pack(Progress progress, RoutingResult mapping) throws InterruptedException {
+        return switch (mapping) {
             case RoutingResult.Forward(var row, var record) -> {
                 listener.pending(row.created());
-                yield topics.contains(record.topic())
-                        ? new Entry.Row(event, row, record)
-                        : refuse(event, row, QuarantineCause.Reason.UNKNOWN_TOPIC, record.topic() + " does not exist");
+                yield topics.accepts(record.topic()) ? new Entry.Row(progress, row, record) : hold(progress, row);
             }
-            case RoutingResult.Refuse(var refusal) -> refuse(event, refusal);
-            case RoutingResult.Skip() -> new Entry.Nothing(event);
+            case RoutingResult.Refuse(var refusal) -> refuse(progress, refusal);
+            case RoutingResult.Skip() -> new Entry.Nothing(progress);
         };
     }
 
-    private Entry refuse(SourceRecord event, OutboxRow row, QuarantineCause.Reason reason, String detail)
-            throws InterruptedException {
-        return refuse(event, new QuarantineCause(reason, detail, row.columns()));
+    /// Replaces the rows of blocked topics. Rows that were held already are held anew, to keep all in their order.
+    private List<Entry> holdBlocked(List<Entry> entries) throws InterruptedException {
+        var replaced = new ArrayList<Entry>(entries.size());
+        for (var entry : entries) {
+            replaced.add(
+                    switch (entry) {
+                        case Entry.Row(var progress, var row, var _)
+                        when held.isBlocked(row.topic()) -> hold(progress, row);
+                        case Entry.Held(var progress, var row, var _) -> hold(progress, row);
+                        case Entry.Row _, Entry.Refused _, Entry.Nothing _ -> entry;
+                    });
+        }
+        return replaced;
     }
 
-    private Entry refuse(SourceRecord event, QuarantineCause refusal) throws InterruptedException {
+    private Entry hold(Progress progress, OutboxRow row) throws InterruptedException {
+        var hold = held.hold(row);
+        topics.await(hold.record().topic());
+        return new Entry.Held(progress, row, hold);
+    }
+
+    private Entry refuse(Progress progress, QuarantineCause refusal) throws InterruptedException {
         RowLogger.refused(refusal);
         var record = quarantine.record(refusal);
-        return topics.contains(record.topic())
-                ? new Entry.Refused(event, refusal, record)
-                : leave(event, refusal, "there is no topic " + record.topic());
+        topics.await(record.topic());
+        return new Entry.Refused(progress, refusal, record);
     }
 
-    private Entry leave(SourceRecord event, QuarantineCause refusal, String cause) {
-        RowLogger.left(refusal, cause);
-        listener.quarantined(refusal.reason());
-        return new Entry.Nothing(event);
-    }
-
-    private void send(List<Entry> entries) throws InterruptedException {
+    /// Sends the entries until a topic turns out to be forbidden. Blocks that topic, and returns the unsent entries.
+    private List<Entry> send(List<Entry> entries) throws InterruptedException {
         topics.stopIfAsked();
         try {
             sendTogether(entries);
+            return List.of();
         } catch (KafkaException failure) {
-            var refused = refusalIn(failure)
+            var ofRows = topicsOfRows(entries);
+            if (causesOf(failure).anyMatch(cause -> topics.blockIfForbidden(cause, ofRows))) {
+                producer.abortTransaction();
+                return entries;
+            }
+            var refused = causesOf(failure)
+                    .filter(cause -> QuarantineCause.reasonOf(cause).isPresent())
+                    .findFirst()
                     .orElseThrow(() -> new ForwardingFailedException("the transaction failed: " + failure, failure));
             producer.abortTransaction();
-            if (entries.size() == 1) {
-                send(List.of(withoutRefused(entries.getFirst(), refused)));
-            } else {
-                send(entries.subList(0, entries.size() / 2));
-                send(entries.subList(entries.size() / 2, entries.size()));
-            }
+            return entries.size() == 1
+                    ? send(List.of(withoutRefused(entries.getFirst(), refused)))
+                    : sendInHalves(entries);
         }
+    }
+
+    private List<Entry> sendInHalves(List<Entry> entries) throws InterruptedException {
+        var second = entries.subList(entries.size() / 2, entries.size());
+        var unsent = send(entries.subList(0, entries.size() / 2));
+        return unsent.isEmpty()
+                ? send(second)
+                : Stream.concat(unsent.stream(), second.stream()).toList();
     }
 
     private void sendTogether(List<Entry> entries) throws InterruptedException {
@@ -152,7 +202,7 @@ public final class TransactionalForwarder implements Forwarder {
                 taken.add(record);
             }
         }
-        var _ = producer.send(positions.after(entries.getLast().event(), taken));
+        var _ = producer.send(entries.getLast().progress().record(taken));
         commit(entries);
         var answer = answers.iterator();
         for (var entry : entries) {
@@ -160,6 +210,10 @@ public final class TransactionalForwarder implements Forwarder {
                 case Entry.Row(var _, var row, var _) -> {
                     listener.sent(row);
                     RowLogger.forwarded(row, answer.next().resultNow());
+                }
+                case Entry.Held(var _, var _, var hold) -> {
+                    listener.quarantined(hold.cause().reason());
+                    answer.next();
                 }
                 case Entry.Refused(var _, var refusal, var _) -> {
                     listener.quarantined(refusal.reason());
@@ -208,33 +262,45 @@ public final class TransactionalForwarder implements Forwarder {
     private static Stream<ProducerRecord<byte[], byte[]>> recordsOf(List<Entry> entries) {
         return entries.stream().flatMap(entry -> switch (entry) {
             case Entry.Row row -> Stream.of(row.record());
+            case Entry.Held waiting -> Stream.of(waiting.hold().record());
             case Entry.Refused refused -> Stream.of(refused.record());
             case Entry.Nothing _ -> Stream.empty();
         });
     }
 
-    /// Returns the first exception in the cause chain by which the cluster or the client rejects a record.
-    private static Optional<Throwable> refusalIn(KafkaException failure) {
-        return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                .filter(cause -> QuarantineCause.reasonOf(cause).isPresent())
-                .findFirst();
+    private static Set<String> topicsOfRows(List<Entry> entries) {
+        return recordsOf(entries.stream().filter(Entry.Row.class::isInstance).toList())
+                .map(ProducerRecord::topic)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<Throwable> causesOf(KafkaException failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
     }
 
     private Entry withoutRefused(Entry entry, Throwable cause) throws InterruptedException {
         return switch (entry) {
-            case Entry.Row(var event, var row, var _) ->
-                refuse(
-                        event,
-                        row,
-                        QuarantineCause.reasonOf(cause).orElseThrow(),
-                        Objects.toString(cause.getMessage(), ""));
-            case Entry.Refused(var event, var refusal, var record) ->
-                quarantine
-                        .excerpt(refusal, record)
-                        .<Entry>map(excerpt -> new Entry.Refused(event, refusal, excerpt))
-                        .orElseGet(() -> leave(event, refusal, cause.toString()));
+            case Entry.Row(var progress, var row, var _) -> {
+                var reason = QuarantineCause.reasonOf(cause).orElseThrow();
+                yield refuse(
+                        progress, new QuarantineCause(reason, Objects.toString(cause.getMessage(), ""), row.columns()));
+            }
+            case Entry.Held(var progress, var _, var hold) -> shorten(progress, hold.cause(), hold.record(), cause);
+            case Entry.Refused(var progress, var refusal, var record) -> shorten(progress, refusal, record, cause);
             case Entry.Nothing(var _) ->
                 throw new ForwardingFailedException("the position itself is refused: " + cause, cause);
         };
+    }
+
+    /// Replaces a record that the quarantine has rejected with an excerpt, or leaves the row out if it is one.
+    private Entry shorten(
+            Progress progress, QuarantineCause refusal, ProducerRecord<byte[], byte[]> record, Throwable cause) {
+        var excerpt = quarantine.excerpt(refusal, record);
+        if (excerpt.isPresent()) {
+            return new Entry.Refused(progress, refusal, excerpt.get());
+        }
+        RowLogger.left(refusal, cause.toString());
+        listener.quarantined(refusal.reason());
+        return new Entry.Nothing(progress);
     }
 }

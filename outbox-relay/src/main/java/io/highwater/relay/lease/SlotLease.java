@@ -29,6 +29,9 @@ public final class SlotLease implements AutoCloseable {
             AS given (name, wanted) USING (name)\
         """;
 
+    /// The first key of the lock that [#vouchFor] takes ("sent" in ASCII), which the outbox library looks for.
+    private static final int VOUCHER = 0x73656e74;
+
     private final Connection session;
     private final SourceIdentity owner;
     private final Thread renewer;
@@ -78,6 +81,25 @@ public final class SlotLease implements AutoCloseable {
     /// Returns the identity of the leased database and slot.
     public SourceIdentity owner() {
         return owner;
+    }
+
+    /// Tells the outbox's cleanup that every row of the table before the slot's confirmed LSN is sent. That is not true
+    /// of any slot, nor of this one before its snapshot is sent. The signal is a shared advisory lock, because that
+    /// needs no privilege, every role sees it in `pg_locks`, and it ends with the session.
+    ///
+    /// @param table the table's OID
+    public void vouchFor(long table) throws SQLException {
+        SourceDatabase.text(session, "SELECT pg_advisory_lock_shared(%s, %s::oid::int)".formatted(VOUCHER, table));
+    }
+
+    /// Takes [#vouchFor] back, if necessary by giving up the lease.
+    public void stopVouchingFor(long table) {
+        try {
+            SourceDatabase.text(
+                    session, "SELECT pg_advisory_unlock_shared(%s, %s::oid::int)".formatted(VOUCHER, table));
+        } catch (SQLException _) {
+            close();
+        }
     }
 
     /// Renews the lease, or returns false if it is permanently lost. Blocks for a few seconds at most.

@@ -27,7 +27,9 @@ public class QuarantineHealthIndicator implements HealthIndicator {
         var health = count.getAsLong() == 0
                 ? Health.up()
                 : Health.status("WAITING")
-                        .withDetail("waitingFor", "an operator's decisions: GET /actuator/quarantine");
+                        .withDetail(
+                                "waitingFor",
+                                "an operator's decisions, or the topics of held rows: GET /actuator/quarantine");
         return health.withDetail("open", count.getAsLong()).build();
     }
 }

@@ -3,6 +3,7 @@ package io.highwater.relay.operations;
 import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.Relays.Action;
 import io.highwater.relay.source.SourceStatus;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +50,11 @@ public class RelayEndpoint {
             var names = Arrays.stream(Action.values()).map(RelayEndpoint::nameOf);
             return refusal(HttpStatus.BAD_REQUEST, "action", action, names.collect(Collectors.joining(", ")));
         }
-        return relays.act(source, wanted.get()) ? source(source) : unknown(source);
+        try {
+            return relays.act(source, wanted.get()) ? source(source) : unknown(source);
+        } catch (UncheckedIOException failed) {
+            return Problems.of(HttpStatus.SERVICE_UNAVAILABLE, String.valueOf(failed.getMessage()));
+        }
     }
 
     private static String nameOf(Action action) {

@@ -10,7 +10,9 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /// Reports each source's state and delivery guarantee. The status is `UP` while every source is streamed by this or
-/// another relay, and `DOWN`, with the reason, while one is paused, waiting or backing off.
+/// another relay, and `DOWN`, with the reason, while one cannot stream. It is `WAITING`, which does
+/// not affect the overall
+/// status, while a source is paused or holds rows for a topic: a restart would not help, and must not hang on it.
 @Component
 public class RelayHealthIndicator implements HealthIndicator {
     private final Relays relays;
@@ -23,12 +25,16 @@ public class RelayHealthIndicator implements HealthIndicator {
     public Health health() {
         var details = new LinkedHashMap<String, Object>();
         var flowing = true;
+        var waiting = false;
         for (var entry : relays.statuses().entrySet()) {
             var status = entry.getValue();
-            flowing &= status.isStreaming() || status.link() == BlockedComponent.STANDBY;
+            var isPaused = status.link() == BlockedComponent.SOURCE;
+            flowing &= status.isStreaming() || isPaused || status.link() == BlockedComponent.STANDBY;
+            waiting |= isPaused || status.link() == BlockedComponent.TOPIC;
             details.put(entry.getKey(), describe(status));
         }
-        return (flowing ? Health.up() : Health.down()).withDetails(details).build();
+        var working = waiting ? Health.status("WAITING") : Health.up();
+        return (flowing ? working : Health.down()).withDetails(details).build();
     }
 
     private static String describe(SourceStatus status) {

@@ -19,7 +19,8 @@ public record Decision(
         Instant at,
         Instant quarantinedAt,
         @Nullable String source,
-        @Nullable String topic) {
+        @Nullable String topic)
+        implements Resolution {
     public Decision {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(quarantinedAt, "quarantinedAt");

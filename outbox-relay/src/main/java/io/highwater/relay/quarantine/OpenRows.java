@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BinaryOperator;
 import org.apache.kafka.common.TopicPartition;
 
@@ -15,12 +16,16 @@ import org.apache.kafka.common.TopicPartition;
 /// Thread-safety: none.
 final class OpenRows {
     private final int capacity;
-    private final Map<String, Entry> held = new LinkedHashMap<>();
+    private final Map<String, Entry> listed = new LinkedHashMap<>();
     private final Map<String, Decision> lastDecisions = new HashMap<>();
+    private final Map<List<String>, Long> releasedBySourceAndTopic = new HashMap<>();
     private long onlyCounted;
+    private boolean isCountStale;
 
     /// A row and the position of its quarantine record.
-    record Entry(QuarantinedRow row, TopicPartition partition, long offset) {}
+    ///
+    /// @param heldAs the number of a row that its relay sends once the topic works
+    record Entry(QuarantinedRow row, TopicPartition partition, long offset, OptionalLong heldAs) {}
 
     /// @param capacity the maximum number of rows in memory
     OpenRows(int capacity) {
@@ -31,18 +36,18 @@ final class OpenRows {
     /// topic gets a suffix.
     void add(Entry entry) {
         var row = hasIdOfAnother(entry.row()) ? entry.row().withDistinctId() : entry.row();
-        if (isDecided(row)) {
+        if (isDecided(row) || isReleased(entry)) {
             return;
         }
-        if (held.containsKey(row.id()) || (onlyCounted == 0 && held.size() < capacity)) {
-            held.put(row.id(), new Entry(row, entry.partition(), entry.offset()));
+        if (listed.containsKey(row.id()) || (onlyCounted == 0 && listed.size() < capacity)) {
+            listed.put(row.id(), new Entry(row, entry.partition(), entry.offset(), entry.heldAs()));
         } else {
             onlyCounted++;
         }
     }
 
     private boolean hasIdOfAnother(QuarantinedRow row) {
-        var open = held.get(row.id());
+        var open = listed.get(row.id());
         var decision = lastDecisions.get(row.id());
         var distinctId = row.withDistinctId().id();
         return (open != null && !row.goes(open.row().source(), open.row().topic()))
@@ -53,7 +58,19 @@ final class OpenRows {
     void add(Decision decision) {
         lastDecisions.merge(
                 decision.id(), decision, BinaryOperator.maxBy(Comparator.comparing(Decision::quarantinedAt)));
-        find(decision.id()).filter(entry -> isDecided(entry.row())).ifPresent(_ -> held.remove(decision.id()));
+        find(decision.id()).filter(entry -> isDecided(entry.row())).ifPresent(_ -> listed.remove(decision.id()));
+    }
+
+    void add(Receipt receipt) {
+        releasedBySourceAndTopic.merge(List.of(receipt.source(), receipt.topic()), receipt.upTo(), Math::max);
+        listed.values().removeIf(this::isReleased);
+        isCountStale |= onlyCounted > 0;
+    }
+
+    private boolean isReleased(Entry entry) {
+        var upTo = releasedBySourceAndTopic.getOrDefault(
+                List.of(entry.row().source(), entry.row().topic()), 0L);
+        return entry.heldAs().isPresent() && entry.heldAs().getAsLong() <= upTo;
     }
 
     private boolean isDecided(QuarantinedRow row) {
@@ -66,19 +83,19 @@ final class OpenRows {
     }
 
     Optional<Entry> find(String id) {
-        return Optional.ofNullable(held.get(id));
+        return Optional.ofNullable(listed.get(id));
     }
 
     long count() {
-        return held.size() + onlyCounted;
+        return listed.size() + onlyCounted;
     }
 
     List<QuarantinedRow> oldest(int limit) {
-        return held.values().stream().limit(limit).map(Entry::row).toList();
+        return listed.values().stream().limit(limit).map(Entry::row).toList();
     }
 
-    /// Whether to reread the topics from the start, because there is capacity for rows that were only counted.
-    boolean hasRoomForCounted() {
-        return onlyCounted > 0 && held.size() <= capacity / 2;
+    /// Whether to reread the topics from the start, because rows that were only counted now fit or may be released.
+    boolean needsRereading() {
+        return isCountStale || (onlyCounted > 0 && listed.size() <= capacity / 2);
     }
 }

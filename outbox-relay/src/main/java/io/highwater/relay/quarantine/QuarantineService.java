@@ -106,6 +106,11 @@ public class QuarantineService implements SmartLifecycle {
 
     private static Result redrive(QuarantineTopics topics, OpenRows.Entry entry, Decision decision)
             throws ExecutionException, InterruptedException {
+        if (entry.heldAs().isPresent()) {
+            return new Result.Impossible(
+                    "The row needs no redrive: the relay of source %s sends it, in its order, once topic %s works."
+                            .formatted(entry.row().source(), entry.row().topic()));
+        }
         var columns = topics.recordOf(entry).flatMap(QuarantineRecords::wholeColumns);
         if (columns.isEmpty()) {
             return neverSendable("the quarantine holds only a part of it");

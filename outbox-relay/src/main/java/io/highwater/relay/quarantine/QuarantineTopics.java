@@ -2,6 +2,7 @@ package io.highwater.relay.quarantine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.relay.forwarding.QuarantineRecords;
 import io.highwater.relay.source.KafkaClients;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.RetainedTopics;
@@ -24,9 +25,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads and writes the quarantine topic and the decisions topic. Every call throws a `KafkaException` or an
@@ -34,7 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// Thread-safety: none.
 final class QuarantineTopics implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(QuarantineTopics.class);
     private static final int ROWS_HELD = 10_000;
 
     private final RelaySettings settings;
@@ -49,7 +46,7 @@ final class QuarantineTopics implements AutoCloseable {
     QuarantineTopics(RelaySettings settings) {
         this.settings = settings;
         rowsTopic = settings.quarantineTopic();
-        decisionsTopic = rowsTopic + "_decisions";
+        decisionsTopic = settings.decisionsTopic();
         consumer = KafkaClients.consumer(settings, "relay-quarantine");
         admin = KafkaClients.admin(settings);
     }
@@ -76,7 +73,7 @@ final class QuarantineTopics implements AutoCloseable {
         }
         Optional.ofNullable(topics.get(decisionsTopic)).ifPresent(topic -> readOn(topic, this::noteDecision));
         Optional.ofNullable(topics.get(rowsTopic)).ifPresent(topic -> readOn(topic, this::noteRow));
-        if (open.hasRoomForCounted()) {
+        if (open.needsRereading()) {
             forget();
             return openRows();
         }
@@ -106,23 +103,17 @@ final class QuarantineTopics implements AutoCloseable {
 
     private void noteRow(ConsumerRecord<byte[], byte[]> record) {
         var partition = new TopicPartition(record.topic(), record.partition());
-        open.add(new OpenRows.Entry(QuarantinedRow.of(record), partition, record.offset()));
+        open.add(new OpenRows.Entry(
+                QuarantinedRow.of(record), partition, record.offset(), QuarantineRecords.heldNumber(record)));
     }
 
     private void noteDecision(ConsumerRecord<byte[], byte[]> record) {
-        try {
-            Optional.ofNullable(record.value())
-                    .map(json -> JsonMapper.shared().readValue(json, Decision.class))
-                    .ifPresent(open::add);
-        } catch (JacksonException _) {
-            LOG.atWarn()
-                    .addKeyValue("topic", record.topic())
-                    .addKeyValue("offset", record.offset())
-                    .log(
-                            "the record at offset {} of {} is not a valid decision, and is skipped",
-                            record.offset(),
-                            record.topic());
-        }
+        Resolution.of(record).ifPresent(resolution -> {
+            switch (resolution) {
+                case Decision decision -> open.add(decision);
+                case Receipt receipt -> open.add(receipt);
+            }
+        });
     }
 
     /// Fetches a row's complete quarantine record, or returns empty if it was deleted from the topic.

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /// Looks up topics with a new admin client each time, because lookups are rare.
@@ -15,7 +16,7 @@ final class AdminTopicLookup implements TopicLookup {
     private final RelaySettings settings;
     private volatile String problem = "";
 
-    /// Creates a lookup that also creates the relay's own quarantine topic if it is missing.
+    /// Creates a lookup that also creates the relay's own quarantine topics if they are missing.
     AdminTopicLookup(RelaySettings settings) {
         this.settings = settings;
     }
@@ -24,14 +25,15 @@ final class AdminTopicLookup implements TopicLookup {
     public Presence lookUp(String topic) {
         try (var admin = KafkaClients.admin(settings)) {
             var presence = describe(admin, topic);
-            if (presence == Presence.ABSENT && topic.equals(settings.quarantineTopic())) {
+            if (presence == Presence.ABSENT
+                    && (topic.equals(settings.quarantineTopic()) || topic.equals(settings.decisionsTopic()))) {
                 RetainedTopics.create(admin, topic);
                 return Presence.PRESENT;
             }
             return presence;
         } catch (ExecutionException | KafkaException e) {
             problem = KafkaClients.complaint(settings, e);
-            return Presence.UNREACHABLE;
+            return e.getCause() instanceof TopicAuthorizationException ? Presence.FORBIDDEN : Presence.UNREACHABLE;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Presence.UNREACHABLE;

@@ -5,7 +5,6 @@ import io.highwater.relay.engine.EmptySourceInfoStructMaker;
 import io.highwater.relay.engine.EncodingConnectionFactory;
 import io.highwater.relay.engine.OutboxConnector;
 import io.highwater.relay.engine.WakingQueue;
-import io.highwater.relay.engine.WakingSocketFactory;
 import io.highwater.relay.offset.DurableOffsetBackingStore;
 import io.highwater.relay.offset.OffsetFile;
 import io.highwater.relay.source.RelaySettings;
@@ -67,10 +66,8 @@ final class EngineProperties {
         properties.setProperty("tombstones.on.delete", "false");
         properties.setProperty("skipped.operations", "u,d,t");
         properties.setProperty("queue.provider.type", WakingQueue.TYPE);
-        // The interval at which the WAL reader checks a full queue again.
-        properties.setProperty("poll.interval.ms", "10");
-        properties.setProperty("driver.socketFactory", WakingSocketFactory.class.getName());
-        properties.setProperty("driver.socketFactoryArg", source.name());
+        // The WAL reader sleeps this long when its queue is full, and after five empty reads of 1 ms each.
+        properties.setProperty("poll.interval.ms", "5");
         // This interval also bounds how long a stopping database waits for the connector to disconnect.
         properties.setProperty("status.update.interval.ms", "2000");
     }

@@ -14,6 +14,7 @@ import io.highwater.relay.lease.OwnershipCheck;
 import io.highwater.relay.lease.SlotLease;
 import io.highwater.relay.offset.OffsetFile;
 import io.highwater.relay.offset.OffsetResolver;
+import io.highwater.relay.quarantine.KafkaHeldRows;
 import io.highwater.relay.source.DeliveryGuarantee;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
@@ -44,6 +45,7 @@ public final class EngineRun {
 
     private final Source source;
     private final KafkaSink sink;
+    private final KafkaHeldRows held;
     private final GapDetector gapDetector;
     private final Forwarder forwarder;
     private final DebeziumEngine<RecordChangeEvent<SourceRecord>> engine;
@@ -69,10 +71,11 @@ public final class EngineRun {
             throws SQLException, SourceNotReadyException {
         var sink = KafkaSink.open(source, settings, lease.owner(), ownership, listener);
         try {
+            var held = KafkaHeldRows.open(source.name(), settings, listener);
             var stored = OffsetResolver.of(source, OffsetFile.of(source, settings));
             var canDrain = !NO_PUBLICATION.matcher(lastFailure).find();
             var gapDetector = GapDetector.open(source, settings, lease, listener, stored, canDrain);
-            return new EngineRun(source, settings, sink, gapDetector, onPolling);
+            return new EngineRun(source, settings, sink, held, gapDetector, onPolling);
         } catch (SQLException | SourceNotReadyException | RuntimeException failed) {
             sink.close();
             throw failed;
@@ -80,11 +83,17 @@ public final class EngineRun {
     }
 
     private EngineRun(
-            Source source, RelaySettings settings, KafkaSink sink, GapDetector gapDetector, Runnable onPolling) {
+            Source source,
+            RelaySettings settings,
+            KafkaSink sink,
+            KafkaHeldRows held,
+            GapDetector gapDetector,
+            Runnable onPolling) {
         this.source = source;
         this.sink = sink;
+        this.held = held;
         this.gapDetector = gapDetector;
-        this.forwarder = sink.forwarder().apply(gapDetector.router());
+        this.forwarder = sink.forwarder().apply(gapDetector.router(), held);
         this.engine = DebeziumEngine.create(ChangeEventFormat.of(Connect.class))
                 .using(EngineProperties.of(source, settings, gapDetector.table(), gapDetector.snapshotQuery()))
                 .using(EngineRun.class.getClassLoader())
@@ -143,6 +152,7 @@ public final class EngineRun {
             over = true;
             sink.close();
             gapDetector.close();
+            held.close();
         }
         var reason = error.get();
         return reason == null ? "ended" : reason;

@@ -4,6 +4,7 @@ import io.highwater.relay.forwarding.BatchForwarder;
 import io.highwater.relay.forwarding.Forwarder;
 import io.highwater.relay.forwarding.ForwardingListener;
 import io.highwater.relay.forwarding.ForwardingTimeouts;
+import io.highwater.relay.forwarding.HeldRows;
 import io.highwater.relay.forwarding.OffsetRecordFactory;
 import io.highwater.relay.forwarding.OutboxEventRouter;
 import io.highwater.relay.forwarding.QuarantineRecords;
@@ -27,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -49,7 +50,7 @@ import org.slf4j.LoggerFactory;
 record KafkaSink(
         DeliveryGuarantee delivery,
         KafkaProducer<byte[], byte[]> producer,
-        Function<OutboxEventRouter, Forwarder> forwarder)
+        BiFunction<OutboxEventRouter, HeldRows, Forwarder> forwarder)
         implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaSink.class);
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(200);
@@ -76,7 +77,7 @@ record KafkaSink(
             throws SourceNotReadyException {
         var client = KafkaClients.settings(settings);
         var file = OffsetFile.of(source, settings);
-        var timeouts = new ForwardingTimeouts(settings.topicPatience(), settings.brokerPatience(), PROBE_INTERVAL);
+        var timeouts = new ForwardingTimeouts(settings.brokerPatience(), PROBE_INTERVAL);
         var topics = new AdminTopicLookup(settings);
         var quarantine = new QuarantineRecords(settings.quarantineTopic(), source.name());
         if (settings.delivery() != DeliveryGuarantee.AT_LEAST_ONCE) {
@@ -88,12 +89,13 @@ record KafkaSink(
                 return new KafkaSink(
                         DeliveryGuarantee.EXACTLY_ONCE,
                         producer,
-                        router -> new TransactionalForwarder(
+                        (router, held) -> new TransactionalForwarder(
                                 producer,
                                 besideRows(positions, producer),
                                 router,
                                 topics,
                                 quarantine,
+                                held,
                                 listener,
                                 timeouts));
             }
@@ -103,7 +105,7 @@ record KafkaSink(
         return new KafkaSink(
                 DeliveryGuarantee.AT_LEAST_ONCE,
                 producer,
-                router -> new BatchForwarder(producer, router, topics, quarantine, listener, timeouts));
+                (router, held) -> new BatchForwarder(producer, router, topics, quarantine, held, listener, timeouts));
     }
 
     private static OffsetRecordFactory besideRows(OffsetTopic positions, KafkaProducer<byte[], byte[]> producer) {

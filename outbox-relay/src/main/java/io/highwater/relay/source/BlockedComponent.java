@@ -12,7 +12,7 @@ public enum BlockedComponent {
     STANDBY,
     /// The engine is starting or has failed.
     ENGINE,
-    /// A row's topic does not exist.
+    /// A topic is missing or forbidden. Its rows are held, and the other rows flow.
     TOPIC,
     /// The cluster is down, or rejects the relay.
     BROKER,

@@ -17,7 +17,6 @@ import org.springframework.util.unit.DataSize;
 /// @param dataDirectory the directory with each source's offset file
 /// @param quarantineTopic the topic for rows that cannot be sent
 /// @param delivery the delivery guarantee
-/// @param topicPatience how long a topic may be missing before its rows are quarantined
 /// @param brokerPatience how long a record may remain unacknowledged before the producer is replaced
 /// @param heartbeatInterval how often an idle source confirms its LSN, so that PostgreSQL can remove WAL; twelve times
 ///     as long while little WAL is retained
@@ -28,7 +27,8 @@ import org.springframework.util.unit.DataSize;
 /// @param host the default PostgreSQL host for sources
 /// @param port the default PostgreSQL port for sources
 /// @param user the default PostgreSQL role for sources
-/// @param password the default password for sources
+/// @param password the default password for sources; if empty, that of a local platform at the source's address, or
+///     else `relay`
 /// @param sources the sources by name; see {@link Source}
 @ConfigurationProperties("highwater.relay")
 public record RelaySettings(
@@ -36,7 +36,6 @@ public record RelaySettings(
         @DefaultValue("data/relay") Path dataDirectory,
         @DefaultValue("outbox_quarantine") String quarantineTopic,
         @DefaultValue("auto") DeliveryGuarantee delivery,
-        @DefaultValue("1m") Duration topicPatience,
         @DefaultValue("2m") Duration brokerPatience,
         @DefaultValue("5s") Duration heartbeatInterval,
         @DefaultValue("5s") Duration lagInterval,
@@ -45,7 +44,7 @@ public record RelaySettings(
         @DefaultValue("localhost") String host,
         @DefaultValue("5432") int port,
         @DefaultValue("relay") String user,
-        @DefaultValue("relay") String password,
+        @DefaultValue("") String password,
         @DefaultValue Map<String, SourceSettings> sources) {
 
     /// @throws IllegalArgumentException if a source is invalid
@@ -82,6 +81,11 @@ public record RelaySettings(
                 heapBytes / 2 / 6 / Math.max(1, enabledSources().size()));
     }
 
+    /// Returns the topic that records which quarantined rows are closed.
+    public String decisionsTopic() {
+        return quarantineTopic + "_decisions";
+    }
+
     /// Returns the sources to read, sorted by name.
     public List<Source> enabledSources() {
         return resolve(sources, host, port, user, password);
@@ -104,7 +108,7 @@ public record RelaySettings(
                         or(own.slot(), "outbox_" + name.replace('-', '_')),
                         own.publication(),
                         own.table());
-                enabled.add(own.url() == null ? source : source.at(own.url()));
+                enabled.add((own.url() == null ? source : source.at(own.url())).withDefaultPassword());
             }
         });
         return List.copyOf(enabled);

@@ -107,6 +107,8 @@ public class Relays implements SmartLifecycle {
     }
 
     /// Starts the action asynchronously. Returns false if there is no such source.
+    ///
+    /// @throws java.io.UncheckedIOException if a pause or its end cannot be stored
     public boolean act(String source, Action action) {
         var relay = relays.get(source);
         if (relay == null) {

@@ -2,6 +2,7 @@ package io.highwater.relay.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.files.LocalPasswords;
 import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.Map;
@@ -70,6 +71,16 @@ public record Source(
                 slot,
                 publication,
                 table);
+    }
+
+    /// Returns a copy that has a password: if none is set, that of a local platform at this address, or else `relay`.
+    Source withDefaultPassword() {
+        var used = password.isEmpty()
+                ? LocalPasswords.find()
+                        .flatMap(local -> local.ofPostgres(host, Integer.toString(port), user))
+                        .orElse("relay")
+                : password;
+        return new Source(name, host, port, database, user, used, driverProperties, slot, publication, table);
     }
 
     /// Returns the database's JDBC URL, without parameters.

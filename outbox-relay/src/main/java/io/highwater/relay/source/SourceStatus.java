@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param detail why the source is not streaming; null in the state STREAMING
 /// @param delivery the effective delivery guarantee; null until the cluster has been checked
 /// @param lagBytes the size of the unconfirmed WAL; null if unknown
-/// @param lagSeconds the age of the oldest row that was read but not acknowledged; 0 if there is none
-/// @param waiting why no rows are sent in the state STREAMING; otherwise null
+/// @param lagSeconds the age of the oldest row that is neither in its topic nor in the quarantine; 0 if there is none
+/// @param waiting why rows wait in the state STREAMING; otherwise null
 /// @param link the component that blocks the rows; null if none does
 /// @param completeUpTo every row committed before this time, by the database's clock, is in its topic or in the
 ///     quarantine; null until first proven
@@ -40,48 +40,8 @@ public record SourceStatus(
         int restarts,
         @Nullable String missingTopic) {
 
-    /// Creates a status without a missing topic.
-    public SourceStatus(
-            String state,
-            @Nullable String detail,
-            String database,
-            String slot,
-            @Nullable DeliveryGuarantee delivery,
-            @Nullable Long lagBytes,
-            long lagSeconds,
-            @Nullable String waiting,
-            @Nullable BlockedComponent link,
-            @Nullable Instant completeUpTo,
-            long heals,
-            @Nullable String lastError,
-            @Nullable Instant lastErrorAt,
-            @Nullable Instant lastSentAt,
-            long sent,
-            long quarantined,
-            int restarts) {
-        this(
-                state,
-                detail,
-                database,
-                slot,
-                delivery,
-                lagBytes,
-                lagSeconds,
-                waiting,
-                link,
-                completeUpTo,
-                heals,
-                lastError,
-                lastErrorAt,
-                lastSentAt,
-                sent,
-                quarantined,
-                restarts,
-                null);
-    }
-
-    /// Whether the source is streaming and not blocked.
+    /// Whether rows flow, except those of a topic that is missing or forbidden.
     public boolean isStreaming() {
-        return state.equals("STREAMING") && waiting == null;
+        return state.equals("STREAMING") && (waiting == null || link == BlockedComponent.TOPIC);
     }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 /// ```
 ///
 /// Without an engine, Halt leads straight to Halted and Resnapshot straight to Probing. A request that arrives while an
-/// engine is stopping is deferred, and the last request wins.
+/// engine is stopping is deferred. Only Begin ends a halt: a Resnapshot clears the offset, and the source stays halted.
 ///
 /// A resnapshot stays pending until the offset is cleared. No engine starts before that, because it would resume at the
 /// old offset. Only Halt cancels a resnapshot.
@@ -95,11 +95,9 @@ final class EngineSupervisor {
         return switch (state) {
             case State.Starting(int engine, long _) -> stop(engine, Next.BEGIN);
             case State.Streaming(int engine, long _) -> stop(engine, Next.BEGIN);
-            case State.Halting(int engine, Next _) -> {
-                state = new State.Halting(engine, Next.BEGIN);
-                yield List.of();
-            }
-            case State.Halted _, State.Probing _, State.Missing _, State.BackingOff _ -> probe();
+            case State.Halting _ -> List.of();
+            case State.Halted _ -> List.of(new Effect.ForgetPosition());
+            case State.Probing _, State.Missing _, State.BackingOff _ -> probe();
         };
     }
 
@@ -109,11 +107,11 @@ final class EngineSupervisor {
     }
 
     private List<Effect> onForgotten() {
-        if (!(state instanceof State.Probing) || !resnapshotRequested) {
-            return List.of();
+        var awaitsProbe = state instanceof State.Probing && resnapshotRequested;
+        if (awaitsProbe || state instanceof State.Halted) {
+            resnapshotRequested = false;
         }
-        resnapshotRequested = false;
-        return probe();
+        return awaitsProbe ? probe() : List.of();
     }
 
     private List<Effect> start(long nowMs) {
@@ -160,7 +158,7 @@ final class EngineSupervisor {
         return switch (next) {
             case STAY_HALTED -> {
                 state = new State.Halted();
-                yield List.of();
+                yield resnapshotRequested ? List.of(new Effect.ForgetPosition()) : List.of();
             }
             case BEGIN -> probe();
         };
@@ -255,7 +253,7 @@ final class EngineSupervisor {
         /// Stops the source until it is started again.
         record Halt() implements Event {}
 
-        /// Clears the offset and restarts, which resends every retained row.
+        /// Clears the offset, so that the next engine resends every retained row.
         record Resnapshot() implements Event {}
 
         /// The offset has been cleared.

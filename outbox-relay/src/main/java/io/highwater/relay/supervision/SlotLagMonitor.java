@@ -1,18 +1,26 @@
 package io.highwater.relay.supervision;
 
+import io.highwater.relay.continuity.SourceOffset;
+import io.highwater.relay.offset.OffsetFile;
+import io.highwater.relay.offset.OffsetResolver;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceDatabase;
+import io.highwater.relay.source.Table;
 import io.highwater.relay.supervision.EngineSupervisor.State;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Monitors how much WAL a source's slot retains. Keeps its connection open, because connecting costs both sides more
-/// than all its queries.
+/// Monitors how much WAL a source's slot retains, and how long its rows have waited while no engine
+/// reads them. Keeps its
+/// connection open, because connecting costs both sides more than all its queries.
 ///
 /// Thread-safety: none; owned by the source's loop. Every call blocks for a few seconds at most.
 final class SlotLagMonitor implements AutoCloseable {
@@ -38,12 +46,14 @@ final class SlotLagMonitor implements AutoCloseable {
         """;
 
     private final Source source;
+    private final OffsetFile position;
     private final SourceDatabase database;
     private final SourceStatusReporter report;
     private @Nullable Connection connection;
     private int skippedHeartbeats;
 
-    SlotLagMonitor(Source source, SourceStatusReporter report) {
+    SlotLagMonitor(Source source, OffsetFile position, SourceStatusReporter report) {
+        this.position = position;
         this.source = source;
         this.database = new SourceDatabase(source);
         this.report = report;
@@ -57,6 +67,40 @@ final class SlotLagMonitor implements AutoCloseable {
             close();
             report.databaseFails(database.explain(failed));
             debug(failed, "the slot's lag is unknown");
+            return;
+        }
+        try {
+            report.oldestUnsent(report.state() instanceof State.Streaming ? Optional.empty() : oldestUnsent());
+        } catch (SQLException failed) {
+            close();
+            debug(failed, "the age of the unsent rows is unknown");
+        }
+    }
+
+    /// Rows created after the last sent commit are unsent. An active slot means that another relay sends them.
+    private Optional<Instant> oldestUnsent() throws SQLException {
+        var table = Table.find(connection(), source.table());
+        if (table.isEmpty()) {
+            return Optional.empty();
+        }
+        var lastCommit = OffsetResolver.of(source, position)
+                .filter(offset -> !offset.isInSnapshot())
+                .map(SourceOffset::commitTime)
+                .orElse(Instant.EPOCH);
+        var query = """
+            SELECT min(created_at)::timestamptz FROM %s WHERE created_at > ?
+                AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ? AND active)\
+            """.formatted(table.get().sql());
+        try (var statement = connection().prepareStatement(query)) {
+            statement.setObject(1, lastCommit.atOffset(ZoneOffset.UTC));
+            statement.setString(2, source.slot());
+            // Giving up only the socket would leave the query behind, waiting for a lock.
+            statement.setQueryTimeout(2);
+            try (var row = statement.executeQuery()) {
+                row.next();
+                return Optional.ofNullable(row.getObject(1, OffsetDateTime.class))
+                        .map(OffsetDateTime::toInstant);
+            }
         }
     }
 

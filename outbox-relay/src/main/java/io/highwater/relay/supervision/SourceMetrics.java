@@ -14,8 +14,11 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +27,8 @@ import org.slf4j.LoggerFactory;
 /// thread, read by any.
 final class SourceMetrics implements ForwardingListener, BackfillListener {
     private static final Logger LOG = LoggerFactory.getLogger(SourceMetrics.class);
+
+    private static final int MOST_NAMED_TOPICS = 5;
 
     private final Source source;
     private final Clock clock;
@@ -39,6 +44,8 @@ final class SourceMetrics implements ForwardingListener, BackfillListener {
     private volatile @Nullable Instant oldestPending;
     private volatile @Nullable Instant lastSentAt;
     private volatile @Nullable WaitReason waiting;
+    private volatile @Nullable WaitReason holding;
+    private volatile Set<String> heldTopics = Set.of();
     private volatile @Nullable Instant completeUpTo;
 
     SourceMetrics(Source source, Clock clock, MeterRegistry meters, RowSpans spans, Consumer<String> onSent) {
@@ -112,22 +119,38 @@ final class SourceMetrics implements ForwardingListener, BackfillListener {
 
     @Override
     public void waits(String reason) {
-        waits(new WaitReason(BlockedComponent.BROKER, reason));
-    }
-
-    @Override
-    public void waitsForTopic(String topic) {
-        waits(new WaitReason(BlockedComponent.TOPIC, "topic %s does not exist".formatted(topic), topic));
-    }
-
-    private void waits(WaitReason waitReason) {
         if (waiting == null) {
             LOG.atWarn()
                     .addKeyValue("source", source.name())
-                    .addKeyValue("error", waitReason.what())
-                    .log("{}: delivery is blocked: {}", source.name(), waitReason.what());
+                    .addKeyValue("error", reason)
+                    .log("{}: delivery is blocked: {}", source.name(), reason);
         }
-        waiting = waitReason;
+        waiting = new WaitReason(BlockedComponent.BROKER, reason);
+    }
+
+    @Override
+    public void holds(SortedMap<String, String> problems) {
+        problems.forEach((topic, problem) -> {
+            if (!heldTopics.contains(topic)) {
+                LOG.atWarn()
+                        .addKeyValue("source", source.name())
+                        .addKeyValue("topic", topic)
+                        .log("{}: {}; its rows are held in the quarantine until that changes", source.name(), problem);
+            }
+        });
+        heldTopics.stream()
+                .filter(topic -> !problems.containsKey(topic))
+                .forEach(topic -> LOG.atInfo()
+                        .addKeyValue("source", source.name())
+                        .addKeyValue("topic", topic)
+                        .log("{}: no rows are held for topic {} any more", source.name(), topic));
+        heldTopics = Set.copyOf(problems.keySet());
+        holding = problems.isEmpty()
+                ? null
+                : new WaitReason(
+                        BlockedComponent.TOPIC,
+                        problems.values().stream().limit(MOST_NAMED_TOPICS).collect(Collectors.joining("; ")),
+                        problems.firstKey());
     }
 
     @Override
@@ -185,14 +208,13 @@ final class SourceMetrics implements ForwardingListener, BackfillListener {
 
     @Nullable
     WaitReason waiting() {
-        return waiting;
+        var forBroker = waiting;
+        return forBroker == null ? holding : forBroker;
     }
 
-    /// Returns the age of the oldest unacknowledged row, or 0 if there is none.
-    long lagSeconds() {
-        var oldest = oldestPending;
-        return oldest == null
-                ? 0
-                : Math.max(0, Duration.between(oldest, clock.instant()).toSeconds());
+    /// Returns when the oldest row of the batch in flight was written.
+    @Nullable
+    Instant oldestPending() {
+        return oldestPending;
     }
 }

@@ -42,6 +42,7 @@ public final class SourceRelay {
     private final SourceReadinessCheck readiness;
     private final OwnershipCheck ownership;
     private final SlotLagMonitor walWatch;
+    private final PauseFile pauseFile;
     private final SourceMetrics progress;
     private final SourceStatusReporter report;
     private final ScheduledExecutorService loop;
@@ -66,30 +67,41 @@ public final class SourceRelay {
         this.clock = clock;
         this.progress = new SourceMetrics(source, clock, meters, new RowSpans(telemetry), onSent);
         this.report = new SourceStatusReporter(source, clock, progress, meters);
-        this.walWatch = new SlotLagMonitor(source, report);
+        this.walWatch = new SlotLagMonitor(source, OffsetFile.of(source, settings), report);
+        this.pauseFile = PauseFile.of(source, settings);
         this.ownership = new OwnershipCheck(settings.heartbeatInterval());
         this.readiness = new SourceReadinessCheck(source, settings);
         this.loop = new Loop();
     }
 
-    /// Starts relaying asynchronously, as soon as all prerequisites are met.
+    /// Starts relaying asynchronously, as soon as all prerequisites are met, unless the source was left paused.
     public void begin() {
-        submit(new Event.Begin());
+        if (pauseFile.exists()) {
+            report.log("paused until an operator resumes it");
+        } else {
+            submit(new Event.Begin());
+        }
         var interval = settings.lagInterval().toMillis();
         var _ = loop.scheduleWithFixedDelay(walWatch::poll, interval, interval, TimeUnit.MILLISECONDS);
         var beat = settings.heartbeatInterval().toMillis();
         var _ = loop.scheduleWithFixedDelay(walWatch::advanceIdleSlot, beat, beat, TimeUnit.MILLISECONDS);
     }
 
-    public void pause() {
+    /// Stops reading until [#resume], also in later processes.
+    ///
+    /// @throws UncheckedIOException if the pause cannot be stored; the source stops all the same
+    public synchronized void pause() {
         submit(new Event.Halt());
+        pauseFile.create();
     }
 
-    public void resume() {
+    /// @throws UncheckedIOException if the stored pause cannot be removed
+    public synchronized void resume() {
+        pauseFile.delete();
         submit(new Event.Begin());
     }
 
-    /// Resends every retained row.
+    /// Resends every retained row. A paused source does so when it is resumed.
     public void resnapshot() {
         submit(new Event.Resnapshot());
     }

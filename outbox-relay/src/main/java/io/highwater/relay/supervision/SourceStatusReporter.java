@@ -9,6 +9,7 @@ import io.highwater.relay.supervision.EngineSupervisor.State;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,6 +50,7 @@ final class SourceStatusReporter {
     private volatile @Nullable DeliveryGuarantee delivery;
     private volatile int restarts;
     private volatile @Nullable Long lagBytes;
+    private volatile @Nullable Instant oldestUnsent;
     private volatile @Nullable String lastError;
     private volatile @Nullable Instant lastErrorAt;
 
@@ -57,7 +59,7 @@ final class SourceStatusReporter {
         this.clock = clock;
         this.progress = progress;
         gauge(meters, "highwater.relay.lag.bytes", "Write-ahead log that is not confirmed yet", () -> lagBytes);
-        gauge(meters, "highwater.relay.lag.seconds", "Age of the oldest unacknowledged row", progress::lagSeconds);
+        gauge(meters, "highwater.relay.lag.seconds", "Age of the oldest unacknowledged row", this::lagSeconds);
         gauge(meters, "highwater.relay.restarts", "Engines that failed and were restarted", () -> restarts);
         gauge(meters, "highwater.relay.streaming", "1 while rows flow", () -> status().isStreaming() ? 1 : 0);
         for (var link : BlockedComponent.values()) {
@@ -89,7 +91,7 @@ final class SourceStatusReporter {
                 source.slot(),
                 delivery,
                 lagBytes,
-                progress.lagSeconds(),
+                lagSeconds(),
                 now instanceof State.Streaming ? what : null,
                 waitReason == null ? null : waitReason.link(),
                 progress.completeUpTo(),
@@ -101,6 +103,13 @@ final class SourceStatusReporter {
                 progress.quarantined(),
                 restarts,
                 waitReason == null ? null : waitReason.missingTopic());
+    }
+
+    private long lagSeconds() {
+        var oldest = state instanceof State.Streaming ? progress.oldestPending() : oldestUnsent;
+        return oldest == null
+                ? 0
+                : Math.max(0, Duration.between(oldest, clock.instant()).toSeconds());
     }
 
     private static String name(State state) {
@@ -168,6 +177,11 @@ final class SourceStatusReporter {
         }
         inDatabase = blocker.map(what -> new WaitReason(BlockedComponent.DATABASE, what))
                 .orElse(null);
+    }
+
+    /// @param created when the oldest row that no engine has read was written
+    void oldestUnsent(Optional<Instant> created) {
+        oldestUnsent = created.orElse(null);
     }
 
     /// Records a failed poll. The first failure is not reported, because it may only be a stale connection.

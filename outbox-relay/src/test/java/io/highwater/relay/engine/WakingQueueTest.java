@@ -21,48 +21,30 @@ class WakingQueueTest {
     private final WakingQueue queue = new WakingQueue();
 
     @Test
-    void everythingThatWasReadIsOneBatchInItsOrder() throws Exception {
-        var taken = CompletableFuture.supplyAsync(() -> take(LONG));
+    void everythingThatIsQueuedIsOneBatchInItsOrder() {
+        List.of("a", "b", "c").forEach(row -> queue.enqueue(event(row)));
 
-        queue.readerResumes();
-        for (var row : List.of("a", "b", "c")) {
-            queue.enqueue(event(row));
-            assertThat(taken).isNotDone();
-        }
-        queue.readerPauses();
-
-        assertThat(taken.get(1, TimeUnit.MINUTES)).containsExactly("a", "b", "c");
+        assertThat(take(LONG)).containsExactly("a", "b", "c");
         assertThat(queue.size()).isZero();
     }
 
     @Test
-    void aReaderThatNeverPausesHandsOutBatchesBeforeTheQueueIsFull() {
-        queue.configure(Map.of("max.queue.size", "10"));
-        queue.readerResumes();
-        for (var row = 0; row < 5; row++) {
-            queue.enqueue(event("row"));
-        }
+    void aRowEndsTheWait() throws Exception {
+        var taken = CompletableFuture.supplyAsync(() -> take(LONG));
 
-        assertThat(take(LONG)).hasSize(5);
+        queue.enqueue(event("a"));
+
+        assertThat(taken.get(1, TimeUnit.MINUTES)).containsExactly("a");
     }
 
     @Test
     void largeRowsFillTheQueueByTheirSize() {
         queue.configure(Map.of("max.queue.size", "10", WakingQueue.MEMORY, "10000"));
-        queue.readerResumes();
         queue.enqueue(event("x".repeat(10_000)));
 
         assertThat(queue.size()).isGreaterThanOrEqualTo(10);
         assertThat(take(LONG)).hasSize(1);
         assertThat(queue.size()).isZero();
-    }
-
-    /// A snapshot is not read from the WAL, so no socket signals the end of a batch.
-    @Test
-    void withoutAReaderOfTheLogEachRowIsHandedOutAtOnce() {
-        queue.enqueue(event("a"));
-
-        assertThat(take(LONG)).containsExactly("a");
     }
 
     @Test

@@ -116,8 +116,9 @@ class BatchForwarderIT {
                 new OutboxEventRouter(_ -> false),
                 topic -> exists(topic) ? TopicLookup.Presence.PRESENT : TopicLookup.Presence.ABSENT,
                 new QuarantineRecords(quarantine, "orders"),
+                new BlockedTopics(),
                 heard,
-                new ForwardingTimeouts(Duration.ofSeconds(1), Duration.ofMinutes(1), Duration.ofMillis(100)));
+                new ForwardingTimeouts(Duration.ofMinutes(1), Duration.ofMillis(100)));
     }
 
     private static KafkaProducer<byte[], byte[]> producer() {

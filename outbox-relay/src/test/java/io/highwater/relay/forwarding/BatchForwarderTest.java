@@ -73,7 +73,7 @@ class BatchForwarderTest {
     }
 
     @Test
-    void aFailureThatIsNotAboutTheRowConfirmsNothingBeyondIt() {
+    void aFailureThatIsNotAboutTheRowConfirmsNothing() {
         wire.answer = record -> key(record).equals("b")
                 ? CompletableFuture.failedFuture(new AuthenticationException("who are you?"))
                 : null;
@@ -81,7 +81,7 @@ class BatchForwarderTest {
         assertThatThrownBy(() -> forwarder(TopicLookup.Presence.PRESENT).handleBatch(batch("a", "b", "c"), confirmed))
                 .isInstanceOf(ForwardingFailedException.class);
 
-        assertThat(confirmed.marks()).containsExactly("processed");
+        assertThat(confirmed.marks()).isEmpty();
     }
 
     @Test
@@ -106,8 +106,9 @@ class BatchForwarderTest {
                         ? TopicLookup.Presence.PRESENT
                         : left.size() > 1 ? left.poll() : left.element(),
                 new QuarantineRecords("outbox_quarantine", "orders"),
+                new BlockedTopics(),
                 heard,
-                new ForwardingTimeouts(Duration.ofNanos(1), Duration.ofMinutes(1), Duration.ofMillis(1)));
+                new ForwardingTimeouts(Duration.ofMinutes(1), Duration.ofMillis(1)));
     }
 
     private static List<RecordChangeEvent<SourceRecord>> batch(String... keys) {

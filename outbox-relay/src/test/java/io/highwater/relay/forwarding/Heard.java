@@ -3,6 +3,7 @@ package io.highwater.relay.forwarding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 
 /// Records a forwarder's listener callbacks.
 final class Heard implements ForwardingListener {
@@ -42,8 +43,8 @@ final class Heard implements ForwardingListener {
     }
 
     @Override
-    public void waitsForTopic(String topic) {
-        waits(topic);
+    public void holds(SortedMap<String, String> problems) {
+        events.add("holds " + problems.keySet());
     }
 
     @Override

@@ -6,11 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class KnownTopicsTest {
-    private static final Duration TOPIC_TIMEOUT = Duration.ofMinutes(1);
-
     private final List<String> questions = new ArrayList<>();
     private TopicLookup.Presence answer = TopicLookup.Presence.PRESENT;
     private long nowNs;
@@ -18,17 +15,17 @@ class KnownTopicsTest {
     private final KnownTopics topics = new KnownTopics(
             topic -> {
                 questions.add(topic);
-                pass(Duration.ofSeconds(answer == TopicLookup.Presence.ABSENT ? 20 : 0));
                 return answer;
             },
+            new BlockedTopics(),
             new Heard(),
-            new ForwardingTimeouts(TOPIC_TIMEOUT, Duration.ofMinutes(1), Duration.ofMillis(1)),
+            new ForwardingTimeouts(Duration.ofMinutes(1), Duration.ofMillis(1)),
             () -> nowNs);
 
     @Test
     void aTopicInUseIsAskedForOnce() throws InterruptedException {
         for (var minute = 0; minute < 10; minute++) {
-            assertThat(topics.contains("busy")).isTrue();
+            assertThat(topics.accepts("busy")).isTrue();
             pass(Duration.ofMinutes(1));
         }
 
@@ -37,31 +34,25 @@ class KnownTopicsTest {
 
     @Test
     void anIdleTopicIsForgottenAndItsDeletionNoticed() throws InterruptedException {
-        topics.contains("idle");
+        topics.accepts("idle");
         pass(Duration.ofMinutes(3));
-        topics.contains("busy");
+        topics.accepts("busy");
         pass(Duration.ofMinutes(3));
         answer = TopicLookup.Presence.ABSENT;
 
-        assertThat(topics.contains("busy")).isTrue();
-        assertThat(topics.contains("idle")).isFalse();
+        assertThat(topics.accepts("busy")).isTrue();
+        assertThat(topics.accepts("idle")).isFalse();
     }
 
-    /// The timeout is measured on a monotonic clock.
     @Test
-    @Timeout(10)
-    void aMissingTopicIsWaitedForOnceAndFoundWhenItAppears() throws InterruptedException {
+    void aMissingTopicIsAskedForOnceAndStaysBlockedWhenItAppears() throws InterruptedException {
         answer = TopicLookup.Presence.ABSENT;
-        assertThat(topics.contains("missing")).isFalse();
-        var asked = questions.size();
-
-        for (var row = 0; row < 100; row++) {
-            assertThat(topics.contains("missing")).isFalse();
-        }
-        assertThat(questions).hasSize(asked + 100);
+        assertThat(topics.accepts("missing")).isFalse();
 
         answer = TopicLookup.Presence.PRESENT;
-        assertThat(topics.contains("missing")).isTrue();
+
+        assertThat(topics.accepts("missing")).isFalse();
+        assertThat(questions).containsExactly("missing");
     }
 
     private void pass(Duration time) {

@@ -112,8 +112,9 @@ class TransactionalForwarderTest {
                 new OutboxEventRouter(_ -> false),
                 _ -> presence,
                 new QuarantineRecords("outbox_quarantine", "orders"),
+                new BlockedTopics(),
                 heard,
-                new ForwardingTimeouts(Duration.ofNanos(1), Duration.ofMinutes(1), Duration.ofMillis(1)));
+                new ForwardingTimeouts(Duration.ofMinutes(1), Duration.ofMillis(1)));
     }
 
     private static List<RecordChangeEvent<SourceRecord>> batch(String... keys) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.OptionalLong;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,11 +33,11 @@ class OpenRowsTest {
         open.add(row("c", 3));
         assertThat(open.count()).isEqualTo(3);
         assertThat(open.oldest(9)).extracting(QuarantinedRow::id).containsExactly("a", "b");
-        assertThat(open.hasRoomForCounted()).isFalse();
+        assertThat(open.needsRereading()).isFalse();
 
         open.add(discarded("a", 1));
 
-        assertThat(open.hasRoomForCounted()).isTrue();
+        assertThat(open.needsRereading()).isTrue();
     }
 
     @ParameterizedTest
@@ -72,7 +73,7 @@ class OpenRowsTest {
 
     private static OpenRows.Entry row(String id, String source, String topic, long second) {
         var row = new QuarantinedRow(id, source, topic, "k", "T.v1", "", Instant.ofEpochSecond(second), "{}");
-        return new OpenRows.Entry(row, new TopicPartition("outbox_quarantine", 0), second);
+        return new OpenRows.Entry(row, new TopicPartition("outbox_quarantine", 0), second, OptionalLong.empty());
     }
 
     private static Decision discarded(String id, long second) {

@@ -173,6 +173,18 @@ class EngineSupervisorTest {
     }
 
     @Test
+    void aResnapshotDoesNotEndAHalt() {
+        stream();
+        tell(new Event.Halt());
+
+        assertThat(tell(new Event.Resnapshot())).isEmpty();
+        assertThat(tell(new Event.Ended(1, "stopped"))).containsExactly(new Effect.ForgetPosition());
+        assertThat(tell(new Event.Forgotten())).isEmpty();
+        assertThat(supervisor.state()).isEqualTo(new State.Halted());
+        assertThat(tell(new Event.Begin())).containsExactly(new Effect.Probe());
+    }
+
+    @Test
     void haltTakesAResnapshotBack() {
         stream();
         tell(new Event.Resnapshot());

@@ -117,7 +117,7 @@ class PublishingIT {
         theUnsentRowsOfAnOlderTableSurviveItsUpgradeAndAKill();
         aBackfillSendsWhatTheStreamHasMissed();
         eachFormatsLibraryReadsItsRecords();
-        aQuarantinedRowIsRedrivenWhole();
+        aHeldRowIsReleasedWhole();
         aTombstoneDeletesItsKeyAlsoAfterAResnapshot();
     }
 
@@ -169,7 +169,7 @@ class PublishingIT {
                 .hasToString(last.toString());
     }
 
-    private void aQuarantinedRowIsRedrivenWhole() throws Exception {
+    private void aHeldRowIsReleasedWhole() throws Exception {
         var key = bytes(768);
         var value = bytes(900_000);
         append(OutboxMessage.of("late", value).withKey(key), OutboxMessage.tombstone("late", key));
@@ -182,11 +182,6 @@ class PublishingIT {
                         first -> assertThat(first).startsWith("application/octet-stream"),
                         second -> assertThat(second).isEqualTo("tombstone"));
         createTopic("late", Map.of());
-
-        for (var id : rows.findValuesAsString("id")) {
-            assertThat(relay.post("/quarantine/" + id, "{\"action\": \"redrive\", \"reason\": \"topic created\"}"))
-                    .isEqualTo(200);
-        }
 
         expect("late", key, value);
         expect("late", key, null);

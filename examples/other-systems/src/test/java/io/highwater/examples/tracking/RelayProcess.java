@@ -31,8 +31,7 @@ final class RelayProcess implements AutoCloseable {
                         "--highwater.relay.bootstrap-servers=" + bootstrapServers,
                         "--highwater.relay.data-directory=" + directory,
                         "--highwater.relay.heartbeat-interval=100ms",
-                        "--highwater.relay.lag-interval=100ms",
-                        "--highwater.relay.topic-patience=1s")
+                        "--highwater.relay.lag-interval=100ms")
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         Path.of("target", "relay.log").toFile()))

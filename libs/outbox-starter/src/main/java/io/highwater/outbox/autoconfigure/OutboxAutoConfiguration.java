@@ -74,7 +74,7 @@ public class OutboxAutoConfiguration {
             HousekeepingSettings settings,
             Clock clock) {
         var jdbc = JdbcClient.create(database);
-        var days = new OutboxDays(jdbc, tables, new TransactionTemplate(transactions));
+        var days = new OutboxDays(jdbc, tables, new TransactionTemplate(transactions), settings.connectSlot());
         return new Housekeeping(
                 new OutboxUpkeep(days, settings.outboxRetention(), clock),
                 new Inbox(jdbc, tables).expiry(settings.inboxRetention(), clock).committedBy(new AutoCommit(database)));

@@ -216,7 +216,7 @@ public final class JdbcOutboxAutoConfiguration {
         }
         var transactions = new TransactionTemplate(new JdbcTransactionManager(dataSource));
         transactions.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
-        var days = new OutboxDays(JdbcClient.create(dataSource), tables, transactions);
+        var days = new OutboxDays(JdbcClient.create(dataSource), tables, transactions, settings.connectSlot());
         var upkeep = new OutboxUpkeep(days, settings.outboxRetention(), clock.getIfUnique(Clock::systemUTC));
         var committed = expiries.orderedStream().map(expiry -> expiry.committedBy(new AutoCommit(dataSource)));
         return new CleanupJob(

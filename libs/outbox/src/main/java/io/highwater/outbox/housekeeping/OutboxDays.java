@@ -17,8 +17,9 @@ import org.springframework.transaction.support.TransactionOperations;
 /// Manages the daily partitions of `outbox_event`: creates them in advance, and drops them once they are published.
 ///
 /// A partition is dropped in two steps. When it is older than the retention, the current LSN is recorded for it; all of
-/// its rows precede that LSN. It is dropped when every logical replication slot of the database has confirmed the LSN.
-/// A slot does not identify its outbox, so nothing is dropped while the database has fewer slots than outboxes.
+/// its rows precede that LSN. It is dropped when every logical replication slot of the database has confirmed the LSN,
+/// and one of them is known to send this outbox. A slot does not show which table it reads, and a new slot confirms
+/// all earlier rows before they are sent. So the relay holds an advisory lock while its slot can be trusted.
 ///
 /// Several instances of a service may run this concurrently; those that do not get the advisory lock skip the work.
 public final class OutboxDays {
@@ -30,25 +31,28 @@ public final class OutboxDays {
     /// The first key of the advisory lock ("outb" in ASCII). The second is the table's OID.
     private static final int LOCK = 0x6f757462;
 
+    /// The first key of the relay's advisory lock ("sent" in ASCII). The second is the table's OID.
+    private static final int RELAYS_LOCK = 0x73656e74;
+
     private final JdbcClient jdbc;
     private final Tables tables;
     private final Catalog catalog;
     private final TransactionOperations transactions;
+    private final String connectSlot;
     private final Duration lockTimeout;
 
-    public OutboxDays(JdbcClient jdbc, TransactionOperations transactions) {
-        this(jdbc, transactions, LOCK_TIMEOUT);
+    /// @param connectSlot see [HousekeepingSettings]
+    public OutboxDays(JdbcClient jdbc, Tables tables, TransactionOperations transactions, String connectSlot) {
+        this(jdbc, tables, transactions, connectSlot, LOCK_TIMEOUT);
     }
 
-    public OutboxDays(JdbcClient jdbc, Tables tables, TransactionOperations transactions) {
-        this(jdbc, tables, transactions, LOCK_TIMEOUT);
-    }
-
-    OutboxDays(JdbcClient jdbc, TransactionOperations transactions, Duration lockTimeout) {
-        this(jdbc, Tables.DEFAULT, transactions, lockTimeout);
-    }
-
-    private OutboxDays(JdbcClient jdbc, Tables tables, TransactionOperations transactions, Duration lockTimeout) {
+    OutboxDays(
+            JdbcClient jdbc,
+            Tables tables,
+            TransactionOperations transactions,
+            String connectSlot,
+            Duration lockTimeout) {
+        this.connectSlot = connectSlot;
         this.jdbc = jdbc;
         this.tables = tables;
         this.catalog = new Catalog(jdbc, tables);
@@ -137,13 +141,19 @@ public final class OutboxDays {
                 DELETE FROM outbox_expired_day WHERE end_lsn <= (
                     SELECT min(confirmed_flush_lsn) FROM pg_replication_slots
                     WHERE database = current_database() AND slot_type = 'logical'
-                    HAVING bool_and(wal_status <> 'lost') AND count(*) >= :outboxes)
+                    HAVING bool_and(wal_status <> 'lost') AND (
+                        bool_or(active
+                            AND slot_name = coalesce(nullif(:connectSlot, ''), 'connect_relay_' || current_database()))
+                        OR EXISTS (SELECT FROM pg_locks JOIN pg_database ON pg_database.oid = pg_locks.database
+                            WHERE datname = current_database() AND locktype = 'advisory' AND objsubid = 2
+                                AND classid = :relaysLock::oid AND objid = 'outbox_event'::regclass)))
                 RETURNING table_name)
             SELECT inhrelid::regclass::text
             FROM confirmed JOIN pg_class ON relname = table_name JOIN pg_inherits ON inhrelid = oid
             WHERE inhparent = 'outbox_event'::regclass ORDER BY table_name\
             """))
-                .param("outboxes", catalog.outboxes())
+                .param("connectSlot", connectSlot)
+                .param("relaysLock", RELAYS_LOCK)
                 .query((row, number) -> row.getString(1))
                 .list();
         for (var table : days) {
@@ -155,8 +165,9 @@ public final class OutboxDays {
                 .single();
         if (kept > DAYS_AHEAD + 1) { // Up to this many partitions may expire together after a downtime.
             LOG.warn(
-                    "{} expired daily partitions of the outbox are kept until each outbox of the database has a replication slot,"
-                            + " and every slot has passed them",
+                    "{} expired daily partitions of the outbox are kept until its relay runs, and every replication slot of"
+                            + " the database has passed them; if Kafka Connect sends the outbox, set"
+                            + " highwater.outbox.connect-slot",
                     kept);
         }
         return days;

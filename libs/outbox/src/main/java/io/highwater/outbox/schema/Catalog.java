@@ -91,19 +91,6 @@ public final class Catalog {
                 .single();
     }
 
-    /// Returns the number of outboxes in the database, under any names. An archive table has the same columns, but
-    /// is not counted, because it has neither a publication nor a table of expired days.
-    public int outboxes() {
-        return jdbc.sql("""
-            SELECT least(count(*), greatest(
-                count(*) FILTER (WHERE partrelid IN (SELECT prrelid FROM pg_publication_rel)),
-                (SELECT count(*) FROM pg_attribute JOIN pg_class ON pg_class.oid = attrelid
-                    WHERE attname = 'end_lsn' AND relkind = 'r')))
-            FROM pg_partitioned_table
-            WHERE ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = partrelid) @> '{topic,message_key,tracestate}'\
-            """).query(Integer.class).single();
-    }
-
     /// Returns the mark's missing parts. Default names match too: renaming a table does not rename its indexes.
     private List<String> lacking(Found table, Schema.Mark mark) {
         return mark.parts().stream()

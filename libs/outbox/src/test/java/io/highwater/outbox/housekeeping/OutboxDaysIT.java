@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.highwater.contracts.orders.ConfirmOrder;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.TestApplication;
+import io.highwater.outbox.schema.Tables;
 import io.highwater.testing.TestDatabase;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -48,7 +50,7 @@ class OutboxDaysIT {
 
     @BeforeEach
     void createSlot() throws SQLException {
-        days = new OutboxDays(jdbc, transactions);
+        days = new OutboxDays(jdbc, Tables.DEFAULT, transactions, "");
         asRelay("SELECT pg_create_logical_replication_slot('housekeeping', 'pgoutput')");
     }
 
@@ -97,7 +99,7 @@ class OutboxDaysIT {
             reader.setAutoCommit(false);
             statement.execute("SELECT count(*) FROM outbox_event");
 
-            var hurried = new OutboxDays(jdbc, transactions, Duration.ofMillis(100));
+            var hurried = new OutboxDays(jdbc, Tables.DEFAULT, transactions, "", Duration.ofMillis(100));
             assertTimeoutPreemptively(Duration.ofSeconds(25), () -> hurried.createAhead(LONG_AGO));
 
             assertThat(exists("outbox_event_20200101")).isFalse();
@@ -120,14 +122,56 @@ class OutboxDaysIT {
     void aDayStaysUntilTheRelayIsPastIt() throws SQLException {
         days.createAhead(LONG_AGO);
         writeSomething();
+        try (var relay = DriverManager.getConnection(TestDatabase.jdbcUrl("sagas"), "relay", "relay");
+                var statement = relay.createStatement()) {
+            statement.execute("SELECT pg_advisory_lock_shared(x'73656e74'::int, 'outbox_event'::regclass::int)");
+
+            assertThat(days.dropBefore(TODAY)).isEmpty();
+            assertThat(exists("outbox_event_20200101")).isTrue();
+
+            asRelay("SELECT pg_replication_slot_advance('housekeeping', pg_current_wal_lsn())");
+
+            assertThat(days.dropBefore(TODAY)).contains("outbox_event_20200101", "outbox_event_20200104");
+            statement.execute("SELECT pg_advisory_unlock_all()");
+        }
+        assertThat(exists("outbox_event_20200101")).isFalse();
+        assertThat(exists("outbox_event_" + TODAY.toString().replace("-", ""))).isTrue();
+    }
+
+    /// The slot may be another program's, or the relay's new one after an interrupted backfill.
+    @Test
+    void aDayStaysWhenNoRelayVouchesForTheSlotThatIsPastIt() throws SQLException {
+        days.createAhead(LONG_AGO);
+        assertThat(days.dropBefore(TODAY)).isEmpty();
+        writeSomething();
+        asRelay("SELECT pg_replication_slot_advance('housekeeping', pg_current_wal_lsn())");
 
         assertThat(days.dropBefore(TODAY)).isEmpty();
         assertThat(exists("outbox_event_20200101")).isTrue();
+    }
 
+    @Test
+    void aDayGoesOnceKafkaConnectStreamsBehindIt() throws SQLException {
+        var withConnect = new OutboxDays(jdbc, Tables.DEFAULT, transactions, "housekeeping");
+        days.createAhead(LONG_AGO);
+        assertThat(withConnect.dropBefore(TODAY)).isEmpty();
+        writeSomething();
         asRelay("SELECT pg_replication_slot_advance('housekeeping', pg_current_wal_lsn())");
-        assertThat(days.dropBefore(TODAY)).contains("outbox_event_20200101", "outbox_event_20200104");
-        assertThat(exists("outbox_event_20200101")).isFalse();
-        assertThat(exists("outbox_event_" + TODAY.toString().replace("-", ""))).isTrue();
+        assertThat(withConnect.dropBefore(TODAY)).as("during its snapshot").isEmpty();
+
+        var url = TestDatabase.jdbcUrl("sagas")
+                + "?replication=database&preferQueryMode=simple&assumeMinServerVersion=10";
+        try (var connect = DriverManager.getConnection(url, "relay", "relay");
+                var _ = connect.unwrap(PGConnection.class)
+                        .getReplicationAPI()
+                        .replicationStream()
+                        .logical()
+                        .withSlotName("housekeeping")
+                        .withSlotOption("proto_version", 1)
+                        .withSlotOption("publication_names", "outbox")
+                        .start()) {
+            assertThat(withConnect.dropBefore(TODAY)).contains("outbox_event_20200101");
+        }
     }
 
     @Test

@@ -266,17 +266,20 @@ class SchemasIT {
     }
 
     @Test
-    void aDayStaysWhileAnOutboxOfTheDatabaseHasNoRelay() {
+    void aDayStaysWhileOnlyAnotherOutboxHasARelay() {
         with(database).withPropertyValues("highwater.schema.name=fees").run(this::append);
-        jdbc.sql("CREATE TABLE archive (LIKE fees.outbox_event) PARTITION BY RANGE (created_at)")
-                .update();
         with(database).run(context -> {
             createOldDay();
             context.getBean(CleanupJob.class).run();
-            for (var slot : List.of("fees", "loans")) {
-                assertThat(texts("SELECT tablename FROM pg_tables")).contains("outbox_event_20200101");
-                asSuperuser(name, "SELECT pg_create_logical_replication_slot('%s', 'pgoutput')".formatted(slot));
-                context.getBean(CleanupJob.class).run();
+            asSuperuser(name, "SELECT pg_create_logical_replication_slot('loans', 'pgoutput')");
+            try (var relay = database.getConnection();
+                    var statement = relay.createStatement()) {
+                for (var table : List.of("fees.outbox_event", "public.outbox_event")) {
+                    assertThat(texts("SELECT tablename FROM pg_tables")).contains("outbox_event_20200101");
+                    statement.execute(
+                            "SELECT pg_advisory_lock_shared(x'73656e74'::int, '%s'::regclass::int)".formatted(table));
+                    context.getBean(CleanupJob.class).run();
+                }
             }
         });
 

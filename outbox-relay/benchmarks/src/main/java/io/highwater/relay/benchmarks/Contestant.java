@@ -5,6 +5,8 @@ import java.util.Map;
 /// An outbox implementation and its settings.
 enum Contestant {
     HIGHWATER(Library.HIGHWATER, Map.of()),
+    /// The relay reaches PostgreSQL over TLS, as it does a hosted one.
+    HIGHWATER_TLS(Library.HIGHWATER, Map.of()),
     HIGHWATER_AT_LEAST_ONCE(Library.HIGHWATER, Map.of("highwater.relay.delivery", "at-least-once")),
     MODULITH(Library.MODULITH, Map.of()),
     /// Uses the setting that Spring Modulith's manual recommends against reordered events.

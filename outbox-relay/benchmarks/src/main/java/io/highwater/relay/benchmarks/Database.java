@@ -47,6 +47,16 @@ public final class Database implements AutoCloseable {
         return "jdbc:postgresql://localhost:%s/postgres".formatted(port);
     }
 
+    /// Makes the server accept TLS with a self-signed certificate, and returns a URL that requires it. Needs `openssl`.
+    String enableTls() {
+        jdbc.sql("COPY (SELECT WHERE false) TO PROGRAM 'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost"
+                        + " -keyout server.key -out server.crt'")
+                .update();
+        jdbc.sql("ALTER SYSTEM SET ssl = on").update();
+        jdbc.sql("SELECT pg_reload_conf()").query().singleValue();
+        return url() + "?sslmode=require";
+    }
+
     public JdbcClient jdbc() {
         return jdbc;
     }

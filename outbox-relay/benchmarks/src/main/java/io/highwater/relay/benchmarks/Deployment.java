@@ -69,7 +69,8 @@ record Deployment(Database database, Cluster broker, JavaProcess application, Op
                         "--server.port=0",
                         "--highwater.relay.bootstrap-servers=" + servers,
                         "--highwater.relay.data-directory=" + ScratchFolder.create("relay"),
-                        "--highwater.relay.sources.bank.url=" + database.url()));
+                        "--highwater.relay.sources.bank.url="
+                                + (contestant == Contestant.HIGHWATER_TLS ? database.enableTls() : database.url())));
     }
 
     private static List<String> arguments(Contestant contestant, String... first) {

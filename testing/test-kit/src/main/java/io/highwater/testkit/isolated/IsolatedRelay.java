@@ -61,8 +61,6 @@ final class IsolatedRelay implements RunningRelay {
         var values = new HashMap<String, String>();
         values.put("relay.bootstrap-servers", clients.bootstrapServers());
         values.put("relay.data-directory", folder.toString());
-        // Reports a missing topic before the test's assertion times out.
-        values.put("relay.topic-patience", "5s");
         // The isolated Kafka clients are numbered from 1 like the application's, so their JMX names would collide.
         values.put("relay.producer.metric.reporters", "");
         values.put("relay.sources.%s.slot".formatted(source), slot);
