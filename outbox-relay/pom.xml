@@ -39,6 +39,10 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>highwater-outbox-router</artifactId>
     </dependency>
     <dependency>

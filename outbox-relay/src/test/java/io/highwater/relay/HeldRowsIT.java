@@ -107,9 +107,8 @@ class HeldRowsIT {
         assertThat(relay.status().link()).isNull();
     }
 
-    /// Without any operation, the topic cannot be told from a missing one. With DESCRIBE, only a write fails.
     @ParameterizedTest
-    @CsvSource({"exactly-once, WRITE", "at-least-once, WRITE", "exactly-once, ALL"})
+    @CsvSource({"exactly-once, WRITE", "at-least-once, ALL"})
     void theRowsOfAForbiddenTopicGoFirstByThemselves(String delivery, AclOperation denied) throws Exception {
         create(late);
         start(delivery);
@@ -127,6 +126,44 @@ class HeldRowsIT {
 
         assertThat(payloadsOf(late)).isEqualTo(numbers(9));
         assertThat(relay.status().restarts()).isZero();
+    }
+
+    @Test
+    void aBackfillDoesNotHoldARowTwice() throws Exception {
+        start("exactly-once");
+        insert(late, 1, 3);
+        awaitComplete();
+        relay.close();
+        Trial.await()
+                .ignoreExceptions()
+                .until(() -> database.text("SELECT pg_drop_replication_slot('outbox_%s')".formatted(name)), _ -> true);
+        // A new table version voids the proof of what was sent, so all rows are compared.
+        database.execute("UPDATE outbox_event SET payload = payload");
+        insert(late, 4, 4);
+
+        start("exactly-once");
+        awaitComplete();
+        create(late);
+        Trial.await().until(() -> relay.status().link() == null);
+
+        assertThat(relay.status().heals()).isOne();
+        assertThat(payloadsOf(late)).isEqualTo(numbers(4));
+    }
+
+    @Test
+    void rowsAreHeldInAQuarantineThatWasDeletedSinceTheStart() throws Exception {
+        start("exactly-once");
+        database.insert("not a topic", "alice", "{}");
+        awaitComplete();
+        relay.close();
+        start("exactly-once");
+        admin.deleteTopics(List.of(quarantine)).all().get();
+
+        insert(late, 1, 9);
+        awaitComplete();
+        create(late);
+
+        Trial.await().untilAsserted(() -> assertThat(payloadsOf(late)).isEqualTo(numbers(9)));
     }
 
     @Test

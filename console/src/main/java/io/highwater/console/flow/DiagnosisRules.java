@@ -171,7 +171,7 @@ final class DiagnosisRules {
                                 Link.TOPIC,
                                 name,
                                 "The topic %s does not exist".formatted(name),
-                                "The service that owns a topic creates it. Until then its messages wait in the outbox.")
+                                "The service that owns a topic creates it. Until then the relay holds its messages.")
                         : new RootCause(
                                 Link.TOPIC,
                                 name,

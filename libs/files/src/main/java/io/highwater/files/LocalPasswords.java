@@ -1,9 +1,8 @@
 package io.highwater.files;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,52 +10,58 @@ import java.util.stream.Stream;
 /// The generated passwords of a platform that `./highwater up` runs, for a program that is started by hand beside it.
 /// A password is given out only for the platform's own address.
 ///
-/// @param pgpass the file `pgpass` in the platform's data directory
-public record LocalPasswords(Path pgpass) {
-    /// Finds the file that `PGPASSFILE` names, or else that of a platform running in `data`, in or above the working
+/// @param files candidates for the file `pgpass` in the platform's data directory; the first that has an entry counts
+public record LocalPasswords(List<Path> files) {
+    /// Finds the file that `PGPASSFILE` names, and that of a platform running in `data`, in or above the working
     /// directory. A stopped platform does not count, because Docker Compose may use its ports.
-    public static Optional<LocalPasswords> find() {
-        return Optional.ofNullable(System.getenv("PGPASSFILE"))
-                .map(Path::of)
-                .or(() -> Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
-                        .map(folder -> folder.resolve("data"))
-                        .filter(data -> Files.exists(data.resolve("run").resolve("runner.pid")))
-                        .map(data -> data.resolve("pgpass"))
-                        .findFirst())
-                .filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
-                .map(LocalPasswords::new);
+    public static LocalPasswords find() {
+        var running = Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .map(folder -> folder.resolve("data").resolve("pgpass"))
+                .filter(file -> isRunning(file.resolveSibling("run").resolve("runner.pid")));
+        return new LocalPasswords(
+                Stream.concat(Stream.ofNullable(System.getenv("PGPASSFILE")).map(Path::of), running)
+                        .toList());
+    }
+
+    private static boolean isRunning(Path pidFile) {
+        return lines(pidFile)
+                .filter(pid -> pid.matches("[0-9]{1,18}"))
+                .anyMatch(pid -> ProcessHandle.of(Long.parseLong(pid)).isPresent());
     }
 
     /// Returns a role's password, if that server is the platform's.
-    ///
-    /// @throws UncheckedIOException if the file cannot be read
     public Optional<String> ofPostgres(String host, String port, String role) {
         var prefix = "%s:%s:*:%s:".formatted(host, port, role);
-        try {
-            return TextFile.read(pgpass)
-                    .lines()
-                    .filter(line -> line.startsWith(prefix))
-                    .map(line -> line.substring(prefix.length()).replaceAll("\\\\(.)", "$1"))
-                    .findFirst();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return files.stream()
+                .flatMap(LocalPasswords::lines)
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()).replaceAll("\\\\(.)", "$1"))
+                .findFirst();
     }
 
     /// Returns the password of Redis, if that server is the platform's.
-    ///
-    /// @throws UncheckedIOException if a file cannot be read
     public Optional<String> ofRedis(String host, String port) {
-        Path ports = pgpass.resolveSibling("run").resolve("ports.properties");
-        Path passwords = pgpass.resolveSibling("secrets").resolve("passwords.properties");
+        return files.stream()
+                .filter(file -> host.equals("localhost") || host.equals("127.0.0.1"))
+                .filter(file -> port.equals(redisIn(file.resolveSibling("run").resolve("ports.properties"))))
+                .map(file -> redisIn(file.resolveSibling("secrets").resolve("passwords.properties")))
+                .filter(password -> !password.isEmpty())
+                .findFirst();
+    }
+
+    private static String redisIn(Path file) {
         try {
-            return (host.equals("localhost") || host.equals("127.0.0.1"))
-                            && Files.exists(ports)
-                            && port.equals(PropertiesFile.read(ports).get("redis"))
-                    ? Optional.ofNullable(PropertiesFile.read(passwords).get("redis"))
-                    : Optional.empty();
+            return PropertiesFile.read(file).getOrDefault("redis", "");
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return ""; // The file is missing, or belongs to another user's platform.
+        }
+    }
+
+    private static Stream<String> lines(Path file) {
+        try {
+            return TextFile.read(file).lines();
+        } catch (IOException e) {
+            return Stream.empty(); // The file is missing, or belongs to another user's platform.
         }
     }
 }

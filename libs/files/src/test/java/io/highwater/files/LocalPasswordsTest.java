@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,7 +15,8 @@ class LocalPasswordsTest {
 
     @Test
     void aPasswordIsGivenOnlyForThePlatformsOwnAddress() throws IOException {
-        var passwords = new LocalPasswords(write("pgpass", "localhost:15432:*:orders:a\\:b\n"));
+        var passwords = new LocalPasswords(
+                List.of(data.resolve("missing/pgpass"), write("pgpass", "localhost:15432:*:orders:a\\:b\n")));
         write("run/ports.properties", "redis=16379\n");
         write("secrets/passwords.properties", "redis=c\n");
 

@@ -14,10 +14,12 @@ import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceDatabase;
 import io.highwater.relay.source.SourceNotReadyException;
 import io.highwater.relay.source.Table;
+import io.highwater.router.internal.OutboxRow;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -129,9 +131,9 @@ public final class GapDetector implements AutoCloseable {
             """.formatted(table.sql(), sentBelowXid & 0xFFFF_FFFFL, topicAndKey);
     }
 
-    /// Returns a router that skips backfilled rows that are already in their topics.
-    public OutboxEventRouter router() {
-        return new OutboxEventRouter(row -> sentRows != null && sentRows.contains(row));
+    /// Returns a router that skips backfilled rows that are already in their topics, or held for them.
+    public OutboxEventRouter router(Predicate<OutboxRow> isHeld) {
+        return new OutboxEventRouter(row -> sentRows != null && (isHeld.test(row) || sentRows.contains(row)));
     }
 
     /// Checks the catalog, and adds a checkpoint to each event's offset.
@@ -156,26 +158,32 @@ public final class GapDetector implements AutoCloseable {
 
     /// Records that the admitted events are in Kafka.
     ///
+    /// @param holdsRows whether rows wait for their topic; the outbox then keeps its copies
     /// @throws ForwardingFailedException to end the run when a drain is complete
-    public void sent() {
+    public void sent(boolean holdsRows) {
         checkpoints.completeUpTo().ifPresent(time -> {
             endBackfill();
-            vouch();
             listener.completeUpTo(time);
         });
+        vouch(checkpoints.completeUpTo().isPresent() && !holdsRows);
         if (checkpoints.isDrained()) {
             throw new ForwardingFailedException("table %s was replaced".formatted(source.table()));
         }
     }
 
-    private void vouch() {
-        if (!vouches) {
-            vouches = true;
-            try {
-                lease.vouchFor(table.oid());
-            } catch (SQLException failed) {
-                throw unreachable(failed);
-            }
+    private void vouch(boolean isAllSent) {
+        if (vouches == isAllSent) {
+            return;
+        }
+        vouches = isAllSent;
+        if (!isAllSent) {
+            lease.stopVouchingFor(table.oid());
+            return;
+        }
+        try {
+            lease.vouchFor(table.oid());
+        } catch (SQLException failed) {
+            throw unreachable(failed);
         }
     }
 
@@ -186,9 +194,7 @@ public final class GapDetector implements AutoCloseable {
 
     @Override
     public void close() {
-        if (vouches) {
-            lease.stopVouchingFor(table.oid());
-        }
+        vouch(false);
         endBackfill();
     }
 

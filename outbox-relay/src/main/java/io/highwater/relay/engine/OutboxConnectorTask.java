@@ -39,7 +39,7 @@ public final class OutboxConnectorTask extends PostgresConnectorTask {
         var identifier = '"' + publication.replace("\"", "\"\"") + '"';
         var forDecoder = new PostgresConnectorConfig(
                 given.edit().with("publication.name", identifier).build());
-        return ReplicationConnection.builder(forDecoder)
+        var replication = ReplicationConnection.builder(forDecoder)
                 .withPublication(publication)
                 .withPublicationAutocreateMode(PostgresConnectorConfig.AutoCreateMode.DISABLED)
                 .withTableFilter(settings.getTableFilters())
@@ -52,6 +52,7 @@ public final class OutboxConnectorTask extends PostgresConnectorTask {
                 .withSchema(schema)
                 .jdbcMetadataConnection(connection)
                 .build();
+        return new BackingOffConnection(replication);
     }
 
     @Override

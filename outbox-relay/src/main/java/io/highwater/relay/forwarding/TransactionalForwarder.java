@@ -88,7 +88,6 @@ public final class TransactionalForwarder implements Forwarder {
     }
 
     private void release(List<HeldRows.Row> rows) throws InterruptedException {
-        topics.await(rows.getLast().receipt().get().topic());
         var entries = new ArrayList<Entry>(rows.size());
         for (var row : rows) {
             entries.add(pack(_ -> row.receipt().get(), OutboxEventRouter.route(row.columns())));

@@ -53,7 +53,8 @@ public class RelayEndpoint {
         try {
             return relays.act(source, wanted.get()) ? source(source) : unknown(source);
         } catch (UncheckedIOException failed) {
-            return Problems.of(HttpStatus.SERVICE_UNAVAILABLE, String.valueOf(failed.getMessage()));
+            return Problems.of(
+                    HttpStatus.SERVICE_UNAVAILABLE, "The pause cannot be stored or ended: " + failed.getMessage());
         }
     }
 

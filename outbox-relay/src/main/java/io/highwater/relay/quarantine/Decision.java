@@ -3,7 +3,13 @@ package io.highwater.relay.quarantine;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /// An operator's decision about a quarantined row, stored as JSON in the decisions topic.
 ///
@@ -19,8 +25,9 @@ public record Decision(
         Instant at,
         Instant quarantinedAt,
         @Nullable String source,
-        @Nullable String topic)
-        implements Resolution {
+        @Nullable String topic) {
+    private static final Logger LOG = LoggerFactory.getLogger(Decision.class);
+
     public Decision {
         Objects.requireNonNull(id, "id");
         Objects.requireNonNull(quarantinedAt, "quarantinedAt");
@@ -29,6 +36,23 @@ public record Decision(
     /// Creates a decision for every row with this id.
     public Decision(String id, Action action, String reason, String operator, Instant at, Instant quarantinedAt) {
         this(id, action, reason, operator, at, quarantinedAt, null, null);
+    }
+
+    /// Parses a record of the decisions topic, or logs that it is invalid.
+    static Optional<Decision> of(ConsumerRecord<byte[], byte[]> record) {
+        try {
+            return Optional.ofNullable(record.value())
+                    .map(json -> JsonMapper.shared().readValue(json, Decision.class));
+        } catch (JacksonException _) {
+            LOG.atWarn()
+                    .addKeyValue("topic", record.topic())
+                    .addKeyValue("offset", record.offset())
+                    .log(
+                            "the record at offset {} of {} is not a valid decision, and is skipped",
+                            record.offset(),
+                            record.topic());
+            return Optional.empty();
+        }
     }
 
     static Decision about(QuarantinedRow row, Action action, String reason, String operator, Instant at) {

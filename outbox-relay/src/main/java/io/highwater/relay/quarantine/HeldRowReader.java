@@ -12,18 +12,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
-/// Reads one source's held rows from the quarantine topic, without those that a [Resolution] has closed. Reads up to
+/// Reads one source's held rows from the quarantine topic, without those that a [Receipt] or a
+/// [Decision] has closed. Reads up to
 /// the high watermark, because another source's open transaction can precede this source's committed records.
 ///
 /// Thread-safety: none. Calls throw a `KafkaException` or an `ExecutionException` if the cluster fails.
@@ -33,16 +37,17 @@ final class HeldRowReader implements AutoCloseable {
     private final String source;
     private final RelaySettings settings;
     private final TopicPartition partition;
-    private final Map<TopicPartition, Long> nextResolutions = new HashMap<>();
+    private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
     private final Map<String, Long> releasedByTopic = new HashMap<>();
     private final Map<String, Decision> decisions = new HashMap<>();
+    private final Map<String, Uuid> topicIds = new HashMap<>();
     private long highestNumber;
     private long knownEnd;
     private @Nullable Admin admin;
     private @Nullable KafkaConsumer<byte[], byte[]> consumer;
 
     /// A held row that is neither released nor discarded.
-    record Open(String topic, Reason reason, long number, ConsumerRecord<byte[], byte[]> record) {
+    record Open(String id, String topic, Reason reason, long number, ConsumerRecord<byte[], byte[]> record) {
         long offset() {
             return record.offset();
         }
@@ -54,7 +59,7 @@ final class HeldRowReader implements AutoCloseable {
         this.partition = new TopicPartition(settings.quarantineTopic(), 0);
     }
 
-    /// Returns the highest number in any row or receipt read so far. Receipts count because they can outlive the rows.
+    /// Returns the highest number in any row or receipt read so far. Receipts can outlive their rows.
     long highestNumber() {
         return highestNumber;
     }
@@ -64,26 +69,44 @@ final class HeldRowReader implements AutoCloseable {
         return knownEnd;
     }
 
-    /// Reads the new resolutions, and returns whether an operator's decision was among them.
-    boolean readResolutions() throws ExecutionException, InterruptedException {
+    /// Reads the new receipts and decisions, and returns whether there was a decision about the source.
+    boolean catchUp() throws ExecutionException, InterruptedException {
         var before = decisions.size();
-        ends(settings.decisionsTopic()).forEach((part, end) -> {
-            KafkaClients.read(consumer(), part, nextResolutions.getOrDefault(part, 0L), end, record -> {
-                Resolution.of(record).ifPresent(this::note);
-                return true;
-            });
-            nextResolutions.put(part, end);
-        });
+        ends(settings.decisionsTopic())
+                .forEach((part, end) -> readOn(
+                        part,
+                        end,
+                        record -> Decision.of(record)
+                                .filter(decision -> source.equals(decision.source()))
+                                .ifPresent(decision -> decisions.put(decision.id(), decision))));
+        readOn(
+                partition,
+                end(),
+                record -> Receipt.of(record)
+                        .filter(receipt -> receipt.source().equals(source))
+                        .ifPresent(this::note));
         return decisions.size() > before;
     }
 
-    private void note(Resolution resolution) {
-        if (resolution instanceof Receipt receipt && receipt.source().equals(source)) {
-            releasedByTopic.merge(receipt.topic(), receipt.upTo(), Math::max);
-            highestNumber = Math.max(highestNumber, receipt.upTo());
-        } else if (resolution instanceof Decision decision && source.equals(decision.source())) {
-            decisions.put(decision.id(), decision);
+    private void note(Receipt receipt) {
+        releasedByTopic.merge(receipt.topic(), receipt.upTo(), Math::max);
+        highestNumber = Math.max(highestNumber, receipt.upTo());
+    }
+
+    private void readOn(TopicPartition part, long end, Consumer<ConsumerRecord<byte[], byte[]>> reader) {
+        var from = nextOffsets.getOrDefault(part, 0L);
+        if (from < end) {
+            KafkaClients.read(consumer(), part, from, end, record -> {
+                reader.accept(record);
+                return true;
+            });
+            nextOffsets.put(part, end);
         }
+    }
+
+    /// Returns the offset before which the quarantine's retention has removed all records.
+    long startOffset() {
+        return consumer().beginningOffsets(List.of(partition)).getOrDefault(partition, 0L);
     }
 
     /// Returns the topic's next open rows: at most `maxRows`, and about two megabytes.
@@ -102,11 +125,7 @@ final class HeldRowReader implements AutoCloseable {
 
     /// Passes `reader` the open rows from that offset on, until it returns false.
     void read(long fromOffset, Predicate<Open> reader) throws ExecutionException, InterruptedException {
-        var end = ends(partition.topic()).getOrDefault(partition, 0L);
-        if (end < knownEnd) {
-            throw new KafkaException("topic %s was deleted, with the rows that it held".formatted(partition.topic()));
-        }
-        knownEnd = end;
+        var end = end();
         if (fromOffset < end) {
             KafkaClients.read(
                     consumer(),
@@ -131,7 +150,7 @@ final class HeldRowReader implements AutoCloseable {
                 row.reason().startsWith(Reason.FORBIDDEN_TOPIC.name()) ? Reason.FORBIDDEN_TOPIC : Reason.UNKNOWN_TOPIC;
         return number <= releasedByTopic.getOrDefault(row.topic(), 0L) || isDecided(row)
                 ? Optional.empty()
-                : Optional.of(new Open(row.topic(), reason, number, record));
+                : Optional.of(new Open(row.id(), row.topic(), reason, number, record));
     }
 
     private boolean isDecided(QuarantinedRow row) {
@@ -159,15 +178,21 @@ final class HeldRowReader implements AutoCloseable {
         return found;
     }
 
+    private long end() throws ExecutionException, InterruptedException {
+        knownEnd = ends(partition.topic()).getOrDefault(partition, 0L);
+        return knownEnd;
+    }
+
+    /// Returns the high watermarks of a topic that may not exist yet.
+    ///
+    /// @throws KafkaException if the topic was deleted since the last call, which voids all offsets
     private Map<TopicPartition, Long> ends(String topic) throws ExecutionException, InterruptedException {
-        try {
-            return KafkaClients.highWatermarks(admin(), topic);
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof UnknownTopicOrPartitionException) {
-                return Map.of();
-            }
-            throw failed;
+        var id = QuarantineTopics.describe(admin(), topic).map(TopicDescription::topicId);
+        if (topicIds.containsKey(topic) && !id.equals(Optional.of(topicIds.get(topic)))) {
+            throw new KafkaException("topic %s was deleted".formatted(topic));
         }
+        id.ifPresent(known -> topicIds.put(topic, known));
+        return id.isPresent() ? KafkaClients.highWatermarks(admin(), topic) : Map.of();
     }
 
     private Admin admin() {

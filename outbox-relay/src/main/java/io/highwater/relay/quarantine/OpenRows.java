@@ -62,9 +62,19 @@ final class OpenRows {
     }
 
     void add(Receipt receipt) {
-        releasedBySourceAndTopic.merge(List.of(receipt.source(), receipt.topic()), receipt.upTo(), Math::max);
-        listed.values().removeIf(this::isReleased);
-        isCountStale |= onlyCounted > 0;
+        var key = List.of(receipt.source(), receipt.topic());
+        if (receipt.upTo() > releasedBySourceAndTopic.getOrDefault(key, 0L)) {
+            releasedBySourceAndTopic.put(key, receipt.upTo());
+            listed.values().removeIf(this::isReleased);
+            isCountStale |= onlyCounted > 0;
+        }
+    }
+
+    /// Returns an empty instance for a rereading. It keeps the receipts, because they come after their rows.
+    OpenRows withReceiptsOnly() {
+        var empty = new OpenRows(capacity);
+        empty.releasedBySourceAndTopic.putAll(releasedBySourceAndTopic);
+        return empty;
     }
 
     private boolean isReleased(Entry entry) {

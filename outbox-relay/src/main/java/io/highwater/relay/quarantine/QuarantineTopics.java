@@ -69,19 +69,19 @@ final class QuarantineTopics implements AutoCloseable {
             }
             topicIds.clear();
             topicIds.putAll(ids);
-            forget();
+            readAnew(new OpenRows(ROWS_HELD));
         }
         Optional.ofNullable(topics.get(decisionsTopic)).ifPresent(topic -> readOn(topic, this::noteDecision));
         Optional.ofNullable(topics.get(rowsTopic)).ifPresent(topic -> readOn(topic, this::noteRow));
         if (open.needsRereading()) {
-            forget();
+            readAnew(open.withReceiptsOnly());
             return openRows();
         }
         return open;
     }
 
-    private void forget() {
-        open = new OpenRows(ROWS_HELD);
+    private void readAnew(OpenRows empty) {
+        open = empty;
         nextOffsets.clear();
     }
 
@@ -103,17 +103,18 @@ final class QuarantineTopics implements AutoCloseable {
 
     private void noteRow(ConsumerRecord<byte[], byte[]> record) {
         var partition = new TopicPartition(record.topic(), record.partition());
-        open.add(new OpenRows.Entry(
-                QuarantinedRow.of(record), partition, record.offset(), QuarantineRecords.heldNumber(record)));
+        Receipt.of(record)
+                .ifPresentOrElse(
+                        open::add,
+                        () -> open.add(new OpenRows.Entry(
+                                QuarantinedRow.of(record),
+                                partition,
+                                record.offset(),
+                                QuarantineRecords.heldNumber(record))));
     }
 
     private void noteDecision(ConsumerRecord<byte[], byte[]> record) {
-        Resolution.of(record).ifPresent(resolution -> {
-            switch (resolution) {
-                case Decision decision -> open.add(decision);
-                case Receipt receipt -> open.add(receipt);
-            }
-        });
+        Decision.of(record).ifPresent(open::add);
     }
 
     /// Fetches a row's complete quarantine record, or returns empty if it was deleted from the topic.
@@ -128,6 +129,11 @@ final class QuarantineTopics implements AutoCloseable {
 
     /// Describes a topic, or returns empty if it does not exist.
     Optional<TopicDescription> describe(String topic) throws ExecutionException, InterruptedException {
+        return describe(admin, topic);
+    }
+
+    static Optional<TopicDescription> describe(Admin admin, String topic)
+            throws ExecutionException, InterruptedException {
         return ifExists(admin.describeTopics(List.of(topic))
                 .topicNameValues()
                 .values()

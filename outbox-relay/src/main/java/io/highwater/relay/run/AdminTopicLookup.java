@@ -16,7 +16,7 @@ final class AdminTopicLookup implements TopicLookup {
     private final RelaySettings settings;
     private volatile String problem = "";
 
-    /// Creates a lookup that also creates the relay's own quarantine topics if they are missing.
+    /// Creates a lookup that also creates the relay's own quarantine topic if it is missing.
     AdminTopicLookup(RelaySettings settings) {
         this.settings = settings;
     }
@@ -25,8 +25,7 @@ final class AdminTopicLookup implements TopicLookup {
     public Presence lookUp(String topic) {
         try (var admin = KafkaClients.admin(settings)) {
             var presence = describe(admin, topic);
-            if (presence == Presence.ABSENT
-                    && (topic.equals(settings.quarantineTopic()) || topic.equals(settings.decisionsTopic()))) {
+            if (presence == Presence.ABSENT && topic.equals(settings.quarantineTopic())) {
                 RetainedTopics.create(admin, topic);
                 return Presence.PRESENT;
             }

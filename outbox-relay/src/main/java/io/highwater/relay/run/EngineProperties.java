@@ -67,7 +67,7 @@ final class EngineProperties {
         properties.setProperty("skipped.operations", "u,d,t");
         properties.setProperty("queue.provider.type", WakingQueue.TYPE);
         // The WAL reader sleeps this long when its queue is full, and after five empty reads of 1 ms each.
-        properties.setProperty("poll.interval.ms", "5");
+        properties.setProperty("poll.interval.ms", "2");
         // This interval also bounds how long a stopping database waits for the connector to disconnect.
         properties.setProperty("status.update.interval.ms", "2000");
     }

@@ -71,7 +71,7 @@ public final class EngineRun {
             throws SQLException, SourceNotReadyException {
         var sink = KafkaSink.open(source, settings, lease.owner(), ownership, listener);
         try {
-            var held = KafkaHeldRows.open(source.name(), settings, listener);
+            var held = KafkaHeldRows.open(source.name(), settings, listener, lease::renew);
             var stored = OffsetResolver.of(source, OffsetFile.of(source, settings));
             var canDrain = !NO_PUBLICATION.matcher(lastFailure).find();
             var gapDetector = GapDetector.open(source, settings, lease, listener, stored, canDrain);
@@ -93,7 +93,7 @@ public final class EngineRun {
         this.sink = sink;
         this.held = held;
         this.gapDetector = gapDetector;
-        this.forwarder = sink.forwarder().apply(gapDetector.router(), held);
+        this.forwarder = sink.forwarder().apply(gapDetector.router(held::wasHeld), held);
         this.engine = DebeziumEngine.create(ChangeEventFormat.of(Connect.class))
                 .using(EngineProperties.of(source, settings, gapDetector.table(), gapDetector.snapshotQuery()))
                 .using(EngineRun.class.getClassLoader())
@@ -120,7 +120,7 @@ public final class EngineRun {
         try {
             gapDetector.admit(events.stream().map(RecordChangeEvent::record).toList());
             forwarder.handleBatch(events, committer);
-            gapDetector.sent();
+            gapDetector.sent(!held.isEmpty());
         } finally {
             turn.release();
         }

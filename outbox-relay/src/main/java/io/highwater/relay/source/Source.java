@@ -77,7 +77,7 @@ public record Source(
     Source withDefaultPassword() {
         var used = password.isEmpty()
                 ? LocalPasswords.find()
-                        .flatMap(local -> local.ofPostgres(host, Integer.toString(port), user))
+                        .ofPostgres(host, Integer.toString(port), user)
                         .orElse("relay")
                 : password;
         return new Source(name, host, port, database, user, used, driverProperties, slot, publication, table);

@@ -7,6 +7,7 @@ import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceDatabase;
 import io.highwater.relay.source.Table;
 import io.highwater.relay.supervision.EngineSupervisor.State;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -77,23 +78,26 @@ final class SlotLagMonitor implements AutoCloseable {
         }
     }
 
-    /// Rows created after the last sent commit are unsent. An active slot means that another relay sends them.
+    /// Rows created after the last sent commit are unsent. If the slot is active, or ahead of
+    /// this relay's position, another relay knows the lag.
     private Optional<Instant> oldestUnsent() throws SQLException {
         var table = Table.find(connection(), source.table());
         if (table.isEmpty()) {
             return Optional.empty();
         }
-        var lastCommit = OffsetResolver.of(source, position)
-                .filter(offset -> !offset.isInSnapshot())
-                .map(SourceOffset::commitTime)
-                .orElse(Instant.EPOCH);
+        var offset = OffsetResolver.of(source, position).filter(stored -> !stored.isInSnapshot());
+        var lastCommit = offset.map(SourceOffset::commitTime).orElse(Instant.EPOCH);
+        // A file without an offset in the WAL means that all rows are yet to be read.
+        long reach = offset.map(SourceOffset::reach).orElse(Files.exists(position.path()) ? Long.MAX_VALUE : 0);
         var query = """
             SELECT min(created_at)::timestamptz FROM %s WHERE created_at > ?
-                AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = ? AND active)\
+                AND NOT EXISTS (SELECT FROM pg_replication_slots
+                    WHERE slot_name = ? AND (active OR confirmed_flush_lsn - '0/0' > ?))\
             """.formatted(table.get().sql());
         try (var statement = connection().prepareStatement(query)) {
             statement.setObject(1, lastCommit.atOffset(ZoneOffset.UTC));
             statement.setString(2, source.slot());
+            statement.setLong(3, reach);
             // Giving up only the socket would leave the query behind, waiting for a lock.
             statement.setQueryTimeout(2);
             try (var row = statement.executeQuery()) {

@@ -5,6 +5,7 @@ import io.highwater.relay.offset.OffsetFile;
 import io.highwater.relay.offset.OffsetResolver;
 import io.highwater.relay.run.EngineRun;
 import io.highwater.relay.source.BlockedComponent;
+import io.highwater.relay.source.FlagFile;
 import io.highwater.relay.source.RelaySettings;
 import io.highwater.relay.source.Source;
 import io.highwater.relay.source.SourceDatabase;
@@ -42,7 +43,7 @@ public final class SourceRelay {
     private final SourceReadinessCheck readiness;
     private final OwnershipCheck ownership;
     private final SlotLagMonitor walWatch;
-    private final PauseFile pauseFile;
+    private final FlagFile paused;
     private final SourceMetrics progress;
     private final SourceStatusReporter report;
     private final ScheduledExecutorService loop;
@@ -68,7 +69,7 @@ public final class SourceRelay {
         this.progress = new SourceMetrics(source, clock, meters, new RowSpans(telemetry), onSent);
         this.report = new SourceStatusReporter(source, clock, progress, meters);
         this.walWatch = new SlotLagMonitor(source, OffsetFile.of(source, settings), report);
-        this.pauseFile = PauseFile.of(source, settings);
+        this.paused = FlagFile.of(settings, source.name(), "paused");
         this.ownership = new OwnershipCheck(settings.heartbeatInterval());
         this.readiness = new SourceReadinessCheck(source, settings);
         this.loop = new Loop();
@@ -76,7 +77,7 @@ public final class SourceRelay {
 
     /// Starts relaying asynchronously, as soon as all prerequisites are met, unless the source was left paused.
     public void begin() {
-        if (pauseFile.exists()) {
+        if (paused.isSet()) {
             report.log("paused until an operator resumes it");
         } else {
             submit(new Event.Begin());
@@ -92,12 +93,12 @@ public final class SourceRelay {
     /// @throws UncheckedIOException if the pause cannot be stored; the source stops all the same
     public synchronized void pause() {
         submit(new Event.Halt());
-        pauseFile.create();
+        paused.set(true);
     }
 
     /// @throws UncheckedIOException if the stored pause cannot be removed
     public synchronized void resume() {
-        pauseFile.delete();
+        paused.set(false);
         submit(new Event.Begin());
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OpenRowsTest {
     private final OpenRows open = new OpenRows(2);
+
+    @Test
+    void aReceiptClosesHeldRowsAlsoAmongThoseOnlyCounted() {
+        var few = new OpenRows(2);
+        var held = LongStream.rangeClosed(1, 5)
+                .mapToObj(number -> new OpenRows.Entry(
+                        new QuarantinedRow("r" + number, "orders", "late", "k", "T", "", Instant.EPOCH, ""),
+                        new TopicPartition("outbox_quarantine", 0),
+                        number,
+                        OptionalLong.of(number)))
+                .toList();
+        held.forEach(few::add);
+        few.add(new Receipt("orders", "late", 4));
+        assertThat(few.needsRereading()).isTrue();
+
+        var reread = few.withReceiptsOnly();
+        held.forEach(reread::add);
+        reread.add(new Receipt("orders", "late", 4));
+
+        assertThat(reread.oldest(9)).extracting(QuarantinedRow::id).containsExactly("r5");
+        assertThat(reread.needsRereading()).isFalse();
+    }
 
     @Test
     void aRowThatIsQuarantinedAgainAfterItsDecisionIsOpenAgain() {

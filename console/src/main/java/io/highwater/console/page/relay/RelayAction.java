@@ -18,7 +18,7 @@ record RelayAction(String path, String label, String effect) {
                     "resnapshot",
                     "Resnapshot",
                     "Sends every row that the outbox still keeps once more. Consumers recognise what they have"
-                            + " handled."));
+                            + " handled. A paused source sends them once it is resumed."));
 
     static final List<RelayAction> ON_ROWS = List.of(
             new RelayAction("redrive", "Redrive", "Sends the row to its topic. Correct the cause first."),
