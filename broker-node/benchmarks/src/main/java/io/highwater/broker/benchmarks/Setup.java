@@ -40,11 +40,13 @@ public record Setup(List<String> clusters, int nodes, Optional<Certificates> cer
         String jar = System.getProperty("broker.jar");
         return switch (name) {
             case "highwater" -> highwater(jar, directory, nodes, Map.of());
+            case "highwater-page-cache" -> highwater(jar, directory, nodes, Map.of("flush.mode", "page-cache"));
             case "highwater-alone" -> highwater(jar, directory, 1, Map.of("flush.mode", "page-cache"));
             case "apache-kafka" -> apacheKafka(directory);
             default ->
                 throw new IllegalArgumentException(
-                        "clusters are highwater, highwater-alone, apache-kafka and paths of jars, not " + name);
+                        "clusters are highwater, highwater-page-cache, highwater-alone, apache-kafka and paths of jars, not "
+                                + name);
         };
     }
 

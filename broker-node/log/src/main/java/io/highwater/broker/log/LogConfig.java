@@ -148,7 +148,7 @@ public record LogConfig(
                 Settings.MESSAGE_TIMESTAMP_BEFORE_MAX_MS.in(settings),
                 Settings.MESSAGE_TIMESTAMP_AFTER_MAX_MS.in(settings),
                 compression(settings),
-                flushMode(Settings.FLUSH_MODE.in(settings)),
+                flushMode(settings),
                 new CompactionConfig(
                         Settings.DELETE_RETENTION_MS.in(settings),
                         Settings.MIN_CLEANABLE_DIRTY_RATIO.in(settings),
@@ -176,10 +176,14 @@ public record LogConfig(
                         "compression.type must be producer, uncompressed or a codec but is '%s'".formatted(type)));
     }
 
-    private static FlushMode flushMode(String value) {
+    /// An fsync before each acknowledgement meets every limit of `flush.messages` and `flush.ms`.
+    private static FlushMode flushMode(Map<String, String> settings) {
+        String value = Settings.FLUSH_MODE.in(settings);
+        boolean isLimited =
+                Math.min(Settings.FLUSH_MESSAGES.in(settings), Settings.FLUSH_MS.in(settings)) < Long.MAX_VALUE;
         return switch (value.toLowerCase(Locale.ROOT)) {
             case "group-commit" -> FlushMode.GROUP_COMMIT;
-            case "page-cache" -> FlushMode.PAGE_CACHE;
+            case "page-cache" -> isLimited ? FlushMode.GROUP_COMMIT : FlushMode.PAGE_CACHE;
             default ->
                 throw new IllegalArgumentException(
                         "flush.mode must be group-commit or page-cache but is '%s'".formatted(value));

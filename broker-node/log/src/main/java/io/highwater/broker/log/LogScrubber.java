@@ -44,7 +44,7 @@ public final class LogScrubber {
         var aborted = List.copyOf(segment.transactionIndex().entries());
         return new ScrubTask(
                 segment.batches().retain(),
-                new ScrubTask.Subject(segment, segment.size(), end, isActive, log.cuts()),
+                new ScrubTask.Subject(segment, segment.size(), end, isActive, log.cuts(), segment.indexRebuilds()),
                 new EpochCheck(log.epochs().copy(), segment.baseOffset()),
                 () -> new IndexCheck(
                         segment.baseOffset(),
@@ -101,9 +101,7 @@ public final class LogScrubber {
     /// Evaluates the index and leader epoch checks of a segment whose batches are intact.
     private void judge(ScrubTask task) {
         var subject = task.subject();
-        var segment = subject.segment();
-        task.indexes()
-                .ifPresent(indexes -> judge(segment, indexes, subject.isActive() && segment.size() > subject.size()));
+        task.indexes().ifPresent(indexes -> judge(subject, indexes));
         task.epochs()
                 .contradiction()
                 .ifPresent(difference -> log.disk()
@@ -113,8 +111,11 @@ public final class LogScrubber {
                                         .formatted(difference)));
     }
 
-    private void judge(LogSegment segment, IndexCheck indexes, boolean hasGrown) {
-        if (!indexes.findsOffsets(hasGrown)) {
+    private void judge(ScrubTask.Subject subject, IndexCheck indexes) {
+        var segment = subject.segment();
+        var hasGrown = subject.isActive() && segment.size() > subject.size();
+        // A read may have repaired the indexes since the scrub saw them.
+        if (segment.indexRebuilds() == subject.indexRebuilds() && !indexes.findsOffsets(hasGrown)) {
             segment.repairIndexes();
         }
         if (!indexes.findsAborts()) {

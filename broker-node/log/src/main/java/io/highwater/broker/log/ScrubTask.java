@@ -40,7 +40,7 @@ public final class ScrubTask implements AutoCloseable {
     ///
     /// @param nextOffset the offset after the segment's last record
     /// @param cuts see [LocalLog#cuts]
-    record Subject(LogSegment segment, int size, long nextOffset, boolean isActive, long cuts) {}
+    record Subject(LogSegment segment, int size, long nextOffset, boolean isActive, long cuts, int indexRebuilds) {}
 
     /// @param indexFiles a blocking supplier that reads the index files
     ScrubTask(SegmentFile file, Subject subject, EpochCheck epochs, Supplier<IndexCheck> indexFiles) {

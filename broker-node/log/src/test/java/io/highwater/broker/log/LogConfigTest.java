@@ -11,8 +11,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LogConfigTest {
+    @ParameterizedTest
+    @CsvSource({
+        "flush.messages, 9223372036854775807, PAGE_CACHE",
+        "flush.messages, 10000, GROUP_COMMIT",
+        "flush.ms, 1000, GROUP_COMMIT"
+    })
+    void aLimitOnUnflushedRecordsOverridesThePageCache(String key, String value, LogConfig.FlushMode mode) {
+        assertThat(LogConfig.of(Map.of("flush.mode", "page-cache", key, value)).flushMode())
+                .isEqualTo(mode);
+    }
+
     @Test
     void anyNegativeRetentionBytesMeansNoLimit() {
         var config = LogConfig.of(Map.of("retention.bytes", "-5"));

@@ -95,6 +95,24 @@ class ScrubTest {
         assertThat(Batches.readAll(log)).hasSize(12);
     }
 
+    @Test
+    void anIndexThatIsRebuiltDuringItsScrubIsNotRepairedAgain() {
+        fixture.with("index.interval.bytes", 1);
+        var log = logOf(12);
+        var index = fixture.file(0, ".index");
+        var damaged = fixture.disk.readAll(index);
+        damaged[7] ^= 1;
+        fixture.disk.tamper(index, damaged);
+
+        try (var late = log.scrubber().prepare(0).orElseThrow()) {
+            late.step(Integer.MAX_VALUE);
+            scrub(log);
+            log.scrubber().scrubbed(late);
+        }
+
+        assertThat(fixture.reported).hasSize(1);
+    }
+
     /// A flip that breaks the order of the entries is found at their first use, and any other by the scrub.
     @ParameterizedTest
     @ValueSource(strings = {".index", ".timeindex"})

@@ -281,6 +281,11 @@ class SlowFollowerIT {
         }
 
         @Override
+        public LogFile openDirect(Path file) {
+            return open(file);
+        }
+
+        @Override
         public LogFile open(Path file) {
             boolean mayHang = file.toString().matches(".*node-3.[a-z].*");
             return new ForwardingLogFile(super.open(file)) {

@@ -66,6 +66,11 @@ final class SmallDisk extends ForwardingDisk {
     }
 
     @Override
+    public LogFile openDirect(Path file) {
+        return open(file);
+    }
+
+    @Override
     public LogFile open(Path file) {
         return new SmallLogFile(super.open(file));
     }

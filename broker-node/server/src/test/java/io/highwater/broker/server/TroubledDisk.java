@@ -75,6 +75,11 @@ public final class TroubledDisk extends ForwardingDisk {
     }
 
     @Override
+    public LogFile openDirect(Path file) {
+        return open(file);
+    }
+
+    @Override
     public LogFile open(Path file) {
         use(file);
         return new ForwardingLogFile(super.open(file)) {

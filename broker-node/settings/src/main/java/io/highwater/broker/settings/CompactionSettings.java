@@ -54,6 +54,6 @@ interface CompactionSettings {
                     .withoutEffect("it is always 0.9")
                     .is("How full the memory for the keys may become."),
             CLEANER.bool("log.cleaner.enable", true)
-                    .withoutEffect("log.cleaner.threads=0 turns compaction off")
+                    .unavailable("log.cleaner.threads=0 turns compaction off")
                     .is("Whether logs are compacted."));
 }

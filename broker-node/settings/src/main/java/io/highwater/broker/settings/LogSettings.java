@@ -140,32 +140,32 @@ interface LogSettings {
             .among("group-commit", "page-cache")
             .broker("flush.mode")
             .is("When a write counts as durable. 'group-commit' answers after an fsync that all waiting writes share;"
-                    + " 'page-cache' leaves writing back to the operating system and relies on replicas. In a"
-                    + " cluster the broker's default is 'page-cache'.");
+                    + " 'page-cache' leaves writing back to the operating system and relies on replicas that do not"
+                    + " lose power together.");
     Setting<Integer> MIN_INSYNC_REPLICAS = DURABILITY
             .integer("min.insync.replicas", 1)
             .atLeast(1)
             .broker("min.insync.replicas")
             .is("How many replicas must be in sync for a write with acks=all to be accepted. Brokers must agree on"
-                    + " it, so it cannot be set for a single one while it runs.");
+                    + " it, so it cannot be set for a single one while it runs. If it is set nowhere, a new topic with"
+                    + " three or more replicas gets 2.");
     Setting<Boolean> UNCLEAN_LEADER_ELECTION = DURABILITY
             .bool("unclean.leader.election.enable", false)
             .broker("unclean.leader.election.enable")
             .is("Whether a replica that is not in sync may lead when no other is left. That loses records.");
-    List<Setting<?>> DURABILITY_UNSUPPORTED = List.of(
-            DURABILITY
-                    .longInteger("flush.messages", Long.MAX_VALUE)
-                    .atLeast(1)
-                    .broker("log.flush.interval.messages")
-                    .withoutEffect("flush.mode decides when records are forced to the disk")
-                    .is("Number of records after which an fsync is forced."),
-            DURABILITY
-                    .longInteger("flush.ms", Long.MAX_VALUE)
-                    .atLeast(0)
-                    .broker("log.flush.interval.ms")
-                    .broker("log.flush.scheduler.interval.ms")
-                    .withoutEffect("flush.mode decides when records are forced to the disk")
-                    .is("Time after which an fsync is forced."));
+    Setting<Long> FLUSH_MESSAGES = DURABILITY
+            .longInteger("flush.messages", Long.MAX_VALUE)
+            .atLeast(1)
+            .broker("log.flush.interval.messages")
+            .is("Most records that may be acknowledged without an fsync. With any limit, each write waits for one,"
+                    + " even with flush.mode=page-cache.");
+    Setting<Long> FLUSH_MS = DURABILITY
+            .longInteger("flush.ms", Long.MAX_VALUE)
+            .atLeast(0)
+            .broker("log.flush.interval.ms")
+            .broker("log.flush.scheduler.interval.ms")
+            .is("Longest time that a record may stay without an fsync. With any limit, each write waits for one,"
+                    + " even with flush.mode=page-cache.");
 
     Section MESSAGES = Section.of(Scope.TOPIC, "Messages");
 

@@ -6,8 +6,9 @@ import java.util.List;
 interface NetworkSettings {
     Section BOUND = Section.of(Scope.READ_ONLY, "Listeners");
 
-    Setting<List<String>> LISTENERS = BOUND.list("listeners", "PLAINTEXT://:9092")
-            .is("What the node binds to, as NAME://host:port. Port 0 is any free one.");
+    Setting<List<String>> LISTENERS = BOUND.list("listeners", "PLAINTEXT://localhost:9092")
+            .is("What the node binds to, as NAME://host:port. Port 0 is any free one. With advertised.listeners,"
+                    + " and in the image, the default is PLAINTEXT://:9092, which is every address.");
     Setting<List<String>> ADVERTISED_LISTENERS = BOUND.list("advertised.listeners", null)
             .is("Where clients are told to connect; where the node is bound when not set.");
     Setting<List<String>> SECURITY_PROTOCOL_MAP = BOUND.list(
@@ -84,7 +85,7 @@ interface NetworkSettings {
             CONNECTIONS
                     .text("max.connections.per.ip.overrides", "")
                     .dynamic()
-                    .withoutEffect("one limit holds for all addresses")
+                    .unavailable("one limit holds for all addresses")
                     .is("Other limits for single addresses."),
             CONNECTIONS
                     .integer("max.connection.creation.rate", Integer.MAX_VALUE)

@@ -11,7 +11,8 @@ interface ReplicationSettings {
             .is("Partitions of a new topic when the request names no number.");
     Setting<Integer> DEFAULT_REPLICATION_FACTOR = TOPICS.integer("default.replication.factor", 1)
             .between(1, 32767)
-            .is("Replicas of a new topic when the request names no number.");
+            .is("Replicas of a new topic when the request names no number. If it is not set, a cluster uses as many as"
+                    + " it has brokers, up to three.");
     Setting<Boolean> AUTO_CREATE_TOPICS =
             TOPICS.bool("auto.create.topics.enable", true).is("Whether a request for an unknown topic creates it.");
     Setting<Boolean> DELETE_TOPICS = TOPICS.bool("delete.topic.enable", true).is("Whether topics can be deleted.");

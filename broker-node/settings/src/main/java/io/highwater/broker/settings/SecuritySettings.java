@@ -111,10 +111,10 @@ interface SecuritySettings {
 
     List<Setting<?>> TLS_UNSUPPORTED = List.of(
             TLS.text("security.providers", null)
-                    .withoutEffect(NO_PLUGINS)
+                    .unavailable(NO_PLUGINS)
                     .is("Classes that add providers of algorithms."),
             TLS.<String>define("ssl.engine.factory.class", Type.CLASS, null)
-                    .withoutEffect(NO_PLUGINS)
+                    .unavailable(NO_PLUGINS)
                     .is("A class that creates TLS engines."),
             TLS.text("ssl.protocol", "TLSv1.3")
                     .withoutEffect("the newest of ssl.enabled.protocols is preferred")

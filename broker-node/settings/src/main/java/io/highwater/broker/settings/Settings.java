@@ -1,6 +1,7 @@
 package io.highwater.broker.settings;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -97,6 +98,25 @@ public final class Settings
             }
         }
         return Optional.empty();
+    }
+
+    /// Returns why a broker refuses a key that Apache Kafka would silently ignore. These are the misplaced keys whose
+    /// author would wrongly believe that records are kept or that clients are kept out.
+    public static Optional<String> misplaced(String key) {
+        if (ofOneListener(key).isPresent()) {
+            if (Stream.of("authorizer.class.name", "super.users", "allow.everyone.if.no.acl.found")
+                    .anyMatch(name -> key.endsWith("." + name))) {
+                return Optional.of("it holds for all listeners; set it without the prefix");
+            }
+            return key.equals(key.toLowerCase(Locale.ROOT))
+                    ? Optional.empty()
+                    : Optional.of("write the key in lower case");
+        }
+        return OF_TOPICS
+                .find(key)
+                .filter(_ -> OF_BROKERS.find(key).isEmpty() && key.matches(".*(retention|cleanup|compaction|flush).*"))
+                .flatMap(setting -> setting.synonyms().stream().findFirst())
+                .map(synonym -> "it is a topic setting; set the default for all topics with " + synonym.key());
     }
 
     /// Returns the keys of `server.properties`, including those that provide defaults for topics and groups.

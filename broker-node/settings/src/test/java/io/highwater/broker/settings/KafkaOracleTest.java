@@ -49,6 +49,7 @@ class KafkaOracleTest {
             entry("controller.quorum.election.backoff.max.ms", QUICK),
             entry("controller.quorum.fetch.timeout.ms", QUICK),
             entry("replica.fetch.backoff.ms", QUICK),
+            entry("listeners", "a node without a login is not open to the network unless it is told to be"),
             entry("socket.send.buffer.bytes", "the system sizes the buffers of each connection"),
             entry("socket.receive.buffer.bytes", "the system sizes the buffers of each connection"));
 

@@ -36,6 +36,7 @@ final class SettingsPage {
         |---|---|
         | without effect here: of a plug-in, a vendor, an older version of Kafka | a warning that names it |
         | that looks like a typing error, such as `num.partition` | an error that names the key that was meant |
+        | that would be ignored although it bears on deletion or access, such as a topic's `retention.ms` | an error |
         | with a value that cannot be | an error that names what can be |
         | that asks for what is missing here: plug-ins, such as policies or another authorizer | an error |
 

@@ -90,6 +90,11 @@ final class FaultInjector {
     }
 
     private void strike(SimulatedNode node) {
+        if (settings.hasBlackouts() && nodes.stream().noneMatch(SimulatedNode::isDown) && random.nextBoolean()) {
+            simulation.reached(Situation.BLACKOUT);
+            nodes.forEach(each -> each.crash(End.POWER_LOSS));
+            return;
+        }
         if (settings.directories() > 1 && random.nextInt(4) == 0) {
             node.breakDirectory();
             later(node::mend);

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 /// @param hasUnreliableReads whether reads occasionally fail while coordinators load
 /// @param hasUpkeep whether the run includes [Upkeep]
 /// @param hasRestores whether the workload is the [RestoreWorkload]
+/// @param hasBlackouts whether all nodes lose power at once, with the default settings for durability
 record Settings(
         int nodes,
         Danger danger,
@@ -25,6 +26,7 @@ record Settings(
         boolean hasUnreliableReads,
         boolean hasUpkeep,
         boolean hasRestores,
+        boolean hasBlackouts,
         Access access,
         Map<String, String> properties) {
     static final int VOTERS = 3;
@@ -33,7 +35,7 @@ record Settings(
 
     private static final int REPLICAS = 3;
 
-    static Settings draw(SplittableRandom random, boolean hasUpkeep, boolean hasRestores) {
+    static Settings draw(SplittableRandom random, boolean hasUpkeep, boolean hasRestores, boolean hasBlackouts) {
         var properties = new HashMap<String, String>();
         properties.put("offsets.topic.num.partitions", "2");
         properties.put("transaction.state.log.num.partitions", "2");
@@ -48,11 +50,18 @@ record Settings(
             case 1 -> nodes == 1 ? Danger.MACHINES : Danger.ONE_MACHINE;
             default -> Danger.MACHINES;
         };
-        properties.put("flush.mode", danger == Danger.MACHINES ? "group-commit" : "page-cache");
+        if (hasBlackouts) {
+            nodes = VOTERS;
+            danger = Danger.MACHINES;
+        } else if (nodes > 1) {
+            properties.put("min.insync.replicas", "2");
+        }
+        if (danger != Danger.MACHINES) {
+            properties.put("flush.mode", "page-cache");
+        }
         // A small journal makes checkpoints frequent, and lets some flushes find it full.
         properties.put("highwater.journal.bytes", "32768");
         if (nodes > 1) {
-            properties.put("min.insync.replicas", "2");
             properties.put("highwater.cluster.id", "AAAAAAAAQACAAAAAAAAAAA");
 
             properties.put(
@@ -115,6 +124,7 @@ record Settings(
                 random.nextInt(4) == 0,
                 hasUpkeep,
                 hasRestores,
+                hasBlackouts,
                 access,
                 properties);
     }

@@ -117,7 +117,11 @@ public final class Simulation {
         });
         this.network = new SimulatedNetwork(time, random.split());
         SplittableRandom ofSettings = random.split();
-        this.settings = Settings.draw(ofSettings, seed % 5 == 3 && !hasRestores(seed), hasRestores(seed));
+        this.settings = Settings.draw(
+                ofSettings,
+                seed % 5 == 3 && !hasRestores(seed),
+                hasRestores(seed),
+                seed % 17 == 13 && !hasRestores(seed));
         this.payloads = new Payloads(this, settings.hasLargeRecords(), ofSettings);
         for (int id = 1; id <= settings.nodes(); id++) {
             nodes.add(new SimulatedNode(id, settings.propertiesOf(id), this, random.split()));

@@ -39,5 +39,7 @@ public enum Situation {
     /// A log had diverged from the object store, and both versions were kept.
     HISTORY_ABANDONED,
     /// The last leader lost acknowledged records that another replica had kept.
-    LAST_LEADER_BEHIND
+    LAST_LEADER_BEHIND,
+    /// All nodes lost power at the same instant.
+    BLACKOUT
 }

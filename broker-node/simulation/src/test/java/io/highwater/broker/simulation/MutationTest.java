@@ -35,6 +35,12 @@ class MutationTest {
                         "== FlushMode.PAGE_CACHE ? nextOffset() : nextOffset();",
                         108),
                 new Mutation(
+                        "Apache Kafka's default: replicas that share a power supply acknowledge from memory",
+                        "settings/src/main/java/io/highwater/broker/settings/LogSettings.java",
+                        "\"flush.mode\", \"group-commit\"",
+                        "\"flush.mode\", \"page-cache\"",
+                        30),
+                new Mutation(
                         "Redpanda 3039: a batch that comes again is called out of order",
                         LOG + "producer/ProducerState.java",
                         "return SequenceCheck.DUPLICATE;",

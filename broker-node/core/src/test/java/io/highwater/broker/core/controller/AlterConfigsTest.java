@@ -13,6 +13,8 @@ import io.highwater.broker.settings.Settings;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AlterConfigsTest {
     private static final byte SET = 0;
@@ -213,12 +215,23 @@ class AlterConfigsTest {
                 assertThat(alter(ConfigResource.allBrokers(), key.name(), SET, value))
                         .as(key.name())
                         .isEqualTo(isOfOne ? ErrorCode.INVALID_REQUEST : ErrorCode.NONE);
-                var isAgreed = key.name().equals("min.insync.replicas");
+                var isAgreed = key.name().matches("min.insync.replicas|unclean.leader.election.enable");
                 assertThat(alter(ConfigResource.broker(1), key.name(), SET, value))
                         .as(key.name())
                         .isEqualTo(isAgreed ? ErrorCode.INVALID_CONFIG : ErrorCode.NONE);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "listener.name.outside.ssl.client.auth, required",
+        "unclean.leader.election.enable, false",
+        "retention.ms, -1",
+        "max.connections.per.ip.overrides, 10.0.0.1:0"
+    })
+    void aSafeguardThatABrokerWouldIgnoreIsRefused(String key, String value) {
+        assertThat(alter(ConfigResource.broker(1), key, SET, value)).isNotEqualTo(ErrorCode.NONE);
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CreateTopicsTest {
@@ -55,6 +56,28 @@ class CreateTopicsTest {
 
         assertThat(result.numPartitions()).isEqualTo(4);
         assertThat(result.replicationFactor()).isEqualTo((short) 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, ", "2, 2, ", "3, 3, 2", "5, 3, 2"})
+    void aTopicGetsUpToThreeReplicasAndAMatchingMinimum(int brokers, short replicas, String minInSync) {
+        var sized = new Cluster(brokers);
+
+        var result = sized.create(topic("orders", -1, -1));
+
+        assertThat(result.replicationFactor()).isEqualTo(replicas);
+        assertThat(sized.image.config(ConfigResource.topic("orders")).get("min.insync.replicas"))
+                .isEqualTo(minInSync);
+    }
+
+    @Test
+    void whatTheBrokersAreToldAboutReplicasHolds() {
+        var told = Map.of("default.replication.factor", "1", "min.insync.replicas", "1");
+        var lax = new Cluster(3, new ControllerSettings(1, (short) 1, true, told));
+
+        assertThat(lax.create(topic("orders", -1, -1)).replicationFactor()).isEqualTo((short) 1);
+        lax.create(topic("payments", 1, 3));
+        assertThat(lax.image.config(ConfigResource.topic("payments"))).isEmpty();
     }
 
     @Test
@@ -247,7 +270,8 @@ class CreateTopicsTest {
     void configurationIsStoredAndToldWithItsSource() {
         var result = cluster.create(topic("orders", Map.of("cleanup.policy", "compact")));
 
-        assertThat(cluster.image.config(ConfigResource.topic("orders"))).isEqualTo(Map.of("cleanup.policy", "compact"));
+        assertThat(cluster.image.config(ConfigResource.topic("orders")))
+                .isEqualTo(Map.of("cleanup.policy", "compact", "min.insync.replicas", "2"));
         assertThat(result.configs())
                 .contains(
                         new CreatableTopicConfigs()

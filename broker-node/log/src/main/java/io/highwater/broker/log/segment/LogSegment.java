@@ -282,6 +282,11 @@ public final class LogSegment implements AutoCloseable {
         return indexes.stored();
     }
 
+    /// Returns how often the offset index and the time index were rebuilt since the segment was opened.
+    public int indexRebuilds() {
+        return indexes.rebuilds();
+    }
+
     /// Returns the index of the transactions whose abort marker is in this segment.
     public TransactionIndex transactionIndex() {
         return transactionIndex;

@@ -31,6 +31,7 @@ final class SegmentIndexes implements AutoCloseable {
     private final TimeIndex times;
     private boolean doubtful;
     private boolean trusted;
+    private int rebuilds;
     /// Whether batches were added since the segment was opened.
     private boolean hasGrown;
 
@@ -137,6 +138,7 @@ final class SegmentIndexes implements AutoCloseable {
     Optional<Damage> rebuild(int intervalBytes, BatchCheck check) {
         clear();
         trusted = true;
+        rebuilds++;
         try (var walk = batches.scan(0, BatchScanner.LONG_WALK)) {
             var expected = baseOffset;
             while (walk.advance() == Step.BATCH) {
@@ -199,6 +201,10 @@ final class SegmentIndexes implements AutoCloseable {
             }
         }
         trusted = true;
+    }
+
+    int rebuilds() {
+        return rebuilds;
     }
 
     /// Rebuilds the indexes, and reports them as damaged unless the rebuild fails on a corrupt batch.

@@ -3,8 +3,8 @@ package io.highwater.broker.log.store;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A [Disk] that delegates every call, so that a subclass overrides only what it changes. [#openDirect] and [#replace]
-/// are built on the other methods, and so use the overrides.
+/// A [Disk] that delegates every call, so that a subclass overrides only what it changes. [#replace] is built on the
+/// other methods, and so uses the overrides.
 ///
 /// Thread-safety: same as the delegate.
 public abstract class ForwardingDisk implements Disk {
@@ -17,6 +17,11 @@ public abstract class ForwardingDisk implements Disk {
     @Override
     public LogFile open(Path file) {
         return disk.open(file);
+    }
+
+    @Override
+    public LogFile openDirect(Path file) {
+        return disk.openDirect(file);
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class CommandLine {
     private static final String USAGE = """
         usage: java -jar broker-server.jar [server.properties] [--override key=value ...]
 
-        Without a file: one node on port 9092 that keeps its data in ./data/broker, or in the folder that
+        Without a file: one node on localhost:9092 that keeps its data in ./data/broker, or in the folder that
         HIGHWATER_DATA names.
 
           --override key=value   sets a key over the file; may be repeated
@@ -101,7 +101,7 @@ public final class CommandLine {
         if (isContainer && file == null && Files.exists(KafkaVariables.MOUNTED_FILE)) {
             file = KafkaVariables.MOUNTED_FILE;
         }
-        return start(file, isContainer ? KafkaVariables.settings(environment) : Map.of(), overrides);
+        return start(file, isContainer, overrides);
     }
 
     private int rehearse() {
@@ -114,7 +114,7 @@ public final class CommandLine {
         }
     }
 
-    private int start(@Nullable Path file, Map<String, String> variables, Map<String, String> overrides)
+    private int start(@Nullable Path file, boolean isContainer, Map<String, String> overrides)
             throws InterruptedException {
         BrokerConfig config;
         try {
@@ -124,10 +124,10 @@ public final class CommandLine {
             if (file != null) {
                 settings.putAll(PropertiesFile.read(file));
             }
-            settings.putAll(variables);
+            settings.putAll(isContainer ? KafkaVariables.settings(environment) : Map.of());
             settings.putAll(overrides);
-            if (!variables.isEmpty()) {
-                KafkaVariables.bindAdvertised(settings);
+            if (isContainer) {
+                KafkaVariables.bindForContainer(settings);
             }
             config = BrokerConfig.of(settings);
         } catch (InvalidConfigurationException | IOException e) {

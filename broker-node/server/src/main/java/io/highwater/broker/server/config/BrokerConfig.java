@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 /// combinations throw an [InvalidConfigurationException] that lists every problem.
 public final class BrokerConfig {
 
+    /// The default listener of a node that is meant to be reached from elsewhere.
+    static final String EVERY_ADDRESS = "PLAINTEXT://:9092";
+
     /// Default replication factor of the internal topics, if the cluster has enough nodes.
     private static final int COPIES = 3;
 
@@ -35,7 +38,7 @@ public final class BrokerConfig {
     /// Values that count as unset, because the first release used them as "not set" or accepted them without
     /// effect.
     private static final Map<String, String> COUNTS_AS_NOT_SET =
-            Map.of("log.retention.ms", "-2", "log.roll.ms", "-1", "compression.gzip.level", "0");
+            Map.of("log.roll.ms", "-1", "compression.gzip.level", "0");
 
     private final Map<String, String> explicit;
     /// Effective values by key: the configured ones, and the defaults derived from them.
@@ -59,6 +62,9 @@ public final class BrokerConfig {
                 setting -> values.computeIfPresent(setting.name(), (_, names) -> names.toUpperCase(Locale.ROOT)));
         readFormerNodeId(problems);
         assumeLifeSigns();
+        if (!get(Settings.ADVERTISED_LISTENERS).isEmpty()) {
+            assume(Settings.LISTENERS, EVERY_ADDRESS);
+        }
         Map<Boolean, List<Endpoint>> byUse = endpoints(Settings.LISTENERS, problems).stream()
                 .collect(Collectors.partitioningBy(
                         endpoint -> get(Settings.CONTROLLER_LISTENER_NAMES).contains(endpoint.listener())));
@@ -76,10 +82,8 @@ public final class BrokerConfig {
         checkStoragePlugIn(problems);
     }
 
-    /// Applies the defaults of a cluster: replication makes records durable, so acknowledgements need no fsync, and
-    /// the internal topics are replicated.
+    /// Applies the defaults of a cluster, whose internal topics are replicated.
     private void assumeCluster() {
-        assume(Settings.FLUSH_MODE, "page-cache");
         boolean allServe = isBroker() && isController() && !voters.isEmpty();
         int copies = allServe ? Math.min(COPIES, voters.size()) : COPIES;
         assume(Settings.OFFSETS_REPLICATION_FACTOR, Integer.toString(copies));
@@ -89,6 +93,16 @@ public final class BrokerConfig {
         assume(
                 Settings.SHARE_STATE_REPLICATION_FACTOR,
                 get(Settings.OFFSETS_REPLICATION_FACTOR).toString());
+    }
+
+    /// Returns the fewest replicas that a new topic gets by default. A controller that is also a broker takes the other
+    /// controllers for brokers too, and waits for them: a topic created during the start would keep too
+    /// few replicas.
+    public int leastDefaultReplicas() {
+        int controllers = voters.isEmpty() ? bootstrapServers.size() + 1 : voters.size();
+        return isBroker() && !values.containsKey(Settings.DEFAULT_REPLICATION_FACTOR.name())
+                ? Math.min(Math.min(COPIES, controllers), get(Settings.OFFSETS_REPLICATION_FACTOR))
+                : get(Settings.DEFAULT_REPLICATION_FACTOR);
     }
 
     private void assume(Setting<?> setting, String value) {
@@ -261,12 +275,15 @@ public final class BrokerConfig {
     public int shards() {
         int asked = get(Settings.SHARDS);
         // Voters on this machine share its cores. With more shards than cores, each hop between shards waits for one.
-        long nodesHere = voters.stream()
-                .filter(voter -> voter.host().matches("localhost|127(\\.\\d+){3}|\\[?::1]?"))
-                .count();
+        long nodesHere =
+                voters.stream().filter(voter -> isLoopback(voter.host())).count();
         // Reserve a core for flushes, which use about as much CPU time as the appends.
         int cores = Runtime.getRuntime().availableProcessors() - (groupCommit() ? 1 : 0);
         return asked > 0 ? asked : (int) Math.max(1, cores / Math.max(1, nodesHere));
+    }
+
+    private static boolean isLoopback(String host) {
+        return host.matches("localhost|127(\\.\\d+){3}|\\[?::1]?");
     }
 
     /// Returns the short names of the consumer group assignors, the default first; never empty.
@@ -278,7 +295,7 @@ public final class BrokerConfig {
         return known.isEmpty() ? Settings.CONSUMER_ASSIGNORS.defaultValue() : known;
     }
 
-    /// Whether writes are acknowledged only after an fsync.
+    /// Whether the default `flush.mode` acknowledges writes only after an fsync.
     public boolean groupCommit() {
         return get(Settings.FLUSH_MODE).equals("group-commit");
     }
@@ -289,15 +306,21 @@ public final class BrokerConfig {
     }
 
     private void read(String key, String value, List<String> problems) {
+        Optional<String> misplaced = Settings.misplaced(key);
+        if (misplaced.isPresent()) {
+            problems.add("%s: %s".formatted(key, misplaced.get()));
+            return;
+        }
         Optional<Setting<?>> known = Settings.ofBrokers().find(key).or(() -> Settings.ofOneListener(key));
         if (known.isEmpty()) {
             readForeign(key, value, problems);
             return;
         }
         Setting<?> setting = known.get();
-        // An empty endpoint identification algorithm is a real value: it disables host name verification.
+        // Two keys have a real empty value: it disables host name verification, or keeps records forever.
         if (COUNTS_AS_NOT_SET.getOrDefault(key, "").equals(value)
-                && !key.endsWith(Settings.SSL_ENDPOINT_IDENTIFICATION.name())) {
+                && !key.endsWith(Settings.SSL_ENDPOINT_IDENTIFICATION.name())
+                && !key.equals(Settings.CLEANUP_POLICY.ofBroker().name())) {
             return;
         }
         Optional<String> violation = setting.violation(value);
@@ -398,6 +421,10 @@ public final class BrokerConfig {
     private void checkCombinations(List<String> problems) {
         warnOfSuperUsers();
         checkRoles(problems);
+        checkReachable(problems);
+        if (!isController() && values.containsKey(Settings.MIN_INSYNC_REPLICAS.name())) {
+            warnings.add("min.insync.replicas: set it on the controllers too, or new topics with three replicas get 2");
+        }
         checkSecurityProtocols(problems);
         checkVoters(problems);
         checkAdvertised(problems);
@@ -435,6 +462,20 @@ public final class BrokerConfig {
             problems.add("listeners = %s: a node that is a controller only must have a listener that "
                             .formatted(String.join(",", get(Settings.LISTENERS)))
                     + "controller.listener.names names");
+        }
+    }
+
+    /// Rejects the default listener for a node whose cluster is on other machines.
+    private void checkReachable(List<String> problems) {
+        if (!values.containsKey(Settings.LISTENERS.name())) {
+            Stream.concat(
+                            voters.stream().map(QuorumVoter::host),
+                            bootstrapServers.stream().map(Endpoint::host))
+                    .filter(host -> !isLoopback(host))
+                    .findFirst()
+                    .ifPresent(host -> problems.add(
+                            "listeners: the default is loopback, but the cluster has a controller at %s; set listeners"
+                                    .formatted(host)));
         }
     }
 

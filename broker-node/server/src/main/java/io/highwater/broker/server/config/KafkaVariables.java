@@ -54,12 +54,14 @@ public final class KafkaVariables {
                 .replace('\0', '_');
     }
 
-    /// Derives `listeners` from `advertised.listeners` if it is not set, as the `apache/kafka` image does.
-    public static void bindAdvertised(Map<String, String> settings) {
+    /// Derives `listeners` from `advertised.listeners` if it is not set, as the `apache/kafka` image does. Without
+    /// either, binds every address, because a published port does not reach a container's loopback.
+    public static void bindForContainer(Map<String, String> settings) {
         String advertised = settings.getOrDefault(Settings.ADVERTISED_LISTENERS.name(), "");
-        if (!advertised.isBlank()
-                && settings.getOrDefault(Settings.LISTENERS.name(), "").isBlank()) {
-            settings.put(Settings.LISTENERS.name(), advertised.replaceAll("://[^,]*:", "://:"));
+        if (settings.getOrDefault(Settings.LISTENERS.name(), "").isBlank()) {
+            settings.put(
+                    Settings.LISTENERS.name(),
+                    advertised.isBlank() ? BrokerConfig.EVERY_ADDRESS : advertised.replaceAll("://[^,]*:", "://:"));
         }
     }
 }

@@ -45,7 +45,7 @@ public record NodeSettings(BrokerConfig config) {
     public ControllerSettings controller() {
         return new ControllerSettings(
                 config.get(Settings.NUM_PARTITIONS),
-                config.get(Settings.DEFAULT_REPLICATION_FACTOR).shortValue(),
+                (short) config.leastDefaultReplicas(),
                 config.get(Settings.DELETE_TOPICS),
                 config.written(),
                 config.get(Settings.BROKER_SESSION_TIMEOUT_MS),

@@ -90,7 +90,7 @@ class BrokerConfigTest {
     void nothingWrittenIsASingleNodeOnItsUsualPort() {
         var config = BrokerConfig.of(Map.of());
 
-        assertThat(config.listeners()).containsExactly(new Endpoint("PLAINTEXT", "", 9092));
+        assertThat(config.listeners()).containsExactly(new Endpoint("PLAINTEXT", "localhost", 9092));
         assertThat(config.logDirs()).containsExactly(Path.of("./data/broker"));
         assertThat(config.groupCommit()).isTrue();
         assertThat(config.warnings()).isEmpty();
@@ -142,7 +142,8 @@ class BrokerConfigTest {
 
     @Test
     void aNodeWithOtherVotersIsNotAlone() {
-        var config = BrokerConfig.of(Map.of("controller.quorum.voters", "1@a:1,2@[::1]:2,3@c:3"));
+        var config = BrokerConfig.of(
+                Map.of("listeners", "PLAINTEXT://a:1", "controller.quorum.voters", "1@a:1,2@[::1]:2,3@c:3"));
 
         assertThat(config.isAlone()).isFalse();
         assertThat(config.voters()).contains(new QuorumVoter(2, "::1", 2));
@@ -158,14 +159,45 @@ class BrokerConfigTest {
     }
 
     @Test
-    void inAClusterReplicasKeepRecordsSafe() {
+    void aClusterWaitsForItsDisksAndReplicates() {
         var voters = Map.of("node.id", "1", "controller.quorum.voters", "1@localhost:9092,2@localhost:9093");
 
         var config = BrokerConfig.of(voters);
 
-        assertThat(config.groupCommit()).isFalse();
-        assertThat(config.written("flush.mode")).contains("page-cache");
+        assertThat(config.groupCommit()).isTrue();
+        assertThat(config.leastDefaultReplicas()).isEqualTo(2);
         assertThat(config.get(Settings.OFFSETS_REPLICATION_FACTOR)).isEqualTo(2);
+    }
+
+    @Test
+    void onlyAnAdvertisedAddressOpensTheDefaultListener() {
+        assertThat(BrokerConfig.of(Map.of("advertised.listeners", "PLAINTEXT://north:9092"))
+                        .listeners())
+                .hasToString("[PLAINTEXT://:9092]");
+        assertThatThrownBy(() -> BrokerConfig.of(Map.of("node.id", "1", "controller.quorum.voters", "1@north:9092")))
+                .hasMessageContaining("set listeners");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "log.cleaner.enable, false",
+        "log.retention.ms, -2",
+        "retention.ms, -1",
+        "max.connections.per.ip.overrides, 10.0.0.1:0",
+        "ssl.engine.factory.class, my.Factory",
+        "security.providers, my.Creator",
+        "listener.name.OUTSIDE.ssl.client.auth, required",
+        "listener.name.outside.allow.everyone.if.no.acl.found, false"
+    })
+    void whatWouldLoseRecordsOrLetClientsInIfIgnoredIsRefused(String key, String value) {
+        assertThatThrownBy(() -> BrokerConfig.of(Map.of(key, value)))
+                .isInstanceOf(InvalidConfigurationException.class)
+                .hasMessageContaining(key);
+    }
+
+    @Test
+    void anEmptyCleanupPolicyIsKept() {
+        assertThat(BrokerConfig.of(Map.of("log.cleanup.policy", "")).written()).containsEntry("log.cleanup.policy", "");
     }
 
     @Test
@@ -240,7 +272,7 @@ class BrokerConfigTest {
     @Test
     @SuppressWarnings({"deprecation", "unchecked"})
     void theSettingsOfTheFirstReleaseAreStillRead() {
-        var config = BrokerConfig.of(Map.of("log.dir", "/a", "log.retention.ms", "-2", "log.roll.ms", "-1"));
+        var config = BrokerConfig.of(Map.of("log.dir", "/a", "log.roll.ms", "-1"));
 
         assertThat(config.get(io.highwater.broker.server.config.Settings.LOG_DIR))
                 .isEqualTo("/a");

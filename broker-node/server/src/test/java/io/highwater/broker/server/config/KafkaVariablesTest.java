@@ -57,7 +57,7 @@ class KafkaVariablesTest {
         var settings = new HashMap<>(
                 Map.of("advertised.listeners", "INSIDE://kafka:19092,OUTSIDE://[2001:db8::1]:9092", "listeners", ""));
 
-        KafkaVariables.bindAdvertised(settings);
+        KafkaVariables.bindForContainer(settings);
 
         assertThat(settings).containsEntry("listeners", "INSIDE://:19092,OUTSIDE://:9092");
     }

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 /// value gives `INVALID_CONFIG` for a topic or group, and `INVALID_REQUEST` for a broker.
 public final class ConfigurationValidator {
     private static final int MAX_VALUE_LENGTH = Short.MAX_VALUE;
-    private static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final String MIN_LAG = "min.compaction.lag.ms";
     private static final String MAX_LAG = "max.compaction.lag.ms";
     private static final String TIMEOUT = "session.timeout.ms";
@@ -113,7 +112,13 @@ public final class ConfigurationValidator {
                 // A reset to the default is accepted even if nothing was set.
                 continue;
             }
-            var setting = table.flatMap(settings -> settings.find(value.getKey()));
+            var isOfBroker = type == ConfigResource.Type.BROKER;
+            var misplaced = Settings.misplaced(value.getKey()).filter(_ -> isOfBroker);
+            if (misplaced.isPresent()) {
+                return refuse(ErrorCode.INVALID_REQUEST, "%s: %s.".formatted(value.getKey(), misplaced.get()));
+            }
+            var setting = table.flatMap(settings -> settings.find(value.getKey()))
+                    .or(() -> Settings.ofOneListener(value.getKey()).filter(_ -> isOfBroker));
             var refusal = setting.isEmpty()
                     ? checkUnknown(type, value.getKey(), Objects.requireNonNull(value.getValue()))
                     : checkValue(type, bounded(setting.get(), node), Objects.requireNonNull(value.getValue()));
@@ -159,12 +164,14 @@ public final class ConfigurationValidator {
         }
         var isOneBroker = resource.type() == ConfigResource.Type.BROKER
                 && !resource.name().isEmpty();
-        return isOneBroker && values.get(MIN_IN_SYNC) != null
-                ? refuse(
+        return ElectionConfig.KEYS.stream()
+                .filter(key -> isOneBroker && values.get(key) != null)
+                .sorted()
+                .findFirst()
+                .flatMap(key -> refuse(
                         ErrorCode.INVALID_CONFIG,
                         "Broker-level %s cannot be altered: it must be the same on all brokers. Set it for all, or for a topic."
-                                .formatted(MIN_IN_SYNC))
-                : Optional.empty();
+                                .formatted(key)));
     }
 
     /// Validates `cordoned.log.dirs`, which may be set only if all brokers support cordoning.

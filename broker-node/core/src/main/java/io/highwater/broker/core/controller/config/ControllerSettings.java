@@ -5,7 +5,8 @@ import java.util.Map;
 /// The controller's defaults, timeouts and limits.
 ///
 /// @param defaultPartitions the partition count of a new topic; `num.partitions`
-/// @param defaultReplicationFactor the replica count of a new partition; `default.replication.factor`
+/// @param defaultReplicationFactor `default.replication.factor`, or the fewest replicas of a new
+/// topic if that is not set
 /// @param deleteTopicsEnabled whether topics may be deleted; `delete.topic.enable`
 /// @param staticBrokerConfig the node's static config by Kafka key, with explicitly set keys only
 /// @param sessionTimeoutMs how long a broker may miss heartbeats before it is fenced; `broker.session.timeout.ms`
@@ -22,6 +23,9 @@ public record ControllerSettings(
         long disconnectGraceMs,
         long balanceIntervalMs,
         int maxReplicasPerBroker) {
+    /// The fewest replicas with which a write can be on two nodes while one node is down.
+    public static final int USUAL_REPLICAS = 3;
+
     private static final long SESSION_TIMEOUT_MS = 1_500;
     private static final long DISCONNECT_GRACE_MS = 100;
     private static final long BALANCE_INTERVAL_MS = 300_000;
@@ -57,6 +61,13 @@ public record ControllerSettings(
             throw new IllegalArgumentException("times must not be negative, and the session time-out at least 1 ms");
         }
         staticBrokerConfig = Map.copyOf(staticBrokerConfig);
+    }
+
+    /// Returns the replica count of a new topic whose request names none.
+    public int replicationFactorAmong(int brokers) {
+        return staticBrokerConfig.containsKey("default.replication.factor")
+                ? defaultReplicationFactor
+                : Math.max(defaultReplicationFactor, Math.min(USUAL_REPLICAS, brokers));
     }
 
     /// Whether a broker regains its leaderships soon after it is back in sync. False if the interval is configured.

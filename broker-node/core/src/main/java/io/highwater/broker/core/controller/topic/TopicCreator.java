@@ -1,5 +1,6 @@
 package io.highwater.broker.core.controller.topic;
 
+import io.highwater.broker.core.controller.config.ConfigSource;
 import io.highwater.broker.core.controller.config.ConfigurationValidator;
 import io.highwater.broker.core.controller.config.ControllerSettings;
 import io.highwater.broker.core.controller.config.EffectiveConfig;
@@ -15,7 +16,6 @@ import io.highwater.broker.core.controller.result.ApiError;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.Uuid;
 import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopic;
-import io.highwater.broker.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.highwater.broker.protocol.message.CreateTopicsResponse.CreatableTopicConfigs;
 import io.highwater.broker.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.highwater.broker.protocol.metadata.TopicRecord;
@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,8 @@ final class TopicCreator {
     Outcome decide(ReplicaPlacer placement, Uuid id, short version) {
         return refuse(placement).map(refusal -> Outcome.refused(topic, refusal)).orElseGet(() -> {
             var replicas = topic.assignments().isEmpty() ? place(placement) : manual();
-            return new Outcome(result(id, replicas, version), records(id, replicas));
+            var configs = configs(replicas.getFirst().size());
+            return new Outcome(result(id, replicas, configs, version), records(id, replicas, configs));
         });
     }
 
@@ -123,7 +125,7 @@ final class TopicCreator {
                     "Number of partitions was set to an invalid non-positive value. It is %s; -1 means the default."
                             .formatted(topic.numPartitions()));
         }
-        return checkReplicationFactor(placement, replicationFactor());
+        return checkReplicationFactor(placement, replicationFactor(placement));
     }
 
     /// Checks that there are enough brokers.
@@ -182,13 +184,15 @@ final class TopicCreator {
 
     // ---- the topic
 
-    private int replicationFactor() {
-        return topic.replicationFactor() == -1 ? settings.defaultReplicationFactor() : topic.replicationFactor();
+    private int replicationFactor(ReplicaPlacer placement) {
+        return topic.replicationFactor() == -1
+                ? settings.replicationFactorAmong(placement.brokerCount())
+                : topic.replicationFactor();
     }
 
     private List<List<Integer>> place(ReplicaPlacer placement) {
         var count = topic.numPartitions() == -1 ? settings.defaultPartitions() : topic.numPartitions();
-        return placement.place(List.of(), count, replicationFactor());
+        return placement.place(List.of(), count, replicationFactor(placement));
     }
 
     private List<List<Integer>> manual() {
@@ -197,43 +201,50 @@ final class TopicCreator {
         return List.copyOf(byPartition.values());
     }
 
-    private List<MetadataRecord> records(Uuid id, List<List<Integer>> replicas) {
+    private List<MetadataRecord> records(Uuid id, List<List<Integer>> replicas, Map<String, String> configs) {
         var records = new ArrayList<MetadataRecord>();
         records.add(new MetadataRecord(new TopicRecord().name(topic.name()).topicId(id), (short) 0));
-        records.addAll(ConfigurationValidator.records(image, ConfigResource.topic(topic.name()), configs()));
+        records.addAll(
+                ConfigurationValidator.records(image, ConfigResource.topic(topic.name()), new HashMap<>(configs)));
         for (var partition = 0; partition < replicas.size(); partition++) {
             records.add(ReplicaAssignments.record(image, id, partition, replicas.get(partition)));
         }
         return records;
     }
 
-    private Map<String, @Nullable String> configs() {
-        var values = new HashMap<String, @Nullable String>();
-        topic.configs().forEach(config -> values.put(config.name(), config.value()));
-        return values;
+    /// Returns the topic's own configs. The default `min.insync.replicas` is stored with the topic,
+    /// because a default of
+    /// the brokers would also change existing topics.
+    private Map<String, String> configs(int replicas) {
+        var own = new HashMap<String, String>();
+        topic.configs().forEach(config -> own.put(config.name(), Objects.requireNonNull(config.value())));
+        if (replicas >= ControllerSettings.USUAL_REPLICAS
+                && effective(own).ofTopic(Settings.MIN_INSYNC_REPLICAS).source() == ConfigSource.DEFAULT_CONFIG) {
+            own.put(Settings.MIN_INSYNC_REPLICAS.name(), "2");
+        }
+        return own;
+    }
+
+    private EffectiveConfig effective(Map<String, String> own) {
+        return new EffectiveConfig(
+                own, Map.of(), image.config(ConfigResource.allBrokers()), settings.staticBrokerConfig());
     }
 
     // ---- the response
 
-    private CreatableTopicResult result(Uuid id, List<List<Integer>> replicas, short version) {
+    private CreatableTopicResult result(
+            Uuid id, List<List<Integer>> replicas, Map<String, String> configs, short version) {
         var result = new CreatableTopicResult().name(topic.name()).topicId(id).errorMessage(null);
         if (version >= RETURNS_CONFIGS) {
             result.numPartitions(replicas.size())
                     .replicationFactor((short) replicas.getFirst().size())
-                    .configs(describe());
+                    .configs(describe(configs));
         }
         return result;
     }
 
-    private List<CreatableTopicConfigs> describe() {
-        var own = new HashMap<String, String>();
-        for (CreatableTopicConfig config : topic.configs()) {
-            if (config.value() != null) {
-                own.put(config.name(), config.value());
-            }
-        }
-        var effective = new EffectiveConfig(
-                own, Map.of(), image.config(ConfigResource.allBrokers()), settings.staticBrokerConfig());
+    private List<CreatableTopicConfigs> describe(Map<String, String> own) {
+        var effective = effective(own);
         var described = new ArrayList<CreatableTopicConfigs>();
         for (var setting : Settings.ofTopics().all()) {
             if (setting.isInternal() && !own.containsKey(setting.name())) {

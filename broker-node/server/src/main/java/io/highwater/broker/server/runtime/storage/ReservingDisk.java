@@ -12,6 +12,7 @@ import io.highwater.broker.log.store.MappedFile;
 import io.netty.buffer.ByteBuf;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 /// The disk of one log directory. Each kind of file must leave part of the reserve free, so that followers, compaction
 /// and thousands of small files cannot use the space that the metadata log needs to delete a topic.
@@ -47,8 +48,17 @@ final class ReservingDisk extends ForwardingDisk {
 
     @Override
     public LogFile open(Path file) {
+        return reserving(() -> super.open(file));
+    }
+
+    @Override
+    public LogFile openDirect(Path file) {
+        return reserving(() -> super.openDirect(file));
+    }
+
+    private LogFile reserving(Supplier<LogFile> opener) {
         try {
-            return new ReservingFile(super.open(file));
+            return new ReservingFile(opener.get());
         } catch (DiskFullException e) {
             space.writeFailed();
             throw e;

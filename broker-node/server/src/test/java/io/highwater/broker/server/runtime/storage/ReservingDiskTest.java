@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.highwater.broker.log.store.Disk;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.log.store.ForwardingDisk;
+import io.highwater.broker.log.store.LogFile;
 import io.highwater.broker.log.store.SystemDisk;
 import io.netty.buffer.Unpooled;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +25,7 @@ class ReservingDiskTest {
     private Path directory;
 
     private long freeBytes = Long.MAX_VALUE;
+    private final List<Path> openedDirect = new ArrayList<>();
     private DiskSpace space;
     private Disk disk;
 
@@ -31,6 +35,12 @@ class ReservingDiskTest {
             @Override
             public long usableBytes(Path directory) {
                 return freeBytes;
+            }
+
+            @Override
+            public LogFile openDirect(Path file) {
+                openedDirect.add(file);
+                return open(file);
             }
         };
         space = new DiskSpace(measured, directory, RESERVE_BYTES);
@@ -57,6 +67,18 @@ class ReservingDiskTest {
         write(file, 0);
 
         assertThatThrownBy(() -> write(file, 1)).isInstanceOf(DiskFullException.class);
+    }
+
+    @Test
+    void theJournalGetsDirectIoThroughEveryWrapperAndLeavesTheReserve() {
+        Path journal = create("journal");
+        freeBytes = 400;
+
+        try (var file = new ForwardingDisk(disk) {}.openDirect(journal)) {
+            assertThatThrownBy(() -> file.write(Unpooled.wrappedBuffer(new byte[1]), 0))
+                    .isInstanceOf(DiskFullException.class);
+        }
+        assertThat(openedDirect).containsExactly(journal);
     }
 
     @Test
