@@ -1,5 +1,5 @@
 -- Run once as superuser on an empty server. Creates a database and an owner for each service, and the relay's role.
--- Each password is the name of its role. A secured platform replaces them: see docs/security.md.
+-- Each password is the name of its role. ./highwater up and a secured platform replace them: see docs/security.md.
 CREATE ROLE relay LOGIN REPLICATION PASSWORD 'relay';
 -- PostgreSQL would log ten lines for each new stream. The relay gets the errors of its sessions, and logs them itself.
 ALTER ROLE relay SET log_min_messages = fatal;

@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>log-format</artifactId>
     </dependency>
     <dependency>

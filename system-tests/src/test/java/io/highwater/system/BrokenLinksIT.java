@@ -120,7 +120,7 @@ class BrokenLinksIT {
         anOrderWaitsFor(
                 () -> witnesses.send(Ports.RELAY, "POST", "/actuator/relay/payments", "{\"action\": \"resume\"}"),
                 new Named(
-                        "outbox-relay relay DOWN .*\"payments\":\"HALT[^\"]* paused.*",
+                        "outbox-relay relay WAITING .*\"payments\":\"HALT[^\"]* paused.*",
                         "relay",
                         "RelaySourcePaused",
                         "source payments"));

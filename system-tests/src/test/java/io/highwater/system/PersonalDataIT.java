@@ -117,7 +117,7 @@ class PersonalDataIT {
 
     private String redis() throws IOException {
         var secrets = platform.directory().secrets();
-        var login = secrets.isSecured() ? "AUTH \"" + secrets.password("redis") + "\"" : "PING";
+        var login = "AUTH \"" + secrets.password("redis") + "\"";
         try (var redis = new Socket(
                 InetAddress.getLoopbackAddress(), platform.directory().ports().of(Ports.REDIS))) {
             redis.getOutputStream()

@@ -20,7 +20,7 @@ final class SecureContainersCommand extends PlatformCommand {
             new Users(secrets).inPostgres("postgres:5432", System.getenv().getOrDefault("POSTGRES_PASSWORD", ""));
             new Users(secrets).inKafka(KafkaClusterOptions.OF_CONTAINERS);
         } else {
-            secrets.generatePasswords();
+            secrets.secure();
             new ProcessSettings(secrets, List.of("CONTAINERS", "MACHINE")).write(true);
         }
         return 0;

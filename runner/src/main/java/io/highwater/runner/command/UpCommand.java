@@ -110,7 +110,7 @@ final class UpCommand extends PlatformCommand {
         }
         if (secure && directory.runner().isEmpty()) {
             directory.folder("run");
-            directory.secrets().generatePasswords();
+            directory.secrets().secure();
         }
         var platform = new Platform(
                 installation, directory, connect ? ports.withConnect(highwater().portOffset()) : ports, layout);

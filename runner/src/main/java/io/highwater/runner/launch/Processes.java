@@ -47,14 +47,15 @@ public final class Processes {
     public void writeSecrets() throws InterruptedException {
         new ProcessSettings(secrets, ports.isBrokerBundled() ? List.of(SECURED_LISTENER) : List.of())
                 .write(!InetAddress.ofLiteral(settings.listenAddress()).isLoopbackAddress());
+        secrets.writePgpass(ports.of(Ports.POSTGRES));
     }
 
-    /// Creates the PostgreSQL and Kafka users of a secured platform. The infrastructure must be running.
+    /// Sets the passwords in PostgreSQL, and creates the Kafka users of a secured platform.
+    /// The infrastructure must be running.
     public void createUsers() throws InterruptedException {
         var users = new Users(secrets);
         users.inPostgres("localhost:" + ports.of(Ports.POSTGRES), "");
-        postgresServer().requirePasswords(secrets.postgresLogin());
-        if (ports.isBrokerBundled()) {
+        if (secrets.isSecured() && ports.isBrokerBundled()) {
             users.inKafka(ports.effectiveBootstrapServers());
         }
     }
@@ -82,20 +83,16 @@ public final class Processes {
                 .toList();
     }
 
-    private PostgresServer postgresServer() {
-        return new PostgresServer(
-                installation.directory().folder("postgres"), installation.postgresSettings(), ports.of(Ports.POSTGRES));
-    }
-
     private ProcessSpec postgres() {
         int port = ports.of(Ports.POSTGRES);
-        var server = postgresServer();
+        var server =
+                new PostgresServer(installation.directory().folder("postgres"), installation.postgresSettings(), port);
         String database =
                 ServiceCatalog.current().databases().stream().findFirst().orElse("postgres");
         return new ProcessSpec(
                 Ports.POSTGRES,
                 Kind.INFRASTRUCTURE,
-                server::prepare,
+                () -> server.prepare(secrets.password("postgres.postgres")),
                 Map.of(),
                 HealthCheck.postgres(port, secrets),
                 "jdbc:postgresql://localhost:%s/%s".formatted(port, database));
@@ -109,8 +106,9 @@ public final class Processes {
                 Kind.OPTIONAL,
                 () -> {
                     var command = new ArrayList<>(server.prepare());
-                    secrets.file(ProcessSettings.REDIS)
-                            .ifPresent(file -> command.addAll(List.of("--include", file.toString())));
+                    command.addAll(List.of(
+                            "--include",
+                            secrets.folder().resolve(ProcessSettings.REDIS).toString()));
                     return command;
                 },
                 Map.of(),

@@ -6,6 +6,7 @@ import io.highwater.kafka.AccessSettings;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.launch.Installation;
+import io.highwater.runner.platform.MovedRelay;
 import io.highwater.runner.platform.Platform;
 import io.highwater.runner.platform.StandaloneBrokers;
 import io.highwater.runner.topology.Ports;
@@ -137,6 +138,7 @@ public record ClusterMigration(
 
     private Platform arrive(Ports ports) {
         new RelayPositions(directory).gather();
+        new MovedRelay(directory).noteMove();
         directory.writeHome(target.bootstrapServers());
         ProcessLayout layout = directory.layout();
         if (layout.instancesOf(Ports.RELAY).size() > 1) {

@@ -78,6 +78,7 @@ public final class Platform {
     public int runInForeground(Duration healthTimeout, boolean verbose) {
         refuseIncomplete();
         refuseUnusableCluster();
+        new MovedRelay(directory).refuseStandbys(layout);
         try (var lock = lock()) {
             refuseTakenPorts();
             directory.writeCatalog();
@@ -105,6 +106,7 @@ public final class Platform {
         }
         refuseIncomplete();
         refuseUnusableCluster();
+        new MovedRelay(directory).refuseStandbys(layout);
         stopLeftOvers();
         refuseTakenPorts();
         directory.writePorts(ports);
@@ -171,6 +173,7 @@ public final class Platform {
                 if (!startAll(supervisor, startup)) {
                     return 0;
                 }
+                new MovedRelay(directory).noteHealthy(layout);
                 new TieredHistory(directory).apply(ports, startup::say, logAggregator::say);
                 logAggregator.say("%s after %s; './highwater status' lists the processes, Ctrl-C stops them"
                         .formatted(outcome(), startup.elapsed()));
@@ -304,12 +307,10 @@ public final class Platform {
             startup.say("created the databases");
         }
         ServiceDatabases.createMissing(
-                        ports.of(Ports.POSTGRES),
-                        directory.secrets().postgresLogin(),
-                        directory.secrets().isSecured())
+                        ports.of(Ports.POSTGRES), directory.secrets().postgresLogin())
                 .forEach(database -> startup.say("created the database " + database));
+        plan.createUsers();
         if (directory.secrets().isSecured()) {
-            plan.createUsers();
             startup.say(
                     "secured; keys and passwords are in " + directory.secrets().folder());
         }

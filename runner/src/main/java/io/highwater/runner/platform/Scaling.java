@@ -58,6 +58,9 @@ public record Scaling(RunDirectory directory, Duration timeout, PrintStream out)
             ProcessLayout before = directory.layout();
             ProcessLayout after = before.scaled(service, count);
             requireStarted();
+            var moved = new MovedRelay(directory);
+            moved.noteHealthy(before);
+            moved.refuseStandbys(after);
             var added = new ArrayList<>(after.instancesOf(service));
             added.removeAll(before.instancesOf(service));
             directory.writePorts(freePorts(added, given));

@@ -6,14 +6,11 @@ import io.highwater.runner.PlatformException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 
-/// A PostgreSQL server with logical replication, in its own directory. It listens on loopback only, and trusts every
-/// connection until [#requirePasswords] is called.
+/// A PostgreSQL server with logical replication, in its own directory. It listens on loopback only, and asks every
+/// client for a password.
 public final class PostgresServer {
     private final LocalPostgres server;
     private final Path settings;
@@ -25,25 +22,25 @@ public final class PostgresServer {
     }
 
     /// Unpacks the binaries and initialises the data directory if necessary, and returns the command line.
-    public List<String> prepare() {
+    ///
+    /// @param superuserPassword set if the server has trusted every client so far, as it does after `initdb`
+    public List<String> prepare(String superuserPassword) {
+        var parameters = Map.of("config_file", settings.toString());
         try {
-            return server.prepare(Map.of("config_file", settings.toString()));
+            List<String> command = server.prepare(parameters);
+            Path file = server.data().resolve("pg_hba.conf");
+            String rules = Files.readString(file);
+            String strict = rules.replaceAll("(?m)^([^#\\n]*\\s)trust$", "$1scram-sha-256");
+            if (!strict.equals(rules)) {
+                server.executeOffline(
+                        "ALTER ROLE postgres PASSWORD '%s'".formatted(superuserPassword.replace("'", "''")),
+                        parameters);
+                Files.writeString(file, strict);
+            }
+            return command;
         } catch (IOException e) {
             throw new PlatformException(
                     "cannot prepare %s: %s".formatted(server.directory(), FileFault.reason(server.directory(), e)), e);
-        }
-    }
-
-    /// Requires SCRAM authentication, immediately and for all later starts. The roles must already have passwords.
-    public void requirePasswords(Properties login) {
-        try (var connection = DriverManager.getConnection(
-                        "jdbc:postgresql://localhost:" + server.port() + "/postgres", login);
-                var statement = connection.createStatement()) {
-            Path rules = server.data().resolve("pg_hba.conf");
-            Files.writeString(rules, Files.readString(rules).replaceAll("(?m)^([^#\\n]*\\s)trust$", "$1scram-sha-256"));
-            statement.execute("SELECT pg_reload_conf()");
-        } catch (IOException | SQLException e) {
-            throw new PlatformException("cannot make PostgreSQL ask for passwords: " + e.getMessage(), e);
         }
     }
 }

@@ -13,10 +13,10 @@ import java.util.Properties;
 public final class ServiceDatabases {
     private ServiceDatabases() {}
 
-    /// Like [#createMissing(Connection, boolean)], for a server on `localhost`.
-    public static List<String> createMissing(int port, Properties login, boolean isSecured) {
+    /// Like [#createMissing(Connection)], for a server on `localhost`.
+    public static List<String> createMissing(int port, Properties login) {
         try (var connection = DriverManager.getConnection("jdbc:postgresql://localhost:" + port + "/postgres", login)) {
-            return createMissing(connection, isSecured);
+            return createMissing(connection);
         } catch (SQLException e) {
             throw new PlatformException("cannot create the databases of the services: " + e.getMessage(), e);
         }
@@ -24,9 +24,8 @@ public final class ServiceDatabases {
 
     /// Creates the missing databases and returns their names. A role without its database is skipped: that database
     /// is awaiting a restore, and the service must not continue with an empty one.
-    ///
-    /// @param isSecured whether a new role is created without a password; otherwise its password is its name
-    public static List<String> createMissing(Connection superuser, boolean isSecured) throws SQLException {
+    /// A new role cannot log in until it is given a password.
+    public static List<String> createMissing(Connection superuser) throws SQLException {
         var missing = new ArrayList<>(ServiceCatalog.current().databases());
         missing.removeAll(names(superuser, "SELECT rolname FROM pg_roles"));
         List<String> existing = names(superuser, "SELECT datname FROM pg_database");
@@ -37,8 +36,7 @@ public final class ServiceDatabases {
                     statement.execute("CREATE DATABASE " + name);
                 }
                 // The role is created last, in one transaction, so the next start completes an interrupted setup.
-                statement.execute("CREATE ROLE %1$s LOGIN PASSWORD %2$s; ALTER DATABASE %1$s OWNER TO %1$s"
-                        .formatted(name, isSecured ? "NULL" : statement.enquoteLiteral(database)));
+                statement.execute("CREATE ROLE %1$s LOGIN; ALTER DATABASE %1$s OWNER TO %1$s".formatted(name));
             }
         }
         return missing;

@@ -24,8 +24,10 @@ record Account(ServiceDefinition service) {
         return ServiceCatalog.current().services().stream().map(Account::new).toList();
     }
 
-    static List<Account> inPostgres() {
-        return all().stream().filter(account -> !account.role().isEmpty()).toList();
+    /// Returns the PostgreSQL roles that have a password. `relay` exists even if no listed process uses it.
+    static List<String> roles() {
+        return Stream.concat(Stream.of("postgres", "relay"), ServiceCatalog.current().databases().stream())
+                .toList();
     }
 
     String process() {

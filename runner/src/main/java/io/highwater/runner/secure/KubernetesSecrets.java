@@ -24,7 +24,7 @@ public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
     public void ensure(boolean isBundled) throws InterruptedException {
         Map<String, byte[]> kept = api.read(KEYS);
         restore(kept);
-        secrets.generatePasswords();
+        secrets.secure();
         new Certificates(secrets, List.of("*.%s.svc".formatted(api.namespace()))).ensure();
         if (hasStartedBefore()) {
             refuseNewKeys(kept);

@@ -23,6 +23,9 @@ public record ProcessSettings(Secrets secrets, List<String> listeners) {
 
     private static final String JWT = "spring.security.oauth2.resourceserver.jwt.";
 
+    /// The key that a service's file has only if the service requires tokens.
+    static final String JWT_AUDIENCES = JWT + "audiences";
+
     /// Returns the path of a service's file within the secrets folder.
     public static String of(String process) {
         return process + "/application.properties";
@@ -30,51 +33,46 @@ public record ProcessSettings(Secrets secrets, List<String> listeners) {
 
     /// @param isExposed whether other machines can reach the services, which then always require tokens
     public void write(boolean isExposed) throws InterruptedException {
+        secrets.generateDatabasePasswords();
+        secrets.write(
+                REDIS,
+                "requirepass %s\n".formatted(quoted(secrets.password("redis"))).getBytes(UTF_8));
         if (secrets.isSecured()) {
-            secrets.generatePasswords();
+            secrets.secure();
             new Certificates(secrets).ensure();
-            secrets.write(
-                    REDIS,
-                    "requirepass %s\n"
-                            .formatted(quoted(secrets.password("redis")))
-                            .getBytes(UTF_8));
             secrets.write(ADMIN, kafkaLogin(Secrets.ADMIN, "PLAIN"));
             if (!listeners.isEmpty()) {
                 secrets.write(BROKER, broker());
             }
         }
         for (Account account : Account.all()) {
-            if (secrets.isSecured() || isExposed) {
-                secrets.write(of(account.process()), service(account));
-            } else {
-                secrets.remove(of(account.process()));
-            }
+            secrets.write(of(account.process()), service(account, isExposed));
         }
     }
 
-    private Map<String, String> service(Account account) {
+    private Map<String, String> service(Account account, boolean isExposed) {
         var settings = new HashMap<String, String>();
-        settings.put(
-                JWT + "public-key-location",
-                "base64:"
-                        + Base64.getEncoder()
-                                .encodeToString(new Tokens(secrets).publicKey().getBytes(UTF_8)));
-        settings.put(JWT + "audiences", Tokens.AUDIENCE);
-        if (!secrets.isSecured()) {
-            return settings;
+        if (secrets.isSecured() || isExposed) {
+            settings.put(
+                    JWT + "public-key-location",
+                    "base64:"
+                            + Base64.getEncoder()
+                                    .encodeToString(
+                                            new Tokens(secrets).publicKey().getBytes(UTF_8)));
+            settings.put(JWT_AUDIENCES, Tokens.AUDIENCE);
         }
         if (!account.role().isEmpty()) {
             settings.put(
                     account.isRelay() ? "highwater.relay.password" : "spring.datasource.password",
                     secrets.password("postgres." + account.role()));
         }
-        if (account.process().equals(Ports.CONNECT)) {
-            settings.put("highwater.connect.password", secrets.password("connect"));
-        }
         if (account.service().redis()) {
             settings.put("spring.data.redis.password", secrets.password("redis"));
         }
-        if (!listeners.isEmpty()) {
+        if (secrets.isSecured() && account.process().equals(Ports.CONNECT)) {
+            settings.put("highwater.connect.password", secrets.password("connect"));
+        }
+        if (secrets.isSecured() && !listeners.isEmpty()) {
             kafkaLogin(account.process(), "SCRAM-SHA-512")
                     .forEach((key, value) -> settings.put("highwater.kafka." + key, value));
         }

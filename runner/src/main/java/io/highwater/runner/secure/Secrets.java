@@ -1,5 +1,7 @@
 package io.highwater.runner.secure;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.highwater.files.FileFault;
 import io.highwater.files.PropertiesFile;
 import io.highwater.files.TextFile;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The folder with a platform's keys and passwords, readable only by its owner. Each process has a subfolder with just
 /// its own secrets, so that a container sees no others.
@@ -33,15 +36,25 @@ public record Secrets(Path folder) {
 
     /// Returns whether the platform was ever started with `--secure`. It stays secured from then on.
     public boolean isSecured() {
-        return has(PASSWORDS);
+        return passwords().containsKey("kafka." + ADMIN);
     }
 
-    /// Generates the passwords that are missing, and keeps the others.
-    public void generatePasswords() {
-        var passwords = new TreeMap<>(isSecured() ? properties(PASSWORDS) : Map.<String, String>of());
-        var names = new ArrayList<>(List.of("redis", "authority", "connect", "kafka." + ADMIN, "postgres.postgres"));
+    /// Makes the platform secured, and generates the passwords that are missing.
+    public void secure() {
+        var names = new ArrayList<>(List.of("authority", "connect", "kafka." + ADMIN));
         Account.all().forEach(account -> names.add("kafka." + account.process()));
-        Account.inPostgres().forEach(account -> names.add("postgres." + account.role()));
+        generate(names);
+        generateDatabasePasswords();
+    }
+
+    /// Generates the missing passwords of PostgreSQL and Redis, which every platform has.
+    void generateDatabasePasswords() {
+        generate(Stream.concat(Stream.of("redis"), Account.roles().stream().map("postgres."::concat))
+                .toList());
+    }
+
+    private void generate(List<String> names) {
+        var passwords = new TreeMap<>(passwords());
         var random = new SecureRandom();
         for (String name : names) {
             var bytes = new byte[PASSWORD_BYTES];
@@ -51,9 +64,31 @@ public record Secrets(Path folder) {
         write(PASSWORDS, passwords);
     }
 
-    /// Returns the named password, or an empty string if it is unknown or the platform is not secured.
+    /// Writes `pgpass` beside the folder, in libpq's format, with the password of every role.
+    public void writePgpass(int port) {
+        var lines = new StringBuilder();
+        new TreeMap<>(passwords()).forEach((name, password) -> {
+            if (name.startsWith("postgres.")) {
+                for (String host : List.of("localhost", "127.0.0.1")) {
+                    lines.append("%s:%s:*:%s:%s\n"
+                            .formatted(
+                                    host,
+                                    port,
+                                    name.substring("postgres.".length()),
+                                    password.replaceAll("[:\\\\]", "\\\\$0")));
+                }
+            }
+        });
+        write(folder.resolveSibling("pgpass"), lines.toString().getBytes(UTF_8));
+    }
+
+    /// Returns the named password, or an empty string if it is unknown.
     public String password(String name) {
-        return isSecured() ? properties(PASSWORDS).getOrDefault(name, "") : "";
+        return passwords().getOrDefault(name, "");
+    }
+
+    private Map<String, String> passwords() {
+        return has(PASSWORDS) ? properties(PASSWORDS) : Map.of();
     }
 
     /// Returns the JDBC credentials of the PostgreSQL superuser.
@@ -94,7 +129,7 @@ public record Secrets(Path folder) {
         }
     }
 
-    private Map<String, String> properties(String name) {
+    Map<String, String> properties(String name) {
         try {
             return PropertiesFile.read(folder.resolve(name));
         } catch (IOException e) {
@@ -115,9 +150,12 @@ public record Secrets(Path folder) {
         write(name, bytes.toByteArray());
     }
 
-    /// Replaces the file atomically. It has mode 600 from its creation.
     void write(String name, byte[] content) {
-        Path file = folder.resolve(name);
+        write(folder.resolve(name), content);
+    }
+
+    /// Replaces the file atomically. It has mode 600 from its creation.
+    private static void write(Path file, byte[] content) {
         try {
             Path parent = Files.createDirectories(
                     file.getParent(),

@@ -31,7 +31,10 @@ public record Tokens(Secrets secrets) {
 
     /// Returns whether this platform's services require tokens.
     public boolean areNeeded() {
-        return Account.all().stream().anyMatch(account -> secrets.has(ProcessSettings.of(account.process())));
+        return Account.all().stream()
+                .map(account -> ProcessSettings.of(account.process()))
+                .filter(secrets::has)
+                .anyMatch(file -> secrets.properties(file).containsKey(ProcessSettings.JWT_AUDIENCES));
     }
 
     /// Returns the token for the runner's commands: `HIGHWATER_TOKEN`, else an operator token if one is required.

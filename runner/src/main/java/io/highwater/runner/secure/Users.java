@@ -1,5 +1,6 @@
 package io.highwater.runner.secure;
 
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.kafka.Complaint;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.postgres.ServiceDatabases;
@@ -45,25 +46,31 @@ public record Users(Secrets secrets) {
         }
     }
 
-    /// Creates the databases of new services, sets every role's password, and restricts each database to its owner
-    /// and the relay.
+    /// Creates the databases of new services, and sets every role's password. On a secured platform, also restricts
+    /// each database to its owner and the relay.
     ///
     /// @param address `host:port`
     /// @param firstPassword the superuser's password from before the platform was secured
     public void inPostgres(String address, String firstPassword) {
-        try (var connection = connect("jdbc:postgresql://" + address + "/postgres", firstPassword);
-                var statement = connection.createStatement()) {
-            ServiceDatabases.createMissing(connection, true);
-            setPassword(connection, "postgres");
-            for (Account account : Account.inPostgres()) {
-                setPassword(connection, account.role());
-                if (!account.isRelay()) {
-                    statement.execute("REVOKE ALL ON DATABASE %1$s FROM PUBLIC; GRANT CONNECT ON DATABASE %1$s TO relay"
-                            .formatted(statement.enquoteIdentifier(account.role(), true)));
-                }
+        try (var connection = connect("jdbc:postgresql://" + address + "/postgres", firstPassword)) {
+            ServiceDatabases.createMissing(connection);
+            for (String role : Account.roles()) {
+                setPassword(connection, role);
+            }
+            if (secrets.isSecured()) {
+                restrictDatabases(connection);
             }
         } catch (SQLException e) {
             throw new PlatformException("cannot set the passwords in PostgreSQL: " + e.getMessage(), e);
+        }
+    }
+
+    private static void restrictDatabases(Connection connection) throws SQLException {
+        try (var statement = connection.createStatement()) {
+            for (String database : ServiceCatalog.current().databases()) {
+                statement.execute("REVOKE ALL ON DATABASE %1$s FROM PUBLIC; GRANT CONNECT ON DATABASE %1$s TO relay"
+                        .formatted(statement.enquoteIdentifier(database, true)));
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.highwater.runner.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.runner.supervision.Signals;
@@ -34,14 +35,14 @@ class PostgresServerIT {
 
     @BeforeEach
     void start() throws IOException {
-        server = new ProcessBuilder(new PostgresServer(directory, SETTINGS, port).prepare())
+        server = new ProcessBuilder(new PostgresServer(directory, SETTINGS, port).prepare("it's secret"))
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();
-        var url = "jdbc:postgresql://localhost:%s/postgres?user=postgres".formatted(port);
+        var url = "jdbc:postgresql://localhost:%s/postgres".formatted(port);
         client = await().atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
-                .until(() -> DriverManager.getConnection(url), Objects::nonNull);
+                .until(() -> DriverManager.getConnection(url, "postgres", "it's secret"), Objects::nonNull);
     }
 
     @AfterEach
@@ -53,6 +54,14 @@ class PostgresServerIT {
             server.destroyForcibly();
         }
         client.close();
+    }
+
+    @Test
+    void neverAcceptsAClientWithoutThePassword() throws SQLException {
+        var url = client.getMetaData().getURL();
+
+        assertThatThrownBy(() -> DriverManager.getConnection(url, "postgres", "postgres"))
+                .hasMessageContaining("password authentication failed");
     }
 
     @Test
@@ -69,11 +78,11 @@ class PostgresServerIT {
             statement.execute("CREATE DATABASE orders");
             statement.execute("CREATE ROLE payments");
 
-            assertThat(ServiceDatabases.createMissing(client, true))
+            assertThat(ServiceDatabases.createMissing(client))
                     .contains("orders", "sagas")
                     .doesNotContain("payments");
 
-            assertThat(ServiceDatabases.createMissing(client, true)).isEmpty();
+            assertThat(ServiceDatabases.createMissing(client)).isEmpty();
             var owned = statement.executeQuery("""
                 SELECT string_agg(datname, ' ') FROM pg_database JOIN pg_authid role ON role.oid = datdba
                 WHERE rolname = datname AND rolpassword IS NULL

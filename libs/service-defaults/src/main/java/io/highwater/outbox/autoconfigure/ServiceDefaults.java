@@ -1,5 +1,6 @@
 package io.highwater.outbox.autoconfigure;
 
+import io.highwater.files.LocalPasswords;
 import io.highwater.kafka.AccessSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,6 +32,7 @@ public final class ServiceDefaults implements EnvironmentPostProcessor {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        environment.getPropertySources().addLast(new LocalLogin(LocalPasswords.find(), environment));
     }
 
     /// Maps `highwater.kafka.*` to `spring.kafka.properties.*`, which apply to every client that Spring creates.
