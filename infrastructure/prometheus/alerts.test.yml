@@ -302,7 +302,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, link: topic, source: sagas}
             exp_annotations:
-              summary: the rows of sagas wait for a topic that does not exist
+              summary: the rows of sagas wait for a topic that is missing or forbidden
               look: docs/operations.md, The relay waits
       - alertname: RelayWaitsForBroker
         eval_time: 2m

@@ -134,13 +134,12 @@ groups:
           summary: "the outbox of {{ $labels.source }} lacks its table, its publication or a privilege"
           look: "docs/operations.md, The relay waits"
 
-      # Sooner than the others: after one minute the rows go to the quarantine.
       - alert: RelayWaitsForTopic
         expr: max by (source) (highwater_relay_waiting{link="topic"}) == 1
         for: 30s
         labels: {severity: critical, link: topic}
         annotations:
-          summary: "the rows of {{ $labels.source }} wait for a topic that does not exist"
+          summary: "the rows of {{ $labels.source }} wait for a topic that is missing or forbidden"
           look: "docs/operations.md, The relay waits"
 
       - alert: RelayWaitsForBroker
