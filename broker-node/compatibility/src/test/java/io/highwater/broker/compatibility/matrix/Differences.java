@@ -57,10 +57,6 @@ final class Differences {
 
     private static final List<Difference> IN_A_CLUSTER = List.of(
             new Difference(
-                    ",flush\\.mode=[\\w-]+|(?<=Configs: )flush\\.mode=[\\w-]+,?",
-                    "",
-                    "how appends become durable is a setting per topic that Kafka lacks"),
-            new Difference(
                     "(Unregister broker request for broker ID \\d+ failed: ).*",
                     "$1<why>",
                     "the same sentences, in the client's log"),
