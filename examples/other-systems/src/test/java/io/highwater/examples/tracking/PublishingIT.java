@@ -183,6 +183,8 @@ class PublishingIT {
                         second -> assertThat(second).isEqualTo("tombstone"));
         createTopic("late", Map.of());
 
+        awaitThat(
+                () -> assertThat(relay.get("/quarantine").path("count").asInt()).isZero());
         expect("late", key, value);
         expect("late", key, null);
         assertAllArriveOnce();
