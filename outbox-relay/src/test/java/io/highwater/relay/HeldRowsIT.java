@@ -140,6 +140,10 @@ class HeldRowsIT {
         // A new table version voids the proof of what was sent, so all rows are compared.
         database.execute("UPDATE outbox_event SET payload = payload");
         insert(late, 4, 4);
+        database.execute("""
+            INSERT INTO outbox_event (id, topic, message_key, type, source, payload)
+            SELECT id, '%s', message_key, type, source, 'same id' FROM outbox_event WHERE payload = '1'\
+            """.formatted(name));
 
         start("exactly-once");
         awaitComplete();
@@ -148,6 +152,7 @@ class HeldRowsIT {
 
         assertThat(relay.status().heals()).isOne();
         assertThat(payloadsOf(late)).isEqualTo(numbers(4));
+        assertThat(payloadsOf(name)).containsExactly("same id");
     }
 
     @Test

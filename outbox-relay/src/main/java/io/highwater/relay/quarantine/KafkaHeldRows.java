@@ -56,7 +56,7 @@ public final class KafkaHeldRows implements HeldRows, AutoCloseable {
 
     private final Map<String, Blocked> blocked = new HashMap<>();
 
-    /// The sorted hashes of the ids of the rows that were held when the run began; eight bytes for each of millions.
+    /// The sorted hashes of the rows that were held when the run began; eight bytes for each of millions.
     private long[] heldAtStart = new long[0];
 
     private boolean available = true;
@@ -98,7 +98,7 @@ public final class KafkaHeldRows implements HeldRows, AutoCloseable {
         try {
             var _ = rows.reader.catchUp();
             var ids = LongStream.builder();
-            rows.findBlocked(0, open -> ids.add(hash(open.id())));
+            rows.findBlocked(0, open -> ids.add(hash(open.topic(), open.id())));
             rows.heldAtStart = ids.build().sorted().toArray();
         } catch (ExecutionException | KafkaException failed) {
             var why = "topics %s and %s cannot be read: %s"
@@ -123,13 +123,14 @@ public final class KafkaHeldRows implements HeldRows, AutoCloseable {
         return rows;
     }
 
-    private static long hash(String id) {
-        return UUID.nameUUIDFromBytes(id.getBytes(UTF_8)).getMostSignificantBits();
+    /// Includes the topic, because rows of two topics may share an id.
+    private static long hash(String topic, String id) {
+        return UUID.nameUUIDFromBytes((topic + " " + id).getBytes(UTF_8)).getMostSignificantBits();
     }
 
     /// Whether the row was held when the run began, so that a backfill must not hold or send it again.
     public boolean wasHeld(OutboxRow row) {
-        return heldAtStart.length > 0 && Arrays.binarySearch(heldAtStart, hash(row.id())) >= 0;
+        return heldAtStart.length > 0 && Arrays.binarySearch(heldAtStart, hash(row.topic(), row.id())) >= 0;
     }
 
     /// Whether no topic is blocked.
