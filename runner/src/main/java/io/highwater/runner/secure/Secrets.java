@@ -36,7 +36,8 @@ public record Secrets(Path folder) {
 
     /// Returns whether the platform was ever started with `--secure`. It stays secured from then on.
     public boolean isSecured() {
-        return passwords().containsKey("kafka." + ADMIN);
+        // The password alone would not do: an operator deletes it to have a new one generated.
+        return has(ProcessSettings.ADMIN) || passwords().containsKey("kafka." + ADMIN);
     }
 
     /// Makes the platform secured, and generates the passwords that are missing.
