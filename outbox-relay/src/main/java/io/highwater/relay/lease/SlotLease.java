@@ -83,8 +83,8 @@ public final class SlotLease implements AutoCloseable {
         return owner;
     }
 
-    /// Tells the outbox's cleanup that every row of the table before the slot's confirmed LSN is sent. That is not true
-    /// of any slot, nor of this one before its snapshot is sent. The signal is a shared advisory lock, because that
+    /// Tells the outbox's cleanup that every row of the table before the slot's confirmed LSN is sent. A slot alone
+    /// does not show that, least of all during a snapshot. The signal is a shared advisory lock, because that
     /// needs no privilege, every role sees it in `pg_locks`, and it ends with the session.
     ///
     /// @param table the table's OID

@@ -10,9 +10,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /// Reports each source's state and delivery guarantee. The status is `UP` while every source is streamed by this or
-/// another relay, and `DOWN`, with the reason, while one cannot stream. It is `WAITING`, which does
-/// not affect the overall
-/// status, while a source is paused or holds rows for a topic: a restart would not help, and must not hang on it.
+/// another relay, and `DOWN`, with the reason, while one cannot stream. It is `WAITING`, which does not affect the
+/// overall status, while a source is paused or holds rows: a restart would not help, and must not hang on it.
 @Component
 public class RelayHealthIndicator implements HealthIndicator {
     private final Relays relays;

@@ -26,9 +26,8 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
-/// Reads one source's held rows from the quarantine topic, without those that a [Receipt] or a
-/// [Decision] has closed. Reads up to
-/// the high watermark, because another source's open transaction can precede this source's committed records.
+/// Reads one source's held rows from the quarantine topic, without those that a [Receipt] or a [Decision] has
+/// closed. Reads up to the high watermark, because another source's open transaction can precede this source's records.
 ///
 /// Thread-safety: none. Calls throw a `KafkaException` or an `ExecutionException` if the cluster fails.
 final class HeldRowReader implements AutoCloseable {

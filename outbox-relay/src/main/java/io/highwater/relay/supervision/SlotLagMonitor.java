@@ -19,9 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Monitors how much WAL a source's slot retains, and how long its rows have waited while no engine
-/// reads them. Keeps its
-/// connection open, because connecting costs both sides more than all its queries.
+/// Monitors how much WAL a source's slot retains, and how long its rows have waited while no engine reads them.
+/// Keeps its connection open, because connecting costs both sides more than all its queries.
 ///
 /// Thread-safety: none; owned by the source's loop. Every call blocks for a few seconds at most.
 final class SlotLagMonitor implements AutoCloseable {

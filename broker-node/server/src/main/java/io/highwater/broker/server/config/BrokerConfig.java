@@ -96,8 +96,7 @@ public final class BrokerConfig {
     }
 
     /// Returns the fewest replicas that a new topic gets by default. A controller that is also a broker takes the other
-    /// controllers for brokers too, and waits for them: a topic created during the start would keep too
-    /// few replicas.
+    /// controllers for brokers too, and waits for them: a topic created during the start would keep too few.
     public int leastDefaultReplicas() {
         int controllers = voters.isEmpty() ? bootstrapServers.size() + 1 : voters.size();
         return isBroker() && !values.containsKey(Settings.DEFAULT_REPLICATION_FACTOR.name())

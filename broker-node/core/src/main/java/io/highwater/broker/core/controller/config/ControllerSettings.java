@@ -5,8 +5,7 @@ import java.util.Map;
 /// The controller's defaults, timeouts and limits.
 ///
 /// @param defaultPartitions the partition count of a new topic; `num.partitions`
-/// @param defaultReplicationFactor `default.replication.factor`, or the fewest replicas of a new
-/// topic if that is not set
+/// @param defaultReplicationFactor `default.replication.factor`, or if that is not set, the fewest replicas
 /// @param deleteTopicsEnabled whether topics may be deleted; `delete.topic.enable`
 /// @param staticBrokerConfig the node's static config by Kafka key, with explicitly set keys only
 /// @param sessionTimeoutMs how long a broker may miss heartbeats before it is fenced; `broker.session.timeout.ms`

@@ -212,9 +212,8 @@ final class TopicCreator {
         return records;
     }
 
-    /// Returns the topic's own configs. The default `min.insync.replicas` is stored with the topic,
-    /// because a default of
-    /// the brokers would also change existing topics.
+    /// Returns the topic's own configs. The default `min.insync.replicas` is stored with the topic, because a default
+    /// of the brokers would also change existing topics.
     private Map<String, String> configs(int replicas) {
         var own = new HashMap<String, String>();
         topic.configs().forEach(config -> own.put(config.name(), Objects.requireNonNull(config.value())));
