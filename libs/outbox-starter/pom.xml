@@ -29,11 +29,6 @@
       <groupId>io.highwater</groupId>
       <artifactId>highwater-service-defaults</artifactId>
     </dependency>
-    <!-- Gives projects the shop's events transitively. The starter itself does not use them. -->
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>event-contracts</artifactId>
-    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>

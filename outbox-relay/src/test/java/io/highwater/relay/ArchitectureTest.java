@@ -1,6 +1,5 @@
 package io.highwater.relay;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -10,7 +9,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.highwater.relay.source.Relays;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,10 +21,9 @@ class ArchitectureTest {
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.highwater.relay");
 
-    /// [Relays] is the top layer, but stays in `source` because programs that embed the relay import it from there.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        operations  | source quarantine
+        operations  | source quarantine supervision
         supervision | source continuity forwarding lease offset backfill run
         run         | source continuity forwarding lease offset backfill engine quarantine
         quarantine  | source forwarding
@@ -44,20 +41,8 @@ class ArchitectureTest {
         classes()
                 .that()
                 .resideInAPackage(ROOT + name)
-                .and()
-                .doNotBelongToAnyOf(Relays.class)
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(allowed).or(resideOutsideOfPackage(ROOT + ".")))
-                .check(RELAY);
-    }
-
-    @Test
-    void onlyTheEndpointsUseTheTop() {
-        classes()
-                .that()
-                .belongToAnyOf(Relays.class)
-                .should()
-                .onlyHaveDependentClassesThat(belongToAnyOf(Relays.class).or(resideInAnyPackage(ROOT + "operations")))
                 .check(RELAY);
     }
 

@@ -1,8 +1,8 @@
 package io.highwater.relay;
 
 import io.highwater.relay.source.RelaySettings;
-import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceStatus;
+import io.highwater.relay.supervision.Relays;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;

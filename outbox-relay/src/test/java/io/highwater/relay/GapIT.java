@@ -3,8 +3,8 @@ package io.highwater.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.relay.source.BlockedComponent;
-import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceStatus;
+import io.highwater.relay.supervision.Relays;
 import io.highwater.testing.TestBroker;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -91,12 +92,12 @@ class ReservationServiceIT {
 
     /// Fails more commits than the pool has connections.
     @Test
-    void aCommitThatIsRefusedGivesTheConnectionOfJpaBack(@Autowired JdbcClient sql) {
+    void aCommitThatIsRefusedGivesTheConnectionOfJpaBack(@Autowired JdbcClient sql, @Autowired DataSource database) {
         for (var i = 0; i < 10; i++) {
             assertThatThrownBy(() -> transactions.executeWithoutResult(_ -> {
                         assertThatThrownBy(() -> sql.sql("SELECT 1 / 0").query().singleValue())
                                 .hasMessageContaining("zero");
-                        new CommitCheck(sql).register();
+                        new CommitCheck(database).register();
                     }))
                     .hasMessageContaining("exception was caught");
         }

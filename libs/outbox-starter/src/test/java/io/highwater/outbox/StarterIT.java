@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.contracts.MessageType;
-import io.highwater.outbox.consume.Subscription;
-import io.highwater.outbox.housekeeping.Housekeeping;
-import io.highwater.outbox.participant.OldSagaSteps;
-import io.highwater.outbox.participant.SagaStepSettings;
-import io.highwater.outbox.participant.SagaSteps;
+import io.highwater.outbox.consume.EveryDelivery;
+import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -21,20 +19,17 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.TestConfiguration;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.KafkaTemplate;
-import org.springframework.scheduling.config.ScheduledTask;
-import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.Assert;
 
-/// Checks the behaviour that existing applications of the starter rely on.
-@SpringBootTest(classes = TestApplication.class, properties = "highwater.topics.partitions=1")
+@SpringBootTest(
+        classes = TestApplication.class,
+        properties = {"highwater.topics.partitions=1", "highwater.listener.attempts=2"})
 @Import(StarterIT.Listening.class)
-@SuppressWarnings("deprecation")
 class StarterIT {
     static {
         TestDatabase.useForServices();
@@ -42,9 +37,6 @@ class StarterIT {
     }
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    @Autowired
-    private ApplicationContext context;
 
     @Autowired
     private JdbcClient jdbc;
@@ -59,10 +51,13 @@ class StarterIT {
     private Listening listening;
 
     @Autowired
-    private Housekeeping housekeeping;
+    private Expiry highwaterSagaStepExpiry;
+
+    @Autowired
+    private Expiry highwaterInboxExpiry;
 
     @Test
-    void aSubscriptionHandlesMessagesOnceOrEachTime() {
+    void aTypedListenerHasItsInbox() {
         for (var type : List.of("Note.v1", "Note.v1", "Question.v1", "Question.v1")) {
             var message = new ProducerRecord<>("subscribed", "key".getBytes(UTF_8), "{}".getBytes(UTF_8));
             message.headers().add("ce_id", type.getBytes(UTF_8)).add("ce_type", type.getBytes(UTF_8));
@@ -70,45 +65,35 @@ class StarterIT {
         }
 
         await().atMost(TIMEOUT)
-                .untilAsserted(
-                        () -> assertThat(listening.handled).containsExactly("Note.v1", "Question.v1", "Question.v1"));
+                .untilAsserted(() -> assertThat(listening.handled)
+                        .containsExactlyInAnyOrder("Note.v1", "Question.v1", "Question.v1"));
     }
 
     @Test
-    void aListenerOfBytesHasDeadLettersToo() {
-        kafka.send("plain", "no good".getBytes(UTF_8)).join();
+    void anUntypedListenerIsRetriedAndHasDeadLetters() {
+        kafka.send("plain", 0, null, "no good".getBytes(UTF_8)).join();
+        kafka.send("plain", 0, null, "good".getBytes(UTF_8)).join();
 
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(listening.dead).containsExactly("no good"));
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            assertThat(listening.dead).containsExactly("no good");
+            assertThat(listening.plain).containsExactly("no good", "no good", "good");
+        });
     }
 
     @Test
-    void beansAlsoHaveTheirShortNames() {
-        assertThat(context.getBean("outbox")).isSameAs(context.getBean(Outbox.class));
-        assertThat(List.of("inbox", "payloadReader", "traceContext", "subscriptions", "listenerBacklog"))
-                .allMatch(context::containsBean);
+    void aServiceWithoutTheTableOfStepsHasNoneToDelete() {
+        transactions.executeWithoutResult(transaction -> {
+            jdbc.sql("DROP TABLE saga_step").update();
+
+            assertThat(highwaterSagaStepExpiry.portion().delete(Instant.now(), 1))
+                    .isZero();
+            transaction.setRollbackOnly();
+        });
     }
 
-    @Test
-    void theOnlyHistoryIsFlyways() {
-        assertThat(jdbc.sql("SELECT to_regclass('highwater_schema_history') IS NULL")
-                        .query(Boolean.class)
-                        .single())
-                .isTrue();
-    }
-
-    @Test
-    void onlyAServiceThatCarriesOutStepsLooksForOldOnes() {
-        assertThat(schedule()).doesNotContain(OldSagaSteps.class.getName() + ".run");
-
-        context.getBean(SagaSteps.class);
-
-        assertThat(schedule()).contains(OldSagaSteps.class.getName() + ".run");
-    }
-
-    private List<String> schedule() {
-        return context.getBean(ScheduledTaskHolder.class).getScheduledTasks().stream()
-                .map(ScheduledTask::toString)
-                .toList();
+    private void expireStepsIn(Duration time) {
+        var steps = highwaterSagaStepExpiry;
+        new Expiry(steps.rows(), steps.keep(), Clock.offset(steps.clock(), time), steps.portion()).run();
     }
 
     @Test
@@ -116,13 +101,10 @@ class StarterIT {
         jdbc.sql("INSERT INTO saga_step (saga_id, step) VALUES (:saga, 'reserve'), (:saga, 'release')")
                 .param("saga", UuidV7.next(Clock.systemUTC()))
                 .update();
-        var settings = new SagaStepSettings(Duration.ofDays(365));
 
-        var soon = Clock.offset(Clock.systemUTC(), Duration.ofDays(364));
-        new OldSagaSteps(jdbc, settings, soon).run();
+        expireStepsIn(Duration.ofDays(364));
         assertThat(count("saga_step")).isEqualTo(2);
-        var later = Clock.offset(Clock.systemUTC(), Duration.ofDays(366));
-        new OldSagaSteps(jdbc, settings, later).run();
+        expireStepsIn(Duration.ofDays(366));
         assertThat(count("saga_step")).isZero();
     }
 
@@ -139,7 +121,7 @@ class StarterIT {
             jdbc.sql("SET LOCAL plan_cache_mode = force_generic_plan").update();
             var before = rowsRead("saga_step");
 
-            new OldSagaSteps(jdbc, new SagaStepSettings(Duration.ofDays(365)), Clock.systemUTC()).run();
+            highwaterSagaStepExpiry.run();
 
             assertThat(rowsRead("saga_step") - before).isLessThan(10_000);
             assertThat(count("saga_step")).isEqualTo(48_500);
@@ -162,7 +144,10 @@ class StarterIT {
             """).update();
         jdbc.sql("INSERT INTO inbox_message (consumer, message_id) VALUES ('one', 'new')")
                 .update();
-        assertThat(housekeeping.forgetOldMessages()).isEqualTo(2500);
+
+        highwaterInboxExpiry.run();
+
+        assertThat(count("inbox_message WHERE consumer = 'one'")).isOne();
     }
 
     private long count(String table) {
@@ -178,19 +163,24 @@ class StarterIT {
     @TestConfiguration
     static class Listening {
         final List<String> handled = new CopyOnWriteArrayList<>();
+        final List<String> plain = new CopyOnWriteArrayList<>();
         final List<String> dead = new CopyOnWriteArrayList<>();
 
-        @Bean
-        Subscription subscription() {
-            return Subscription.of("subscriber")
-                    .on("subscribed", Note.class, (_, envelope) -> handled.add(envelope.type()))
-                    .onEvery("subscribed", Question.class, (_, envelope) -> handled.add(envelope.type()))
-                    .build();
+        @KafkaListener(groupId = "notes", topics = "subscribed")
+        void on(Note note, Envelope envelope) {
+            handled.add(envelope.type());
+        }
+
+        @EveryDelivery
+        @KafkaListener(groupId = "questions", topics = "subscribed")
+        void on(Question question, Envelope envelope) {
+            handled.add(envelope.type());
         }
 
         @KafkaListener(groupId = "plain", topics = "plain")
-        void plain(byte[] value) {
-            throw new UndecodableMessageException("not for us");
+        void plain(String value) {
+            plain.add(value);
+            Assert.state(value.equals("good"), "not for us");
         }
 
         @KafkaListener(groupId = "dead", topics = "plain-dlt")

@@ -1,7 +1,6 @@
 package io.highwater.outbox;
 
 import java.sql.SQLException;
-import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
@@ -24,19 +23,13 @@ public final class CommitCheck {
     private static final String IN_FAILED_SQL_TRANSACTION = "25P02";
 
     private final JdbcClient jdbc;
-    private final BooleanSupplier isKnownAlive;
+    private final DataSource database;
 
     /// Creates a check that reads the driver's state. Only a transaction that has failed or has a timeout costs a
     /// round trip.
     public CommitCheck(DataSource database) {
         this.jdbc = JdbcClient.create(database);
-        this.isKnownAlive = () -> isAlive(database);
-    }
-
-    /// Creates a check that always needs one round trip.
-    public CommitCheck(JdbcClient jdbc) {
-        this.jdbc = jdbc;
-        this.isKnownAlive = () -> false;
+        this.database = database;
     }
 
     /// Makes the commit of the current transaction throw [InvalidDataAccessApiUsageException] if it is aborted, and
@@ -56,13 +49,13 @@ public final class CommitCheck {
 
     /// Checks the current transaction now, and throws what [#register] lets its commit throw.
     public void run() {
-        if (!isKnownAlive.getAsBoolean()) {
+        if (!isKnownAlive()) {
             requireAlive();
         }
     }
 
     /// Reads the transaction state from the driver, which receives it with every response from PostgreSQL.
-    private static boolean isAlive(DataSource database) {
+    private boolean isKnownAlive() {
         if (TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder
                 && holder.hasTimeout()) {
             return false; // Forces the query, because Spring enforces a transaction's timeout only at statements.

@@ -30,7 +30,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 ///
 /// Thread-safety: any thread.
 public final class Inbox {
-    /// The inbox schema. Its scripts ship with the listeners; without the second, deduplication is by id only.
+    /// The inbox schema. Its scripts ship with the listeners.
     public static final Schema SCHEMA = new Schema(
             "inbox",
             "inbox_message",
@@ -38,7 +38,6 @@ public final class Inbox {
                     "io/highwater/outbox/schema/1-inbox.sql",
                     "io/highwater/outbox/schema/2-inbox-sources.sql",
                     "io/highwater/outbox/schema/3-inbox-positions.sql"),
-            1,
             List.of(
                     new Schema.Mark(
                             1,
@@ -68,11 +67,7 @@ public final class Inbox {
     private final JdbcClient jdbc;
     private final Tables tables;
     private final Catalog catalog;
-    private final AtomicReference<SourceColumn> sourceColumn = new AtomicReference<>(SourceColumn.MISSING);
-
-    public Inbox(JdbcClient jdbc) {
-        this(jdbc, Tables.DEFAULT);
-    }
+    private final AtomicReference<SourceColumn> sourceColumn = new AtomicReference<>(SourceColumn.UNKNOWN);
 
     public Inbox(JdbcClient jdbc, Tables tables) {
         this.jdbc = jdbc;
@@ -155,17 +150,17 @@ public final class Inbox {
     }
 
     private enum SourceColumn {
-        MISSING,
+        UNKNOWN,
         OF_THE_LIBRARY,
         /// The application's own column, whose values would make a duplicate seem to have another source.
         OF_THE_APPLICATION
     }
 
     private boolean storesSources() {
-        if (sourceColumn.get() == SourceColumn.MISSING && catalog.versionOf(SCHEMA) > 1) {
+        if (sourceColumn.get() == SourceColumn.UNKNOWN) {
             if (catalog.hasPlainColumn(SCHEMA.table(), "source", "character varying(256)")) {
                 sourceColumn.set(SourceColumn.OF_THE_LIBRARY);
-            } else if (sourceColumn.compareAndSet(SourceColumn.MISSING, SourceColumn.OF_THE_APPLICATION)) {
+            } else if (sourceColumn.compareAndSet(SourceColumn.UNKNOWN, SourceColumn.OF_THE_APPLICATION)) {
                 LOG.warn(
                         "The column source of {} is not the one of {}, so only ids tell messages apart. If two"
                                 + " producers may use one id, rename it and apply the script; or, if it was"

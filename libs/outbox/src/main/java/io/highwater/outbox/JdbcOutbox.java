@@ -8,11 +8,9 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import tools.jackson.databind.json.JsonMapper;
 
 /// An [Outbox] backed by the table `outbox_event` in the service's own database.
 public final class JdbcOutbox implements Outbox {
@@ -32,45 +30,8 @@ public final class JdbcOutbox implements Outbox {
             TraceContext traces,
             String source,
             Clock clock) {
-        this(jdbc, tables, source, guard::require, new MessageEncoder(payloads, serializers), traces, clock);
-    }
-
-    /// Creates an outbox without serializers.
-    public JdbcOutbox(
-            JdbcClient jdbc,
-            Tables tables,
-            TransactionGuard guard,
-            PayloadWriter payloads,
-            TraceContext traces,
-            String source,
-            Clock clock) {
-        this(jdbc, tables, guard, payloads, List.of(), traces, source, clock);
-    }
-
-    /// @deprecated Without a [TransactionGuard], the outbox accepts a transaction of another data source, and one
-    ///     that has just committed.
-    @Deprecated
-    public JdbcOutbox(JdbcClient jdbc, JsonMapper json, TraceContext traces, String source, Clock clock) {
-        this(
-                jdbc,
-                Tables.DEFAULT,
-                source,
-                TransactionGuard::requireAny,
-                new MessageEncoder(new PayloadWriter(json, false), List.of()),
-                traces,
-                clock);
-    }
-
-    private JdbcOutbox(
-            JdbcClient jdbc,
-            Tables tables,
-            String source,
-            Consumer<String> requireTransaction,
-            MessageEncoder encoder,
-            TraceContext traces,
-            Clock clock) {
         this.inserter = new RowInserter(jdbc, tables, source);
-        this.factory = new RowFactory(source, requireTransaction, encoder, traces, clock);
+        this.factory = new RowFactory(source, guard::require, new MessageEncoder(payloads, serializers), traces, clock);
         this.scheduler = new MessageScheduler(jdbc, tables, source);
         this.isScheduling = false;
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Additional options of an [OutboxMessage]. They are held in a header that is not sent, like the key of Spring's
-/// `Message`, because another record component would break the record patterns of existing programs.
+/// `Message`, so that the record's components stay those that most messages use.
 ///
 /// @param hasTextKey whether the message's `key` is used; otherwise `binaryKey` is, which is null for no key
 record MessageOptions(

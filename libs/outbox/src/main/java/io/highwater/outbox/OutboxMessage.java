@@ -36,21 +36,8 @@ public record OutboxMessage(
         headers.forEach((name, value) -> Objects.requireNonNull(value, () -> "the header " + name + " is null"));
     }
 
-    /// Creates a message without headers.
-    public OutboxMessage(
-            String topic,
-            String key,
-            Object payload,
-            @Nullable UUID id,
-            @Nullable String subject,
-            @Nullable String correlationId,
-            @Nullable String causationId,
-            @Nullable String traceparent) {
-        this(topic, key, payload, id, subject, correlationId, causationId, traceparent, Map.of());
-    }
-
     public static OutboxMessage of(String topic, String key, Object payload) {
-        return new OutboxMessage(topic, key, payload, null, null, null, null, null);
+        return new OutboxMessage(topic, key, payload, null, null, null, null, null, Map.of());
     }
 
     /// Creates a message without a key. It goes to any partition, unordered, and a compacted topic rejects it.

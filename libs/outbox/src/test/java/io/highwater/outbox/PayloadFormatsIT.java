@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
@@ -47,6 +48,9 @@ class PayloadFormatsIT {
     }
 
     private static final byte[] NO_TEXT = {0, -1, -2};
+
+    @Autowired
+    private DataSource database;
 
     @Autowired
     private TransactionTemplate transactions;
@@ -297,7 +301,7 @@ class PayloadFormatsIT {
         transactions.executeWithoutResult(_ -> appendAndCatchARefusal("caught"));
         assertThatThrownBy(() -> transactions.executeWithoutResult(_ -> {
                     appendAndCatchARefusal("caught");
-                    new CommitCheck(jdbc).register();
+                    new CommitCheck(database).register();
                 }))
                 .hasMessageContaining("has 900001 bytes");
 

@@ -112,8 +112,8 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
-    ParkedInputs highwaterSagaParkedInputs(DataSource dataSource, Tables tables, SagaStore store) {
-        return new ParkedInputs(dataSource, tables, store);
+    ParkedInputs highwaterSagaParkedInputs(DataSource dataSource, Tables tables, Schemas migrated) {
+        return new ParkedInputs(dataSource, tables);
     }
 
     @Bean
@@ -215,16 +215,15 @@ public final class SagaAutoConfiguration {
         var newTransactions =
                 new TransactionTemplate(Objects.requireNonNull(transactions.getTransactionManager()), transactions);
         newTransactions.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        return new SagaMessageRouter(definitions, sagas, inputQueue, newTransactions, clock);
+        return new SagaMessageRouter(definitions, sagas, inputQueue, newTransactions);
     }
 
     @Bean
     PeerRoutes highwaterSagaForeignRoutes(
-            SagaDefinitionRegistry definitions, SagaStore store, DataSource dataSource, Tables tables) {
+            SagaDefinitionRegistry definitions, DataSource dataSource, Tables tables, Schemas migrated) {
         return new PeerRoutes(
                 definitions.messageTypes(),
                 new SharedRoutes(dataSource, tables),
-                store,
                 transactions,
                 clock,
                 settings.scanInterval());

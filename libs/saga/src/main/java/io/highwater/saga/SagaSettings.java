@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Settings under `highwater.saga`. Timeouts and retries are part of each saga's definition.
@@ -41,7 +40,6 @@ public record SagaSettings(
         @DefaultValue("10m") Duration keepEarly,
         @DefaultValue("false") boolean strictData,
         @DefaultValue("4") int localThreads) {
-    @ConstructorBinding
     public SagaSettings {
         Expiry.requireLongerThanInbox("highwater.saga.keep", keep);
         if (scanInterval.toMillis() < 1 || metricsInterval.toMillis() < 1) {
@@ -58,55 +56,6 @@ public record SagaSettings(
         if (businessKeyName.isBlank()) {
             throw new IllegalArgumentException("highwater.saga.business-key-name must not be empty");
         }
-    }
-
-    /// Creates settings with the defaults for `logBusinessKey` and all later components.
-    public SagaSettings(
-            @Nullable String group,
-            Duration scanInterval,
-            Duration grace,
-            Duration metricsInterval,
-            Duration keep,
-            boolean allowStranded,
-            String businessKeyName) {
-        this(
-                group,
-                scanInterval,
-                grace,
-                metricsInterval,
-                keep,
-                allowStranded,
-                businessKeyName,
-                true,
-                Duration.ofMinutes(2),
-                Duration.ofMinutes(10));
-    }
-
-    /// Creates settings with the defaults for `strictData` and `localThreads`.
-    public SagaSettings(
-            @Nullable String group,
-            Duration scanInterval,
-            Duration grace,
-            Duration metricsInterval,
-            Duration keep,
-            boolean allowStranded,
-            String businessKeyName,
-            boolean logBusinessKey,
-            Duration maxDeadlineDelay,
-            Duration keepEarly) {
-        this(
-                group,
-                scanInterval,
-                grace,
-                metricsInterval,
-                keep,
-                allowStranded,
-                businessKeyName,
-                logBusinessKey,
-                maxDeadlineDelay,
-                keepEarly,
-                false,
-                4);
     }
 
     String groupOf(String application) {

@@ -212,8 +212,11 @@ public final class Sagas {
         Function<Address, ParkedInput> toPark = to -> ParkedInput.signal(to, definitions.write(message));
         var hanging = inputQueue.findBlockedInLocalStep(address);
         if (hanging.isPresent()) {
-            return signalsOf(hanging.get()).values().stream().anyMatch(type -> type.isInstance(message))
-                    && inputQueue.park(toPark.apply(address));
+            var isSignal = signalsOf(hanging.get()).values().stream().anyMatch(type -> type.isInstance(message));
+            if (isSignal) {
+                inputQueue.park(toPark.apply(address));
+            }
+            return isSignal;
         }
         return inputQueue
                 .open(address)

@@ -186,19 +186,6 @@ class ForEachIT extends BareApplication {
                 });
     }
 
-    @Test
-    void withoutItsTableSuchAStepIsRefusedAtStartupAndOtherSagasRun() {
-        var byHand = new String[] {"highwater.schema.name=fourth_script", "highwater.schema.mode=validate"};
-        application(V1).withPropertyValues(byHand[0]).run(app -> assertThat(app).hasNotFailed());
-        JDBC.sql("DROP TABLE fourth_script.saga_element").update();
-
-        assertRefused(application(TOUR).withPropertyValues(byHand), "5-elements.sql");
-        application(V1).withPropertyValues(byHand).run(app -> {
-            app.getBean(Sagas.class).start("trip", "a", ADA);
-            assertThat(app.getBean(Sagas.class).cancel("trip", "a", "")).isPresent();
-        });
-    }
-
     /// Returns a definition whose commands reveal the classes of the values and the order of the options.
     private static <E> SagaDefinition<Mailing> mailing(Class<E> letterType) {
         Exchange<E> post = Exchange.ask(

@@ -8,7 +8,6 @@ import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.TripSaga;
 import io.highwater.saga.engine.TripSaga.Approved;
-import io.highwater.saga.engine.TripSaga.CalledOff;
 import io.highwater.saga.engine.TripSaga.Denied;
 import io.highwater.saga.engine.TripSaga.SeatBooked;
 import io.highwater.saga.engine.TripSaga.Sorry;
@@ -215,22 +214,6 @@ class ParkedInputsIT extends BareApplication {
     }
 
     @Test
-    void inputsAreParkedInATableThatCannotDeferThem() {
-        var own = application(paying("deposit")).withPropertyValues("highwater.schema.name=third_script");
-        own.run(app -> assertThat(app).hasNotFailed());
-        JDBC.sql("ALTER TABLE third_script.saga_input DROP COLUMN deferred_until")
-                .update();
-
-        own.withPropertyValues("highwater.schema.mode=validate").run(app -> {
-            deliver(app, "someone", "", List.of(new Sorry("a")));
-            app.getBean(Sagas.class).start("deposit", "a", ADA);
-            app.getBean(DueSagas.class).scan();
-
-            assertThat(ends).hasSize(1);
-        });
-    }
-
-    @Test
     void aMessageDoesNotCancelTheSagaThatItStarts() {
         var toggled = TripSaga.version(1, TIMING)
                 .startedBy("trip_replies", Denied.class, _ -> "a", _ -> ADA)
@@ -300,20 +283,12 @@ class ParkedInputsIT extends BareApplication {
     }
 
     @Test
-    void theReleasedTablesAreEnoughToRunSagas() {
+    void tablesThatCannotParkInputsAreRefused() {
         var own = application(V1).withPropertyValues("highwater.schema.name=by_hand");
         own.run(app -> assertThat(app).hasNotFailed());
         JDBC.sql("DROP TABLE by_hand.saga_input, by_hand.saga_route").update();
 
-        own.withPropertyValues("highwater.schema.mode=validate").run(app -> {
-            var id = app.getBean(Sagas.class).start("trip", "a", ADA);
-            reply(app, id, new Denied(), new Sorry("FULL"), new CalledOff());
-            app.getBean(DueSagas.class).scanOnceHeard();
-
-            assertThat(ends).hasSize(1);
-            assertThat(app.getBean(DeadlinesHealthIndicator.class).health().toString())
-                    .contains("3-inputs.sql");
-        });
+        assertRefused(own.withPropertyValues("highwater.schema.mode=validate"), "3-inputs.sql");
     }
 
     private static int parked() {

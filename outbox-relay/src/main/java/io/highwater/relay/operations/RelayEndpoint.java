@@ -1,8 +1,8 @@
 package io.highwater.relay.operations;
 
-import io.highwater.relay.source.Relays;
-import io.highwater.relay.source.Relays.Action;
 import io.highwater.relay.source.SourceStatus;
+import io.highwater.relay.supervision.Relays;
+import io.highwater.relay.supervision.Relays.Action;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Locale;

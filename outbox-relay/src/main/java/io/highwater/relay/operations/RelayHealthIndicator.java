@@ -1,8 +1,8 @@
 package io.highwater.relay.operations;
 
 import io.highwater.relay.source.BlockedComponent;
-import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceStatus;
+import io.highwater.relay.supervision.Relays;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import org.springframework.boot.health.contributor.Health;

@@ -50,11 +50,6 @@ public final class SourceRelay {
     private final EngineSupervisor supervisor = new EngineSupervisor();
     private @Nullable EngineRun run;
 
-    /// Creates a relay without tracing.
-    public SourceRelay(Source source, RelaySettings settings, Clock clock, MeterRegistry meters) {
-        this(source, settings, clock, meters, OpenTelemetry.noop(), _ -> {});
-    }
-
     /// @param onSent receives the id of each acknowledged row, on the engine's thread
     public SourceRelay(
             Source source,

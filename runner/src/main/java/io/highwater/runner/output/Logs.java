@@ -34,11 +34,6 @@ public final class Logs {
     private final Layout layout = Layout.ofOutput(clock.getZone());
     private final Map<String, LineParser> parsers = new HashMap<>();
 
-    /// Creates a reader that prints every line in full.
-    public Logs(RunDirectory directory) {
-        this(directory, true);
-    }
-
     /// @param verbose false prints the short form, and routine infrastructure lines only if a filter is given
     public Logs(RunDirectory directory, boolean verbose) {
         this.verbose = verbose;

@@ -62,44 +62,6 @@ public record LogConfig(
         require("message.timestamp.after.max.ms", timestampAfterMaxMs, 0);
     }
 
-    /// Creates a configuration with tiered storage disabled.
-    public LogConfig(
-            int segmentBytes,
-            long segmentMs,
-            int segmentIndexBytes,
-            int indexIntervalBytes,
-            int maxMessageBytes,
-            long retentionMs,
-            long retentionBytes,
-            long fileDeleteDelayMs,
-            boolean deletes,
-            boolean compacts,
-            TimestampType timestampType,
-            long timestampBeforeMaxMs,
-            long timestampAfterMaxMs,
-            TargetCompression compression,
-            FlushMode flushMode,
-            CompactionConfig compaction) {
-        this(
-                segmentBytes,
-                segmentMs,
-                segmentIndexBytes,
-                indexIntervalBytes,
-                maxMessageBytes,
-                retentionMs,
-                retentionBytes,
-                fileDeleteDelayMs,
-                deletes,
-                compacts,
-                timestampType,
-                timestampBeforeMaxMs,
-                timestampAfterMaxMs,
-                compression,
-                flushMode,
-                compaction,
-                TieringConfig.OFF);
-    }
-
     /// Defines when an append counts as durable and may be acknowledged.
     public enum FlushMode {
         /// An append is durable after an fsync.

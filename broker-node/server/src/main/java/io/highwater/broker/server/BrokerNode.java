@@ -136,12 +136,7 @@ public final class BrokerNode implements AutoCloseable {
             Disk disk,
             Peers peers,
             SecureRandom random,
-            Optional<ObjectStore> store) {
-        /// Creates an environment without an object store.
-        public Environment(Shards shards, Background background, Disk disk, Peers peers, SecureRandom random) {
-            this(shards, background, disk, peers, random, Optional.empty());
-        }
-    }
+            Optional<ObjectStore> store) {}
 
     private BrokerNode(
             BrokerConfig config,

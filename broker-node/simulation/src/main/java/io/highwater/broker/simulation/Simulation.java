@@ -93,18 +93,7 @@ public final class Simulation {
             int records,
             @Nullable RuntimeException violation,
             List<String> journal,
-            Set<Situation> reached) {
-        /// Creates the outcome of a run that reached no rare situation.
-        public Outcome(
-                long seed,
-                long fingerprint,
-                long events,
-                int records,
-                @Nullable RuntimeException violation,
-                List<String> journal) {
-            this(seed, fingerprint, events, records, violation, journal, Set.of());
-        }
-    }
+            Set<Situation> reached) {}
 
     private Simulation(long seed, boolean printed) {
         this.seed = seed;

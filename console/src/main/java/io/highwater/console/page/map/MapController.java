@@ -43,10 +43,7 @@ final class MapController {
         this.callerOfProviders = providers.map(Providers::service).orElse("");
     }
 
-    /// Shows the map. With `q` or `cursor`, this path is a search instead, for compatibility with earlier releases.
-    @GetMapping(
-            path = "/",
-            params = {"!q", "!cursor"})
+    @GetMapping("/")
     ModelAndView show(Operator operator) {
         var page = new ModelAndView("map/map")
                 .addObject("sagas", sagas.latest(operator, LATEST))

@@ -36,7 +36,7 @@ final class OrdersController {
         this.readings = readings;
     }
 
-    @GetMapping({"/", "/orders"})
+    @GetMapping("/orders")
     ModelAndView list(
             Operator operator,
             @RequestParam(defaultValue = "") String q,

@@ -1,6 +1,7 @@
 package io.highwater.outbox.consume;
 
 import io.highwater.outbox.consume.internal.endpoint.ContainerBeans;
+import io.highwater.outbox.consume.internal.failure.DeliveryFailures;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,10 +39,6 @@ record ContainerBeansCheck(ContainerBeans shared, Environment environment) {
     private static final Set<String> USED_SETTINGS =
             Set.of("autostartup", "changeconsumerthreadname", "observationenabled", "ackmode");
 
-    /// The only settings that typed listeners ignore when the starter is used.
-    private static final Set<String> REPLACED_SETTINGS =
-            Set.of("concurrency", "polltimeout", "idleeventinterval", "acktime", "ackcount", "asyncacks", "type");
-
     private static final List<Class<?>> SHARED_KINDS = List.of(
             RecordFilterStrategy.class,
             RecordInterceptor.class,
@@ -56,7 +53,7 @@ record ContainerBeansCheck(ContainerBeans shared, Environment environment) {
             RecordMessageConverter.class,
             BatchMessageConverter.class);
 
-    void run(MessageListenerContainerFactory factory) {
+    void run() {
         var inUse = Stream.of(
                         shared.filter(),
                         shared.recordInterceptor(),
@@ -70,7 +67,8 @@ record ContainerBeansCheck(ContainerBeans shared, Environment environment) {
                     "Typed listeners use the beans {}, unless highwater.listener.container-beans is false.",
                     String.join(", ", used));
         }
-        var unused = new TreeSet<>(namesOf(UNUSED_KINDS, bean -> !factory.uses(bean)));
+        var unused = new TreeSet<>(namesOf(UNUSED_KINDS, bean -> true));
+        unused.remove(DeliveryFailures.UNTYPED_ERROR_HANDLER);
         unused.addAll(unusedSettings());
         if (shared.hasOwnFactory()) {
             unused.add(DEFAULT_FACTORY + " with its filter and interceptors");
@@ -93,13 +91,10 @@ record ContainerBeansCheck(ContainerBeans shared, Environment environment) {
     }
 
     private List<String> unusedSettings() {
-        var hasStarter = shared.beans().isTypeMatch(DEFAULT_FACTORY, MessageListenerContainerFactory.class);
         var settings = Binder.get(environment).bind(SETTINGS, Bindable.mapOf(String.class, String.class));
         return settings.orElseGet(Map::of).keySet().stream()
-                .filter(name -> {
-                    var plain = name.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
-                    return hasStarter ? REPLACED_SETTINGS.contains(plain) : !USED_SETTINGS.contains(plain);
-                })
+                .filter(name ->
+                        !USED_SETTINGS.contains(name.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT)))
                 .map(name -> SETTINGS + "." + name)
                 .toList();
     }

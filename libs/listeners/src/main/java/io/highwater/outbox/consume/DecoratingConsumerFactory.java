@@ -24,37 +24,23 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 
 /// Wraps a consumer factory, and adds a retry queue and position monitoring to its consumers.
 ///
-/// @param decoration supplies the decorators that the container needs; called at each start
 /// @param keyHandler supplies a handler if keys are handled concurrently; called at each start
 record DecoratingConsumerFactory(
         ConsumerFactory<byte[], byte[]> delegate,
         ConsumerDecorators decorators,
         Supplier<MessageListenerContainer> container,
-        Supplier<Decoration> decoration,
         Supplier<Optional<KeyHandler>> keyHandler)
         implements ConsumerFactory<byte[], byte[]> {
-    enum Decoration {
-        /// No decorators, because the container commits offsets in ways that bypass them.
-        NONE,
-        POSITIONS,
-        POSITIONS_AND_RETRIES
-    }
-
     @Override
     public Consumer<byte[], byte[]> createConsumer(
             @Nullable String groupId,
             @Nullable String clientIdPrefix,
             @Nullable String clientIdSuffix,
             @Nullable Properties properties) {
-        var wanted = decoration.get();
         var keys = keyHandler.get();
         var overrides = new Properties();
         if (properties != null) {
             overrides.putAll(properties);
-        }
-        if (wanted == Decoration.NONE
-                || Boolean.parseBoolean(setting(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, overrides))) {
-            return delegate.createConsumer(groupId, clientIdPrefix, clientIdSuffix, properties);
         }
         var group = Objects.requireNonNullElse(groupId, setting(ConsumerConfig.GROUP_ID_CONFIG, overrides));
         var policy = ResetPolicy.parse(setting(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, overrides))
@@ -75,9 +61,6 @@ record DecoratingConsumerFactory(
                             accessOf(overrides),
                             Duration.ofMillis(
                                     Long.parseLong(setting(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, overrides))));
-        }
-        if (wanted == Decoration.POSITIONS) {
-            return watched;
         }
         var maxPollRecords = Integer.parseInt(setting(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, overrides));
         return keys.isPresent()

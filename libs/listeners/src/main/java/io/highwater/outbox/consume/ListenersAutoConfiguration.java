@@ -11,6 +11,7 @@ import io.highwater.outbox.consume.internal.client.KafkaClients;
 import io.highwater.outbox.consume.internal.decode.MappedRecordDecoders;
 import io.highwater.outbox.consume.internal.decode.PositionIds;
 import io.highwater.outbox.consume.internal.endpoint.ContainerBeans;
+import io.highwater.outbox.consume.internal.failure.DeliveryFailures;
 import io.highwater.outbox.consume.internal.failure.DependencyOutages;
 import io.highwater.outbox.consume.internal.failure.OutageProbe;
 import io.highwater.outbox.consume.internal.position.LostRecordsReporter;
@@ -54,7 +55,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
@@ -67,7 +67,6 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -142,17 +141,6 @@ public final class ListenersAutoConfiguration {
                 listener.negotiateProtocol());
         consumerFactories.ifUnique(clients::watchLike);
         return clients;
-    }
-
-    /// The bean is lazy, because only applications use it, and the libraries do not.
-    @Bean
-    @Lazy
-    Backlog highwaterListenerBacklog(
-            KafkaClients clients,
-            @Qualifier(MessageListenerContainerFactory.NAME) MessageListenerContainerFactory factory) {
-        var backlog = new Backlog(clients.maxPollRecords());
-        factory.observeBatches(backlog::handled);
-        return backlog;
     }
 
     @Bean
@@ -239,29 +227,34 @@ public final class ListenersAutoConfiguration {
         return new DeadLetterTopics(clients.admin(), topics::topic);
     }
 
+    @Bean
+    DeliveryFailures highwaterDeliveryFailures(
+            BatchHandler.Context context,
+            DeadLetterTopics topics,
+            PositionIds positionIds,
+            ObjectProvider<MeterRegistry> registries) {
+        return new DeliveryFailures(
+                context.retryPolicies(),
+                registries.getIfUnique(() -> Metrics.globalRegistry),
+                topics::createIfMissing,
+                positionIds::assignToDeadLetter);
+    }
+
     /// The bean is no default candidate, so that injection by type still finds the application's own factory.
     @Bean(name = MessageListenerContainerFactory.NAME, defaultCandidate = false)
-    @ConditionalOnMissingBean(name = MessageListenerContainerFactory.NAME)
     MessageListenerContainerFactory highwaterListenerContainerFactory(
             BatchHandler.Context context,
             KafkaClients clients,
             ConsumerDecorators decorators,
             ListenerSettings settings,
             KafkaProperties properties,
-            DeadLetterTopics deadLetterTopics,
-            PositionIds positionIds,
+            DeliveryFailures failures,
             ObjectProvider<MeterRegistry> registries) {
         var meters = registries.getIfUnique(() -> Metrics.globalRegistry);
         var factory = new MessageListenerContainerFactory(context, meters, decorators, settings.concurrency());
         factory.setConcurrentKeys(settings::concurrentKeysOf);
         factory.setConsumerFactory(clients.consumers());
-        factory.setCommonErrorHandler(DeliveryFailures.errorHandler(
-                clients.deadLetters(),
-                context.retryPolicies(),
-                context.outages(),
-                meters,
-                deadLetterTopics::createIfMissing,
-                positionIds::assignToDeadLetter));
+        factory.setCommonErrorHandler(failures.errorHandler(clients.deadLetters(), context.outages()));
         factory.setAutoStartup(properties.getListener().isAutoStartup());
         return factory;
     }
@@ -293,7 +286,7 @@ public final class ListenersAutoConfiguration {
         return new StartCheck(() -> {
             detector.checkOthers();
             if (settings.containerBeans() && factory.hasTypedMethods()) {
-                new ContainerBeansCheck(shared, environment).run(factory);
+                new ContainerBeansCheck(shared, environment).run();
             }
             new SharedGroupCheck(factory, factories.stream())
                     .refuse(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()));

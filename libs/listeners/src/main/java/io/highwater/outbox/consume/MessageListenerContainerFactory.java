@@ -1,7 +1,5 @@
 package io.highwater.outbox.consume;
 
-import io.highwater.outbox.Envelope;
-import io.highwater.outbox.consume.DecoratingConsumerFactory.Decoration;
 import io.highwater.outbox.consume.annotation.RecordMapping;
 import io.highwater.outbox.consume.internal.adapter.ListenerHooks;
 import io.highwater.outbox.consume.internal.adapter.TypedListenerAdapter;
@@ -18,16 +16,11 @@ import io.highwater.outbox.consume.internal.decode.CloudEventDecoder;
 import io.highwater.outbox.consume.internal.decode.MappedRecordDecoders;
 import io.highwater.outbox.consume.internal.decode.MappedRoutes;
 import io.highwater.outbox.consume.internal.decode.Routes;
-import io.highwater.outbox.consume.internal.endpoint.ApplicationConverters;
 import io.highwater.outbox.consume.internal.endpoint.ContainerBeans;
-import io.highwater.outbox.consume.internal.endpoint.Deserializers;
 import io.highwater.outbox.consume.internal.endpoint.EndpointCheck;
 import io.highwater.outbox.consume.internal.endpoint.ListenerDeclaration;
 import io.highwater.outbox.consume.internal.endpoint.ListenerMethod;
-import io.highwater.outbox.consume.internal.failure.ExceptionWrappingInterceptor;
-import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
 import io.highwater.outbox.consume.internal.retry.KeyHandler;
-import io.highwater.outbox.consume.internal.retry.RetryingRecordListener;
 import io.highwater.outbox.consume.internal.transaction.HandlerTransaction;
 import io.highwater.outbox.schema.SetupException;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -44,14 +37,11 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
@@ -63,14 +53,10 @@ import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.core.ConsumerFactory;
-import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.BatchConsumerAwareMessageListener;
-import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
-import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.ContainerProperties.AckMode;
 import org.springframework.kafka.listener.MessageListenerContainer;
-import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.util.ClassUtils;
 
 /// Creates the containers of typed listeners: each [Receiver], and each `@KafkaListener` whose methods accept messages
@@ -94,11 +80,6 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     private final Map<MessageListenerContainer, KeyListener> concurrent = new ConcurrentHashMap<>();
     private ToIntFunction<MessageListenerContainer> concurrentKeys = container -> 1;
     private @Nullable ConfigurableApplicationContext application;
-    // The superclass has no getters for the next three properties.
-    private @Nullable RecordFilterStrategy<?, ?> filter;
-    private @Nullable KafkaTemplate<?, ?> replyTemplate;
-    private @Nullable CommonErrorHandler errorHandler;
-    private volatile IntConsumer batchObserver = recordCount -> {};
 
     /// @param concurrency the number of consumers per listener
     MessageListenerContainerFactory(
@@ -115,24 +96,6 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         this.application = (ConfigurableApplicationContext) application;
     }
 
-    @Override
-    public void setRecordFilterStrategy(RecordFilterStrategy<? super byte[], ? super byte[]> filter) {
-        super.setRecordFilterStrategy(filter);
-        this.filter = filter;
-    }
-
-    @Override
-    public void setReplyTemplate(KafkaTemplate<?, ?> replyTemplate) {
-        super.setReplyTemplate(replyTemplate);
-        this.replyTemplate = replyTemplate;
-    }
-
-    @Override
-    public void setCommonErrorHandler(CommonErrorHandler errorHandler) {
-        super.setCommonErrorHandler(errorHandler);
-        this.errorHandler = errorHandler;
-    }
-
     /// @param concurrentKeys returns the number of concurrent keys for each consumer of a typed container
     void setConcurrentKeys(ToIntFunction<MessageListenerContainer> concurrentKeys) {
         this.concurrentKeys = concurrentKeys;
@@ -147,20 +110,10 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         return listener.map(KeyHandler.class::cast);
     }
 
-    /// Whether the bean is this factory's error handler or transaction manager.
-    boolean uses(Object bean) {
-        return bean.equals(errorHandler) || bean.equals(getContainerProperties().getKafkaAwareTransactionManager());
-    }
-
     /// Whether any typed listener is a `@KafkaListener`, and not a [Receiver].
     boolean hasTypedMethods() {
         return typedContainers().keySet().stream()
                 .anyMatch(it -> it.getContainerProperties().getMessageListener() instanceof TypedListenerAdapter);
-    }
-
-    /// @param observer called with the size of each batch that was handled successfully
-    void observeBatches(IntConsumer observer) {
-        batchObserver = observer;
     }
 
     /// Returns all typed containers with their decoders, including those that the application starts itself.
@@ -175,28 +128,21 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
 
     @Override
     public ConcurrentMessageListenerContainer<byte[], byte[]> createListenerContainer(KafkaListenerEndpoint endpoint) {
-        if (endpoint instanceof MethodKafkaListenerEndpoint<?, ?> methods
-                && !(endpoint instanceof ApplicationConverters.Probe)) {
+        if (endpoint instanceof MethodKafkaListenerEndpoint<?, ?> methods) {
             var listener = ListenerDeclaration.of(methods, beans());
-            if (new ApplicationConverters(beans()).leaveToLibrary(listener, this)) {
+            if (listener.isTyped()) {
                 return createTypedContainer(methods, listener);
             }
         }
-        return createUntypedContainer(endpoint);
-    }
-
-    private ConcurrentMessageListenerContainer<byte[], byte[]> createUntypedContainer(KafkaListenerEndpoint endpoint) {
-        var container = super.createListenerContainer(endpoint);
-        super.customizeContainer(container, endpoint);
-        ExceptionWrappingInterceptor.install(container);
-        RetryingRecordListener.install(container);
-        return container;
+        throw new SetupException(("The listener of %s takes no class with @MessageType, so it cannot use %s:"
+                        + " remove its containerFactory, or add a @RecordMapping.")
+                .formatted(endpoint.getTopics(), NAME));
     }
 
     private ConcurrentMessageListenerContainer<byte[], byte[]> createTypedContainer(
             MethodKafkaListenerEndpoint<?, ?> endpoint, ListenerDeclaration declaration) {
         var check = new EndpointCheck(endpoint, declaration, beans());
-        check.run(replyTemplate);
+        check.run();
         var routes = TypedRoutes.of(declaration);
         var declared = transactionsOf(declaration, endpoint.getBean());
         TypedListenerAdapter.prepare(
@@ -249,7 +195,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
     private ListenerHooks.Context hookContext() {
         var shared = Optional.of(beans().getBean(ContainerBeans.class))
                 .filter(any -> beans().getBean(ListenerSettings.class).containerBeans());
-        return new ListenerHooks.Context(beans(), context.transactions().timeout(), shared, filter);
+        return new ListenerHooks.Context(beans(), context.transactions().timeout(), shared);
     }
 
     private ConfigurableListableBeanFactory beans() {
@@ -277,28 +223,10 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                         consumers,
                         decorators,
                         () -> Objects.requireNonNull(made.get()),
-                        () -> decorationOf(Objects.requireNonNull(made.get()), endpoint),
                         () -> keyHandlerOf(Objects.requireNonNull(made.get()))),
                 super.createContainerInstance(endpoint).getContainerProperties());
         made.set(container);
         return container;
-    }
-
-    private Decoration decorationOf(
-            ConcurrentMessageListenerContainer<?, ?> container, KafkaListenerEndpoint endpoint) {
-        if (typed.containsKey(container)) {
-            return Decoration.POSITIONS_AND_RETRIES;
-        }
-        if (!(endpoint instanceof MethodKafkaListenerEndpoint)
-                || container.getGroupId() == null
-                || container.getContainerProperties().getKafkaAwareTransactionManager() != null) {
-            return Decoration.NONE;
-        }
-        return container.getCommonErrorHandler() instanceof RetainingErrorHandler errors
-                        && !errors.seeksAfterHandling()
-                        && RetryingRecordListener.isActiveIn(container)
-                ? Decoration.POSITIONS_AND_RETRIES
-                : Decoration.POSITIONS;
     }
 
     ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(Receiver receiver) {
@@ -312,12 +240,6 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                 TypedRoutes.of(receiver),
                 ReceiverInvoker.of(receiver, context.resolver()),
                 preparationOf(receiver));
-    }
-
-    ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(
-            String group, Set<String> topics, Routes routes, BiConsumer<Object, Envelope> handler) {
-        Invoker invoker = delivery -> handler.accept(delivery.payload(), delivery.envelope());
-        return createContainer(group, topics, routes, invoker, Optional.empty());
     }
 
     ConcurrentMessageListenerContainer<byte[], byte[]> createContainer(
@@ -348,8 +270,7 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
                         new TransactionalHandler(group, decoder, context, policy, preparation.map(it -> it::prepare))),
                 context,
                 container,
-                new ConsumerLagMetrics(),
-                recordCount -> batchObserver.accept(recordCount));
+                new ConsumerLagMetrics());
     }
 
     private static Optional<PreparesBatches> preparationOf(@Nullable Object listener) {
@@ -381,7 +302,10 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
         properties.setAckMode(AckMode.TIME);
         properties.setAsyncAcks(false);
         properties.setObservationEnabled(false); // Each message is observed, not each batch.
-        properties.setKafkaConsumerProperties(consumerOverridesOf(properties));
+        var overrides = new Properties();
+        overrides.putAll(properties.getKafkaConsumerProperties());
+        overrides.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
+        properties.setKafkaConsumerProperties(overrides);
         IdleOffsetCommitter.commitFor(container, listener);
         listener.lag().register(container, decorators.retries(), meters);
         groupMetrics.add(String.valueOf(container.getGroupId()), listener.lag(), decorators.retries(), meters);
@@ -395,19 +319,5 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
             waiting.add(container);
         }
         return container;
-    }
-
-    /// Overrides settings meant for untyped listeners: with the starter, the consumer factory is the application's.
-    private Properties consumerOverridesOf(ContainerProperties container) {
-        var overrides = new Properties();
-        overrides.putAll(container.getKafkaConsumerProperties());
-        overrides.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
-        var settings = Objects.requireNonNull(getConsumerFactory()).getConfigurationProperties();
-        for (var deserializer : Deserializers.values()) {
-            if (!deserializer.mayGiveBytes(settings)) {
-                overrides.putIfAbsent(deserializer.setting(), ByteArrayDeserializer.class.getName());
-            }
-        }
-        return overrides;
     }
 }

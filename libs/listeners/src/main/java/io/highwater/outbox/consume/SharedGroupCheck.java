@@ -22,8 +22,7 @@ import org.springframework.util.StringUtils;
 /// Finds listeners of one group that read the same topic. Kafka assigns each partition to only one of them, which then
 /// skips the messages that are meant for the other.
 final class SharedGroupCheck {
-    /// The logger name differs from the class name, because applications configure the log level under it.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.outbox.consume.SharedGroups");
+    private static final Logger LOG = LoggerFactory.getLogger(SharedGroupCheck.class);
 
     private final Map<MessageListenerContainer, RecordDecoder> typed;
     private final List<? extends MessageListenerContainer> starting;

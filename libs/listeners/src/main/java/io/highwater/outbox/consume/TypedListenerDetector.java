@@ -20,10 +20,7 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPostProcessor;
-import org.springframework.kafka.annotation.KafkaListenerConfigurer;
-import org.springframework.kafka.annotation.RetryableTopic;
 import org.springframework.kafka.config.KafkaListenerContainerFactory;
-import org.springframework.kafka.retrytopic.RetryTopicConfiguration;
 import org.springframework.util.ReflectionUtils;
 
 /// Assigns the [RoutingContainerFactory] to each `@KafkaListener` that accepts messages and names no container factory.
@@ -32,7 +29,7 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
     private static final String FACTORY = "containerFactory";
 
     private final ConfigurableListableBeanFactory beans;
-    /// Listeners that accept messages but were not routed. Their factories are checked once all beans exist.
+    /// Listeners that accept messages but name a factory. Their factories are checked once all beans exist.
     private final List<ListenerDeclaration> others = new CopyOnWriteArrayList<>();
 
     TypedListenerDetector(ConfigurableListableBeanFactory beans) {
@@ -43,11 +40,10 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
     public Map<String, Object> apply(Map<String, Object> attributes, AnnotatedElement element) {
         var annotation = AnnotationUtils.synthesizeAnnotation(attributes, KafkaListener.class, null);
         var listener = new ListenerDeclaration(null, methodsOf(element), List.of(annotation), true);
-        if (listener.mapping().isEmpty() && !listener.any(ListenerMethod::mentionsMessages)) {
+        if (!listener.isTyped()) {
             return attributes;
         }
-        if (annotation.containerFactory().isEmpty()
-                && (listener.any(ListenerMethod::isAlwaysTyped) || canBeHandedBack(listener))) {
+        if (annotation.containerFactory().isEmpty()) {
             attributes.put(FACTORY, RoutingContainerFactory.NAME);
         } else {
             others.add(listener);
@@ -78,20 +74,6 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
         var names = Stream.of(beans.getBeanNamesForType(declaring, true, false));
         return Stream.concat(
                 Stream.of(declaring), names.flatMap(name -> Stream.ofNullable(beans.getType(name, false))));
-    }
-
-    /// Whether the routing factory can delegate to the default factory, as it does for wrapped messages that the
-    /// application converts. Delegating would bypass Spring's retry topics, and a default chosen by a configurer.
-    private boolean canBeHandedBack(ListenerDeclaration listener) {
-        var mayHaveOtherDefault =
-                countOf(KafkaListenerConfigurer.class) > 0 && factoryNames().size() > 1;
-        return !mayHaveOtherDefault
-                && countOf(RetryTopicConfiguration.class) == 0
-                && !listener.any(method -> method.has(RetryableTopic.class));
-    }
-
-    private int countOf(Class<?> kind) {
-        return beans.getBeanNamesForType(kind, true, false).length;
     }
 
     /// Returns the bean names of the application's container factories, without the library's.

@@ -601,7 +601,8 @@ class BatchesIT {
                 surroundings.retryPolicies());
         var factory = new MessageListenerContainerFactory(limited, meters, decorators, 1);
         factory.setConsumerFactory(clients.consumers());
-        factory.setCommonErrorHandler(DeliveryFailures.errorHandler(clients.deadLetters(), 1, surroundings.outages()));
+        factory.setCommonErrorHandler(
+                ErrorHandlers.withAttempts(1).errorHandler(clients.deadLetters(), surroundings.outages()));
         var member = factory.createContainer(new NoteReceiver(topic, topic, Note.class, _ -> handler.run()));
         members.add(member);
         return member;

@@ -10,6 +10,7 @@ import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.housekeeping.CleanupJob;
 import io.highwater.outbox.schema.Schemas;
 import io.highwater.outbox.schema.SetupException;
+import io.highwater.outbox.schema.Tables;
 import io.highwater.testing.TestDatabase;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +49,7 @@ class ForeignApplicationIT {
     private final DataSource database = new DriverManagerDataSource(
             TestDatabase.jdbcUrl("inventory") + "?currentSchema=own", "inventory", "inventory");
     private final JdbcTemplate jdbc = new JdbcTemplate(database);
-    private final Inbox inbox = new Inbox(JdbcClient.create(database));
+    private final Inbox inbox = new Inbox(JdbcClient.create(database), Tables.DEFAULT);
     private final ApplicationContextRunner application = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
                     DataSourceTransactionManagerAutoConfiguration.class,
@@ -140,7 +141,7 @@ class ForeignApplicationIT {
         var second = new Identity("/north", "2");
         var third = new Identity("/north", "3");
         jdbc.update(released, NORTH.id());
-        assertThat(inbox.acceptAll("desk", List.of(NORTH, second))).containsExactly(second);
+        jdbc.update(released, second.id());
 
         new Schemas(database).migrate(Inbox.SCHEMA);
 

@@ -502,7 +502,8 @@ class ListenerFaultsIT {
                 (_, _) -> Optional.of(new Routes.Route(Task.class, true)),
                 delivery -> handle((Task) delivery.payload(), isKilled),
                 asksForBatches ? Optional.of(_ -> {}) : Optional.empty());
-        var errors = DeliveryFailures.errorHandler(clients.deadLetters(), ATTEMPTS, new OutageLog("the database"));
+        var errors =
+                ErrorHandlers.withAttempts(ATTEMPTS).errorHandler(clients.deadLetters(), new OutageLog("the database"));
         errors.setBackOffFunction((_, thrown) -> thrown.getCause() instanceof NoSuchElementException
                 ? new FixedBackOff(200)
                 : new RetryPolicy(ATTEMPTS).backOff(thrown));

@@ -7,7 +7,6 @@ import io.highwater.outbox.consume.internal.failure.RetryPolicies;
 import io.highwater.outbox.consume.internal.failure.RetryPolicy;
 import io.highwater.outbox.outage.OutageLog;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -104,17 +103,8 @@ class PoisonMessagesIT extends ListenerFixture {
         assertThat(handled).containsExactlyInAnyOrder("skipped 0", "ann");
     }
 
-    @Test
-    void anApplicationThatAsksForTheBacklogIsToldOfFullBatches(@Autowired Backlog backlog) {
-        send(0, Collections.nCopies(100, "ann").toArray(String[]::new));
-
-        member(Map.of()).start();
-
-        awaitThat(() -> !backlog.isEmpty());
-    }
-
     private DefaultErrorHandler retryingAfter(Duration wait) {
-        var handler = DeliveryFailures.errorHandler(clients.deadLetters(), 1, new OutageLog("the database"));
+        var handler = ErrorHandlers.withAttempts(1).errorHandler(clients.deadLetters(), new OutageLog("the database"));
         handler.setBackOffFunction((_, _) -> new FixedBackOff(wait.toMillis()));
         return handler;
     }

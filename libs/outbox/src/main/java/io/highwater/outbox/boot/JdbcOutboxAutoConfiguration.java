@@ -11,7 +11,6 @@ import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.housekeeping.HousekeepingSettings;
 import io.highwater.outbox.housekeeping.OutboxDays;
 import io.highwater.outbox.housekeeping.OutboxUpkeep;
-import io.highwater.outbox.internal.row.RowInserter;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
 import io.highwater.outbox.internal.scheduling.SchedulingConfiguration;
 import io.highwater.outbox.internal.scheduling.SchedulingSettings;
@@ -41,7 +40,6 @@ import javax.sql.DataSource;
 import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -76,9 +74,6 @@ import tools.jackson.databind.json.JsonMapper;
 })
 @Import(SchedulingConfiguration.class)
 public final class JdbcOutboxAutoConfiguration {
-    /// The schema version that adds the binary columns, which an [OutboxSerializer] needs.
-    private static final int BINARY_ROWS_VERSION = 3;
-
     private static final Logger LOG = LoggerFactory.getLogger(JdbcOutboxAutoConfiguration.class);
 
     JdbcOutboxAutoConfiguration() {}
@@ -125,8 +120,7 @@ public final class JdbcOutboxAutoConfiguration {
             List<Schema> declared,
             SchemaSetup setup,
             OutboxSettings outbox,
-            SchedulingSettings scheduling,
-            ListableBeanFactory beans) {
+            SchedulingSettings scheduling) {
         var schemas = new Schemas(dataSource, tables, outbox.publication());
         if (!setup.usesDatabase()) {
             return schemas;
@@ -137,13 +131,9 @@ public final class JdbcOutboxAutoConfiguration {
             declared.forEach(migrates ? schemas::migrate : schemas::validate);
             var table = new OutboxTable(dataSource, tables, outbox.publication());
             table.requireOwn();
-            if (beans.getBeanNamesForType(OutboxSerializer.class).length > 0
-                    && schemas.versionOf(OutboxTable.SCHEMA) < BINARY_ROWS_VERSION) {
-                throw new SetupException(RowInserter.NOT_MIGRATED);
-            }
             var scheduled = new ScheduledMessageTable(JdbcClient.create(dataSource), tables);
             if (scheduling.enabled()) {
-                scheduled.requireCurrentOutbox();
+                scheduled.requireHeadersColumn();
             } else {
                 scheduled.warnOfWaitingMessages();
             }

@@ -68,7 +68,7 @@ public record Expiry(String rows, Duration keep, Clock clock, Portion portion) i
     }
 
     /// Deletes all expired rows, and returns their number.
-    long deleteAll() {
+    private long deleteAll() {
         if (!keep.isPositive()) {
             return 0;
         }

@@ -40,9 +40,6 @@ public final class Catalog {
         if (find(schema.table()).isEmpty()) {
             return 0;
         }
-        if (schema.marks().isEmpty()) {
-            return recordedVersionOf(schema);
-        }
         return schema.marks().stream()
                 .filter(mark -> find(mark.table())
                         .filter(table -> lacking(table, mark).isEmpty())
@@ -98,16 +95,6 @@ public final class Catalog {
                         .noneMatch(name ->
                                 table.parts().contains(name) || table.parts().contains(tables.nameOf(name))))
                 .toList();
-    }
-
-    private int recordedVersionOf(Schema schema) {
-        if (find("highwater_schema_history").isEmpty()) {
-            return 1;
-        }
-        return jdbc.sql(tables.in("SELECT coalesce(max(version), 1) FROM highwater_schema_history WHERE name = :name"))
-                .param("name", schema.name())
-                .query(Integer.class)
-                .single();
     }
 
     private Optional<Found> find(String table) {

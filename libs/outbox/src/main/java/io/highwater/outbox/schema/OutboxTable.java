@@ -22,7 +22,6 @@ public final class OutboxTable {
                     "io/highwater/outbox/schema/1-outbox.sql",
                     "io/highwater/outbox/schema/2-outbox-headers.sql",
                     "io/highwater/outbox/schema/3-outbox-binary.sql"),
-            1,
             List.of(
                     new Schema.Mark(
                             1, NAME, "topic", "message_key", "subject", "traceparent", "tracestate", "causation_id"),

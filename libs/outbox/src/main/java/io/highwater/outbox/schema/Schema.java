@@ -4,20 +4,14 @@ import java.util.List;
 
 /// The tables of one library. If it is declared as a bean, they are created or validated at startup.
 ///
-/// @param name the key in `highwater_schema_history`, of at most 64 characters
+/// @param name the name in log lines and errors
 /// @param table a table that the first script creates
 /// @param scripts SQL files on the class path, oldest first. A released script is never changed; add a new one instead
-/// @param required the number of scripts that must be applied for the library to start
 /// @param marks identify the tables among others of the same name, and show which scripts were applied, even by hand
-public record Schema(String name, String table, List<String> scripts, int required, List<Mark> marks) {
+public record Schema(String name, String table, List<String> scripts, List<Mark> marks) {
     public Schema {
         scripts = List.copyOf(scripts);
         marks = List.copyOf(marks);
-    }
-
-    /// Creates a schema without marks. Script 1 counts as applied if `table` exists; the history has the rest.
-    public Schema(String name, String table, List<String> scripts) {
-        this(name, table, scripts, scripts.size(), List.of());
     }
 
     /// The catalog entries that show that a script was applied. Each script has at least one mark.

@@ -64,7 +64,7 @@ public final class Schemas {
 
     /// Applies the missing scripts. A database with a newer schema, as during a rolling upgrade, is left unchanged.
     ///
-    /// @throws SetupException as [#versionOf] does, or if a required script fails
+    /// @throws SetupException as [#versionOf] does, or if a script fails or finds its table locked
     public void migrate(Schema schema) {
         var version = versionOf(schema);
         if (version >= schema.scripts().size()) {
@@ -73,13 +73,13 @@ public final class Schemas {
         if (version == 0) {
             transactions.run(() -> applyMissing(schema));
         } else {
-            upgrade(schema, version);
+            upgrade(schema);
         }
     }
 
-    /// Checks that the schema's tables exist, and logs any later scripts that were not applied.
+    /// Checks that all of the schema's scripts were applied.
     ///
-    /// @throws SetupException as [#versionOf] does, or if the schema's tables are missing
+    /// @throws SetupException as [#versionOf] does, or if a script is missing
     public void validate(Schema schema) {
         var version = versionOf(schema);
         var missing = missingScripts(schema);
@@ -87,8 +87,9 @@ public final class Schemas {
             throw new SetupException("The table %s does not exist: apply %s, or set highwater.schema.mode=migrate."
                     .formatted(tables.in(schema.table()), missing));
         }
-        if (!missing.isEmpty() && !schema.marks().isEmpty()) {
-            LOG.warn("The tables of the {} are not up to date: apply {}.", schema.name(), missing);
+        if (!missing.isEmpty()) {
+            throw new SetupException(
+                    "The tables of the %s are not up to date: apply %s.".formatted(schema.name(), missing));
         }
     }
 
@@ -103,7 +104,7 @@ public final class Schemas {
     }
 
     /// Migrates with a lock timeout: a script waiting for a long reader, like a backup, blocks other instances.
-    private void upgrade(Schema schema, int version) {
+    private void upgrade(Schema schema) {
         try {
             new RetryTemplate(WHILE_LOCKED)
                     .invoke(() -> transactions.run(() -> {
@@ -111,14 +112,13 @@ public final class Schemas {
                         applyMissing(schema);
                     }));
         } catch (SetupException | DataAccessException e) {
-            if (version < schema.required()) {
+            if (!isLocked(e)) {
                 throw e;
             }
-            LOG.warn(
-                    "The tables of the {} are not up to date ({}): start again, or apply {} as their owner.",
-                    schema.name(),
-                    firstLineOf(e),
-                    missingScripts(schema));
+            throw new SetupException(
+                    "A long transaction locks the tables of the %s, which need %s: start again when it has ended."
+                            .formatted(schema.name(), missingScripts(schema)),
+                    e);
         }
     }
 
@@ -148,9 +148,6 @@ public final class Schemas {
             statements.execute(tables.in(repeatable(new ClassPathResource(script).getContentAsString(UTF_8))));
             if (schema.equals(OutboxTable.SCHEMA) && version == 1) {
                 publication.create();
-            }
-            if (version <= schema.required()) { // Optional scripts are detected by their marks.
-                record(schema, version);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -183,22 +180,6 @@ public final class Schemas {
     private static String repeatable(String script) {
         return script.replace("CREATE FUNCTION saga_log_", "CREATE OR REPLACE FUNCTION saga_log_")
                 .replaceAll("CREATE PUBLICATION outbox FOR TABLE outbox_event .*", "");
-    }
-
-    private void record(Schema schema, int version) {
-        statements.execute(tables.in("""
-            CREATE TABLE IF NOT EXISTS highwater_schema_history (
-                name       varchar(64) PRIMARY KEY,
-                version    integer     NOT NULL,
-                applied_at timestamptz NOT NULL DEFAULT now())\
-            """));
-        jdbc.sql(tables.in("""
-            INSERT INTO highwater_schema_history (name, version) VALUES (:name, :version)
-            ON CONFLICT (name) DO UPDATE SET version = excluded.version, applied_at = now()\
-            """))
-                .param("name", schema.name())
-                .param("version", version)
-                .update();
     }
 
     private static String firstLineOf(Throwable thrown) {

@@ -24,8 +24,7 @@ public final class Tables {
             "saga_input",
             "saga_route",
             "saga_element",
-            "saga_step",
-            "highwater_schema_history");
+            "saga_step");
 
     /// Matches a default table name, with an optional suffix for one of its indexes, partitions or functions.
     private static final Pattern MENTION =

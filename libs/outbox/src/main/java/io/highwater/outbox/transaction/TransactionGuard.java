@@ -41,7 +41,12 @@ public final class TransactionGuard {
     /// @param write the start of the exception message, such as `BookLent.v1 was appended to the outbox`
     /// @throws IllegalStateException unless this thread has a transaction of the data source that has not ended
     public void require(String write) {
-        requireAny(write);
+        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
+            throw new IllegalStateException(write + " outside of a transaction");
+        }
+        if (!TransactionSynchronizationManager.isSynchronizationActive()) {
+            throw ended(write);
+        }
         if (!isOwnTransaction()) {
             throw new IllegalStateException(write + " in a transaction of another data source than the outbox's");
         }
@@ -49,16 +54,6 @@ public final class TransactionGuard {
             case OPEN -> {}
             case ENDED -> throw ended(write);
             case UNKNOWN -> TransactionSynchronizationManager.registerSynchronization(new LateWrite(write));
-        }
-    }
-
-    /// Performs the checks of [#require] that need no data source.
-    public static void requireAny(String write) {
-        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-            throw new IllegalStateException(write + " outside of a transaction");
-        }
-        if (!TransactionSynchronizationManager.isSynchronizationActive()) {
-            throw ended(write);
         }
     }
 

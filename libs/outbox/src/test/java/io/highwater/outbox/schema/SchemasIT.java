@@ -12,7 +12,6 @@ import io.highwater.outbox.OutboxSerializer;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.housekeeping.CleanupJob;
 import io.highwater.outbox.housekeeping.Expiry;
-import io.highwater.outbox.outage.Failure;
 import io.highwater.testing.Postgres;
 import io.highwater.testing.TestDatabase;
 import java.io.IOException;
@@ -56,9 +55,13 @@ import org.springframework.transaction.support.TransactionTemplate;
 class SchemasIT {
     private static final AtomicInteger DATABASES = new AtomicInteger();
 
-    private static final Schema NOTES_1 = new Schema("notes", "note", List.of("notes/1-notes.sql"));
-    private static final Schema NOTES_2 =
-            new Schema("notes", "note", List.of("notes/1-notes.sql", "notes/2-authors.sql"));
+    private static final Schema.Mark TEXTS = new Schema.Mark(1, "note", "text");
+    private static final Schema NOTES_1 = new Schema("notes", "note", List.of("notes/1-notes.sql"), List.of(TEXTS));
+    private static final Schema NOTES_2 = new Schema(
+            "notes",
+            "note",
+            List.of("notes/1-notes.sql", "notes/2-authors.sql"),
+            List.of(TEXTS, new Schema.Mark(2, "note", "author")));
 
     private static final OutboxSerializer LONGS =
             OutboxSerializer.forClass(Long.class, new LongSerializer(), "application/x-long");
@@ -143,7 +146,9 @@ class SchemasIT {
     @ParameterizedTest
     @ValueSource(strings = {"validate", "migrate"})
     void tablesThatTheOwnerHasMadeNeedNoPrivilegeToCreate(String mode, CapturedOutput log) throws IOException {
-        asSuperuser(name, new ClassPathResource(OutboxTable.SCHEMA.scripts().getFirst()).getContentAsString(UTF_8));
+        for (var script : OutboxTable.SCHEMA.scripts()) {
+            asSuperuser(name, new ClassPathResource(script).getContentAsString(UTF_8));
+        }
         asSuperuser(name, "DROP TABLE relay_heartbeat"); // No program uses this table.
         asSuperuser(name, "GRANT SELECT, INSERT ON ALL TABLES IN SCHEMA public TO payments");
 
@@ -287,19 +292,20 @@ class SchemasIT {
     }
 
     @Test
-    void anUpgradeGivesWayToALongReader(CapturedOutput log) throws IOException, SQLException {
+    void anUpgradeGivesWayToALongReader() throws IOException, SQLException {
         new JdbcTemplate(database)
                 .execute(new ClassPathResource(OutboxTable.SCHEMA.scripts().getFirst()).getContentAsString(UTF_8));
         try (var reader = database.getConnection();
                 var statement = reader.createStatement()) {
             statement.execute("BEGIN; SELECT FROM outbox_event");
-            with(database).run(this::assertAppends);
+            assertRefused(
+                    with(database),
+                    "2-outbox-headers.sql and io/highwater/outbox/schema/3-outbox-binary.sql: start again");
         }
-        assertThat(log).containsPattern("not up to date .*lock timeout.*2-outbox-headers.sql");
 
         with(database).run(this::assertAppends);
 
-        assertThat(texts("SELECT headers FROM outbox_event")).hasSize(2);
+        assertThat(texts("SELECT headers FROM outbox_event")).hasSize(1);
     }
 
     @Test
@@ -309,14 +315,10 @@ class SchemasIT {
         }
         jdbc.sql("ALTER TABLE outbox_event RENAME CONSTRAINT outbox_event_payload_check TO other")
                 .update();
-        var validating = with(database).withPropertyValues("highwater.schema.mode=validate");
-        validating.run(context -> {
-            assertAppends(context);
-            assertThatThrownBy(() -> append(context, new byte[1]))
-                    .hasMessageContaining("3-outbox-binary.sql")
-                    .matches(thrown -> Failure.of(thrown) == Failure.INFRASTRUCTURE);
-        });
-        assertRefused(validating.withBean(OutboxSerializer.class, () -> LONGS), "3-outbox-binary.sql");
+        with(database).withPropertyValues("highwater.schema.mode=none").run(this::assertAppends);
+        assertRefused(
+                with(database).withPropertyValues("highwater.schema.mode=validate"),
+                "not up to date: apply io/highwater/outbox/schema/3-outbox-binary.sql");
         var files = "SELECT relfilenode::text FROM pg_class WHERE relname LIKE 'outbox_event%' ORDER BY relname";
         var before = texts(files);
 

@@ -41,7 +41,6 @@ public class SagaSteps {
             "saga steps",
             "saga_step",
             List.of("io/highwater/outbox/schema/1-saga-steps.sql"),
-            1,
             List.of(new Schema.Mark(1, "saga_step", "saga_id", "step", "reply_id", "reply_type", "reply", "done_at")));
 
     private static final String DEFAULT_TOPIC = "saga_replies";
@@ -59,10 +58,6 @@ public class SagaSteps {
     private final ExactReader reader;
     private final Clock clock;
 
-    public SagaSteps(JdbcClient jdbc, Outbox outbox, JsonMapper json, Clock clock) {
-        this(jdbc, Tables.DEFAULT, outbox, json, clock);
-    }
-
     public SagaSteps(JdbcClient jdbc, Tables tables, Outbox outbox, JsonMapper json, Clock clock) {
         this.jdbc = jdbc;
         this.tables = tables;
@@ -76,7 +71,9 @@ public class SagaSteps {
     /// time, so the query can use the primary key.
     static Expiry expiry(JdbcClient jdbc, Tables tables, Duration keep, Clock clock) {
         return new Expiry("steps of sagas", keep, clock, (before, limit) -> {
-            new Catalog(jdbc, tables).requireOwn(SCHEMA);
+            if (new Catalog(jdbc, tables).versionOf(SCHEMA) == 0) {
+                return 0; // With the starter, only a service that executes steps has the table.
+            }
             return jdbc.sql(tables.in("""
                 DELETE FROM saga_step WHERE ctid = ANY (ARRAY(
                     SELECT ctid FROM saga_step WHERE saga_id < :firstKept AND done_at < :before
@@ -145,23 +142,6 @@ public class SagaSteps {
         }
         store(sagaId, step, replyId, reply);
         return true;
-    }
-
-    /// @deprecated use [#executeOnce(UUID, String, Class, Supplier)]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    @Transactional(propagation = Propagation.MANDATORY)
-    public <R> void carryOut(UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
-        carryOut(DEFAULT_TOPIC, sagaId, step, replies, action);
-    }
-
-    /// @deprecated use [#executeOnce(String, UUID, String, Class, Supplier)]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    @Transactional(propagation = Propagation.MANDATORY)
-    public <R> void carryOut(
-            String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
-        executeOnce(replyTopic, sagaId, step, replies, action);
     }
 
     private <R> void execute(

@@ -104,17 +104,6 @@ class SagaStepsIT {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void carryOutSharesItsStepsWithExecuteOnce() {
-        inOneTransaction(
-                () -> steps.carryOut(saga, "book", HotelReply.class, () -> new Booked(++bookings)), this::book);
-
-        assertThat(sent)
-                .extracting(OutboxMessage::topic, OutboxMessage::payload)
-                .containsExactly(tuple("saga_replies", new Booked(1)), tuple("trip_replies", new Booked(1)));
-    }
-
-    @Test
     void theElementsOfAStepAreExecutedAndCompensatedApart() {
         inOneTransaction(asElement(0, this::book), asElement(1, this::book), asElement(1, this::book));
         inOneTransaction(asElement(1, this::cancel), asElement(2, this::cancel), asElement(2, this::book));

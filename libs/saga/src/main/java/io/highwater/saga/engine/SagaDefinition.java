@@ -310,9 +310,7 @@ public final class SagaDefinition<D> {
     }
 
     RetryPolicy retryPolicy(Leg leg, String step) {
-        return leg == Leg.ACTION
-                ? timing.ofAction(stepName(step), isDecidedIn(stageOf(step)))
-                : timing.mustSucceedPolicy();
+        return leg == Leg.ACTION ? timing.ofAction(stepName(step), isDecidedIn(stageOf(step))) : timing.mustSucceed();
     }
 
     /// Returns the reply types of all commands, including compensations and the rejection.
@@ -379,14 +377,6 @@ public final class SagaDefinition<D> {
             }
             stages.add(new Stage<>(together));
             return this;
-        }
-
-        /// @deprecated use [#parallel]
-        @Deprecated
-        @SafeVarargs
-        @SuppressWarnings("InlineMeSuggester")
-        public final Builder<D> sideBySide(Step<D>... steps) {
-            return parallel(steps);
         }
 
         /// Sets an optional command that is sent after all compensations, to notify the saga's initiator.

@@ -2,7 +2,6 @@ package io.highwater.saga.engine;
 
 import java.time.Duration;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// The deadline of a saga and the [retry policies][RetryPolicy] of its steps.
 ///
@@ -11,8 +10,8 @@ import java.util.stream.Collectors;
 /// @param mustSucceed the policy for the pivot, later steps, compensations and the rejection, which have no fallback
 /// @param steps the policies that override the above for individual actions, by step name. Definitions may share a
 ///     timing, so unknown names are allowed
-@SuppressWarnings("deprecation") // The component types are part of the released API.
-public record Timing(Duration deadline, Patience undecided, Patience mustSucceed, Map<String, Patience> steps) {
+public record Timing(
+        Duration deadline, RetryPolicy undecided, RetryPolicy mustSucceed, Map<String, RetryPolicy> steps) {
     /// A five-minute deadline, 4 attempts in 130 seconds before the pivot, and otherwise 20 in about 80 minutes.
     public static final Timing DEFAULT = new Timing(
             Duration.ofMinutes(5),
@@ -31,34 +30,7 @@ public record Timing(Duration deadline, Patience undecided, Patience mustSucceed
         this(deadline, undecided, mustSucceed, Map.of());
     }
 
-    /// Creates a timing with separate policies for the actions of some steps, by step name.
-    public Timing(Duration deadline, RetryPolicy undecided, RetryPolicy mustSucceed, Map<String, RetryPolicy> steps) {
-        this(
-                deadline,
-                Patience.of(undecided),
-                Patience.of(mustSucceed),
-                steps.entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, step -> Patience.of(step.getValue()))));
-    }
-
-    /// @deprecated use [#Timing(Duration, RetryPolicy, RetryPolicy)]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Timing(Duration deadline, Patience undecided, Patience mustSucceed) {
-        this(deadline, undecided, mustSucceed, Map.of());
-    }
-
-    /// Returns the policy for actions and local steps before the pivot.
-    public RetryPolicy undecidedPolicy() {
-        return undecided.policy();
-    }
-
-    /// Returns the policy for the pivot, later steps, compensations and the rejection.
-    public RetryPolicy mustSucceedPolicy() {
-        return mustSucceed.policy();
-    }
-
     RetryPolicy ofAction(String step, boolean decided) {
-        return steps.getOrDefault(step, decided ? mustSucceed : undecided).policy();
+        return steps.getOrDefault(step, decided ? mustSucceed : undecided);
     }
 }

@@ -107,13 +107,6 @@ public final class Wait<D> implements Step<D> {
         return new Wait<>(name, limit, messages, moves, true, skippable);
     }
 
-    /// @deprecated use [#continueOnTimeout()]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Wait<D> orGoOn() {
-        return continueOnTimeout();
-    }
-
     /// Returns a copy that an operator may skip, so that the saga continues at once.
     public Wait<D> skippable() {
         return new Wait<>(name, limit, messages, moves, continuesOnTimeout, true);

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -26,22 +25,17 @@ public final class ParkedInputs {
     static final String IS_FOR_SAGA =
             "(i.saga_id = s.saga_id OR i.saga_type = s.type AND i.business_key = s.business_key)";
 
+    /// SQL that joins the non-deferred inputs `i` to their sagas `s`. The `LIMIT` forces one lookup per input,
+    /// whatever the planner estimates for this mostly empty table.
+    private static final String WITH_SAGAS = """
+        (SELECT * FROM saga_input WHERE deferred_until IS NULL) i
+        LEFT JOIN LATERAL (SELECT * FROM saga_instance s WHERE %s LIMIT 1) s ON true\
+        """.formatted(IS_FOR_SAGA);
+
     private final JdbcClient jdbc;
     private final Tables tables;
-    private final BooleanSupplier canDefer;
 
-    /// Creates an instance that never defers inputs.
     public ParkedInputs(DataSource database, Tables tables) {
-        this(database, tables, () -> false);
-    }
-
-    /// @param store the store that resumes a saga's deferred inputs when it inserts the saga
-    public ParkedInputs(DataSource database, Tables tables, SagaStore store) {
-        this(database, tables, store::canDefer);
-    }
-
-    private ParkedInputs(DataSource database, Tables tables, BooleanSupplier canDefer) {
-        this.canDefer = canDefer;
         this.jdbc = JdbcClient.create(database);
         this.tables = tables;
     }
@@ -114,7 +108,7 @@ public final class ParkedInputs {
                 OR s.type || ' version ' || s.version = ANY (:versions)
                 OR kind = 'UNREAD' AND concat_ws(' ', saga_type, topic, message_type) = ANY (:routes))
             ORDER BY n LIMIT :limit\
-            """.formatted(withSagas())))
+            """.formatted(WITH_SAGAS)))
                 .param("now", SagaColumns.time(now))
                 .param("versions", Version.names(versions))
                 .param(
@@ -143,19 +137,12 @@ public final class ParkedInputs {
                 .update();
     }
 
-    /// @deprecated use [#postpone]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void putOff(long number, @Nullable String failure, Instant now) {
-        postpone(number, failure, now);
-    }
-
     /// Counts the inputs parked before this time, except those that only wait for their saga to start.
     public List<Held> held(Instant before) {
         return jdbc.sql(tables.in("""
             SELECT count(*), coalesce(s.type || ' version ' || s.version, saga_type) AS saga, min(failure) AS failure
             FROM %s WHERE parked_at < ? AND (kind = 'UNREAD' OR s.saga_id IS NOT NULL) GROUP BY 2 ORDER BY 2\
-            """.formatted(withSagas())))
+            """.formatted(WITH_SAGAS)))
                 .param(SagaColumns.time(before))
                 .query((row, index) -> new Held(row.getLong("count"), row.getString("saga"), row.getString("failure")))
                 .list();
@@ -171,7 +158,7 @@ public final class ParkedInputs {
                 WHERE parked_at < ? AND s.saga_id IS NULL AND (kind <> 'UNREAD'
                     OR (saga_type, topic, message_type) NOT IN (SELECT saga_type, topic, message_type FROM saga_route))
                 FOR UPDATE OF i SKIP LOCKED))\
-            """.formatted(withSagas())))
+            """.formatted(WITH_SAGAS)))
                 .param(SagaColumns.time(before))
                 .update();
     }
@@ -182,14 +169,11 @@ public final class ParkedInputs {
     ///
     /// @param keep the age at which an input is checked again at the latest
     public void deferEarly(Instant before, Instant now, Duration keep) {
-        if (!canDefer.getAsBoolean()) {
-            return;
-        }
         // Lock first, so that a concurrent start either waits for this transaction or is seen by the update.
         var numbers = jdbc.sql(tables.in("""
             SELECT n FROM %s WHERE parked_at < ? AND kind <> 'UNREAD' AND s.saga_id IS NULL
             FOR UPDATE OF i SKIP LOCKED\
-            """.formatted(withSagas())))
+            """.formatted(WITH_SAGAS)))
                 .param(SagaColumns.time(before))
                 .query(Long.class)
                 .list();
@@ -208,20 +192,10 @@ public final class ParkedInputs {
 
     /// Includes deferred inputs in scans again once their deferral has expired.
     public void resumeDue(Instant now) {
-        if (canDefer.getAsBoolean()) {
-            jdbc.sql(tables.in("""
-                UPDATE saga_input SET deferred_until = NULL WHERE n = ANY (ARRAY(
-                    SELECT n FROM saga_input WHERE deferred_until <= ? FOR UPDATE SKIP LOCKED))\
-                """)).param(SagaColumns.time(now)).update();
-        }
-    }
-
-    /// Returns SQL that joins the non-deferred inputs `i` to their sagas `s`. The `LIMIT` forces one lookup per
-    /// input, whatever the planner estimates for this mostly empty table.
-    private String withSagas() {
-        var inputs = canDefer.getAsBoolean() ? "(SELECT * FROM saga_input WHERE deferred_until IS NULL)" : "saga_input";
-        return "%s i LEFT JOIN LATERAL (SELECT * FROM saga_instance s WHERE %s LIMIT 1) s ON true"
-                .formatted(inputs, IS_FOR_SAGA);
+        jdbc.sql(tables.in("""
+            UPDATE saga_input SET deferred_until = NULL WHERE n = ANY (ARRAY(
+                SELECT n FROM saga_input WHERE deferred_until <= ? FOR UPDATE SKIP LOCKED))\
+            """)).param(SagaColumns.time(now)).update();
     }
 
     private static Entry entry(ResultSet row, int index) throws SQLException {

@@ -4,7 +4,6 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.schema.Catalog;
 import io.highwater.outbox.schema.Schema;
 import io.highwater.outbox.schema.Tables;
-import io.highwater.saga.engine.SagaState;
 import io.highwater.saga.engine.TimelineEntry;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,7 +34,6 @@ public final class SagaStore {
                     "io/highwater/saga/schema/3-inputs.sql",
                     "io/highwater/saga/schema/4-early-inputs.sql",
                     "io/highwater/saga/schema/5-elements.sql"),
-            2,
             List.of(
                     new Schema.Mark(1, "saga_instance", "saga_id", "business_key", "state", "wake_at", "failed_turns"),
                     new Schema.Mark(1, "saga_log", "n", "saga_id", "at", "what", "actor", "step", "detail"),
@@ -47,9 +45,6 @@ public final class SagaStore {
 
     private static final String HAS_KEY = "type = :type AND business_key = :key";
 
-    private static final int WITH_PARKING = 3;
-    private static final int WITH_DEFERRAL = 4;
-
     /// SQL that resumes the deferred inputs of a new saga, so that the next scan delivers them.
     private static final String RESUME_INPUTS =
             ", resumed AS (UPDATE saga_input i SET deferred_until = NULL FROM s WHERE " + ParkedInputs.IS_FOR_SAGA
@@ -58,13 +53,6 @@ public final class SagaStore {
     private final JdbcClient jdbc;
     private final Tables tables;
     private final ExactDataRows exactRows;
-
-    /// The version of the database schema; 0 until it is first queried.
-    private volatile int schemaVersion;
-
-    public SagaStore(DataSource database) {
-        this(database, Tables.DEFAULT);
-    }
 
     public SagaStore(DataSource database, Tables tables) {
         this.tables = tables;
@@ -91,7 +79,7 @@ public final class SagaStore {
                     :wakeAt::timestamptz, :traceparent, :now, :now)
                 ON CONFLICT (type, business_key) DO NOTHING RETURNING saga_id, type, business_key)%s
             SELECT EXISTS (SELECT FROM s)\
-            """.formatted(canDefer() ? RESUME_INPUTS : "")))
+            """.formatted(RESUME_INPUTS)))
                 .paramSource(row)
                 .query(Boolean.class)
                 .single();
@@ -136,14 +124,11 @@ public final class SagaStore {
     }
 
     /// Frees the business key of an ended saga, which the caller has locked, and deletes the inputs parked under
-    /// that key. The saga id is appended to the row's key, because running instances of earlier releases rely on
-    /// the existing unique constraint.
+    /// that key. The saga id is appended to the row's key, because the key is unique for each type.
     public void releaseKey(StoredSaga ended) {
-        if (canPark()) {
-            jdbc.sql(tables.in("DELETE FROM saga_input WHERE saga_type = ? AND business_key = ?"))
-                    .params(ended.type(), ended.businessKey())
-                    .update();
-        }
+        jdbc.sql(tables.in("DELETE FROM saga_input WHERE saga_type = ? AND business_key = ?"))
+                .params(ended.type(), ended.businessKey())
+                .update();
         jdbc.sql(tables.in("UPDATE saga_instance SET business_key = business_key || ' ' || saga_id WHERE saga_id = ?"))
                 .param(ended.id())
                 .update();
@@ -191,35 +176,16 @@ public final class SagaStore {
             """.formatted(limit.toMillis(), sagaId))).update();
     }
 
-    /// Whether the tables of [ParkedInputs] and [SharedRoutes] exist. A manually managed schema may lack them.
-    public boolean canPark() {
-        return schemaVersion == 0 ? lookForParking() : schemaVersion >= WITH_PARKING;
-    }
-
-    /// Checks like [#canPark], but queries the database again if the tables were missing.
-    public boolean lookForParking() {
-        if (schemaVersion < WITH_PARKING) {
-            schemaVersion = new Catalog(jdbc, tables).versionOf(SCHEMA);
-        }
-        return schemaVersion >= WITH_PARKING;
-    }
-
-    /// Whether `saga_input` had the column for [ParkedInputs#deferEarly] when the table was detected.
-    boolean canDefer() {
-        return canPark() && schemaVersion >= WITH_DEFERRAL;
-    }
-
-    /// Whether no saga is due and no input is parked. False while the tables for parking are missing.
+    /// Whether no saga is due and no input is parked.
     public boolean isIdle(Instant now) {
         // The minimum is read from the index, whereas EXISTS may be planned as a scan of all sagas.
-        return canPark()
-                && jdbc.sql(tables.in("""
+        return jdbc.sql(tables.in("""
                     SELECT coalesce((SELECT min(wake_at) FROM saga_instance) > ?, true)
                         AND NOT EXISTS (SELECT FROM saga_input)\
                     """))
-                        .param(SagaColumns.time(now))
-                        .query(Boolean.class)
-                        .single();
+                .param(SagaColumns.time(now))
+                .query(Boolean.class)
+                .single();
     }
 
     /// Returns the earliest due time of each version that has due sagas.
@@ -233,11 +199,6 @@ public final class SagaStore {
         return due;
     }
 
-    /// Locks the saga that has been due the longest, skipping locked sagas, and returns its id.
-    public Optional<UUID> lockNextDue(Instant now) {
-        return lockNextDue(now, dueSince(now).keySet());
-    }
-
     /// Locks the saga of these versions that has been due the longest, skipping locked sagas, and returns its id.
     public Optional<UUID> lockNextDue(Instant now, Set<Version> versions) {
         return jdbc.sql(tables.in("""
@@ -249,11 +210,6 @@ public final class SagaStore {
                 .param("versions", Version.names(versions))
                 .query(UUID.class)
                 .optional();
-    }
-
-    /// Stores the next state of a saga that the caller has locked.
-    public void move(UUID sagaId, SagaState state, Instant now) {
-        lock(sagaId).ifPresent(saga -> move(saga, saga.with(state, now)));
     }
 
     /// Stores the next state, data and replies of a saga that the caller has locked.
@@ -335,20 +291,6 @@ public final class SagaStore {
                 .list());
     }
 
-    /// @deprecated use [#postpone]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void putOff(UUID sagaId, Instant now) {
-        postpone(sagaId, now);
-    }
-
-    /// @deprecated use [#postponedAmong]
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Set<UUID> putOffAmong(Set<UUID> sagaIds, int times) {
-        return postponedAmong(sagaIds, times);
-    }
-
     /// Hides a due saga, which the caller has locked, from scans until this time or its next state change.
     public void wakeAt(UUID sagaId, Instant time) {
         jdbc.sql(tables.in("UPDATE saga_instance SET wake_at = ? WHERE saga_id = ?"))
@@ -382,9 +324,7 @@ public final class SagaStore {
     }
 
     private JdbcClient.StatementSpec locking(String condition) {
-        var hasParked = canPark()
-                ? "failed_turns > 0 OR EXISTS (SELECT FROM saga_input i WHERE " + ParkedInputs.IS_FOR_SAGA + ")"
-                : "false";
+        var hasParked = "failed_turns > 0 OR EXISTS (SELECT FROM saga_input i WHERE " + ParkedInputs.IS_FOR_SAGA + ")";
         return jdbc.sql(tables.in("SELECT %s, %s AS has_parked FROM saga_instance s WHERE %s FOR NO KEY UPDATE"
                 .formatted(SagaColumns.SAGA_WITHOUT_LISTS, hasParked, condition)));
     }

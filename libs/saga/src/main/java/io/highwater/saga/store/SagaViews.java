@@ -37,10 +37,6 @@ public final class SagaViews {
     private final Tables tables;
     private final ExactDataRows exactRows;
 
-    public SagaViews(DataSource database) {
-        this(database, Tables.DEFAULT);
-    }
-
     public SagaViews(DataSource database, Tables tables) {
         this.tables = tables;
         this.jdbc = JdbcClient.create(database);

@@ -32,36 +32,6 @@ public record StoredSaga(
         replies = Map.copyOf(replies);
     }
 
-    /// Creates a saga without exact data.
-    public StoredSaga(
-            UUID id,
-            String type,
-            int version,
-            String outline,
-            String businessKey,
-            String data,
-            SagaState state,
-            String traceparent,
-            Instant updatedAt,
-            Map<String, Reply> replies,
-            boolean hasParked) {
-        this(id, type, version, outline, businessKey, data, state, traceparent, updatedAt, replies, hasParked, null);
-    }
-
-    /// Creates a saga without replies, parked inputs or exact data.
-    public StoredSaga(
-            UUID id,
-            String type,
-            int version,
-            String outline,
-            String businessKey,
-            String data,
-            SagaState state,
-            String traceparent,
-            Instant updatedAt) {
-        this(id, type, version, outline, businessKey, data, state, traceparent, updatedAt, Map.of(), false);
-    }
-
     /// @param type the reply's `@MessageType` name
     public record Reply(String type, String json) {}
 

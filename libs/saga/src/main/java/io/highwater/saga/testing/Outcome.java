@@ -28,16 +28,6 @@ public record Outcome(
         timeline = List.copyOf(timeline);
     }
 
-    /// Creates an outcome whose data is null.
-    public Outcome(
-            List<Fault> faults,
-            SagaStatus status,
-            Failure failure,
-            List<Command> commands,
-            List<TimelineEntry> timeline) {
-        this(faults, status, failure, commands, timeline, null);
-    }
-
     /// Whether the code of this local step has taken effect in this leg.
     public boolean ran(Leg leg, String step) {
         return timeline.stream()

@@ -120,7 +120,7 @@ class ForEachTest {
     @Test
     void aRetryPolicyUnderTheStepsNameIsThatOfItsElements() {
         var once = new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 1);
-        var timing = new Timing(Duration.ofHours(1), TIMING.undecidedPolicy(), once, Map.of("stay", once));
+        var timing = new Timing(Duration.ofHours(1), TIMING.undecided(), once, Map.of("stay", once));
         start(TOUR, TourSaga.builder(timing).step(TWO_AT_ONCE).build());
 
         wakeUp();

@@ -131,8 +131,8 @@ class SagaMachineTest {
 
     @Test
     void theSagasDeadlineCompensatesWhilePatienceIsLeft() {
-        var hurried = new SagaDriver(new Timing(
-                Duration.ofSeconds(15), TripSaga.TIMING.undecidedPolicy(), TripSaga.TIMING.mustSucceedPolicy()));
+        var hurried = new SagaDriver(
+                new Timing(Duration.ofSeconds(15), TripSaga.TIMING.undecided(), TripSaga.TIMING.mustSucceed()));
 
         hurried.silentFor(2);
 
@@ -284,8 +284,8 @@ class SagaMachineTest {
     @Test
     void aStepMayHavePatienceOfItsOwn() {
         var steps = Map.of("seat", new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 1));
-        var timing = new Timing(
-                Duration.ofMinutes(5), TripSaga.TIMING.undecidedPolicy(), TripSaga.TIMING.mustSucceedPolicy(), steps);
+        var timing =
+                new Timing(Duration.ofMinutes(5), TripSaga.TIMING.undecided(), TripSaga.TIMING.mustSucceed(), steps);
 
         var impatient = new SagaDriver(timing).silentFor(1);
 

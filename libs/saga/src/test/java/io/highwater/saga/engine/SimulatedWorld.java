@@ -328,7 +328,7 @@ final class SimulatedWorld {
     private Duration longest() {
         var timing = definition.timing();
         return timing.deadline()
-                .plus(timing.mustSucceedPolicy().total().multipliedBy(4))
+                .plus(timing.mustSucceed().total().multipliedBy(4))
                 .plusDays(definition.waits().isEmpty() ? 0 : 5)
                 .plusSeconds(10);
     }

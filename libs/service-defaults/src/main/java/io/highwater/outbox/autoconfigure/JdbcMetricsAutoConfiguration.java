@@ -1,7 +1,6 @@
 package io.highwater.outbox.autoconfigure;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.highwater.outbox.pipeline.CountingSockets;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;

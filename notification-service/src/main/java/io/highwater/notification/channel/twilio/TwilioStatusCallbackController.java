@@ -6,7 +6,6 @@ import io.highwater.notification.channel.DeliveryReceiptListener;
 import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.rest.OwnHost;
-import io.swagger.v3.oas.annotations.tags.Tag;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,7 +29,6 @@ import org.springframework.web.bind.annotation.RestController;
 @ConditionalOnProperty("highwater.notification.channels.twilio.status-callback")
 @EnableConfigurationProperties(TwilioSettings.class)
 @RestController
-@Tag(name = "twilio-reports") // Generated clients depend on this tag name.
 class TwilioStatusCallbackController {
     private final DeliveryReceiptListener receipts;
     private final RequestValidator signatures;

@@ -20,7 +20,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,11 +85,11 @@ final class LedgerClient {
     /// Sends a repair, and returns the reason if the service rejects it.
     Optional<String> repair(RepairPlan.Step step, String reason) throws InterruptedException {
         var ledger = LedgerType.named(step.ledger()).orElseThrow();
-        var body = new HashMap<String, Object>(
-                Map.of("repair", step.repair(), "operator", System.getProperty("user.name"), "reason", reason));
-        if (!step.expectedSetAt().isEmpty()) { // Version 1.0.0 of a service rejects this field.
-            body.put("expectedSetAt", step.expectedSetAt());
-        }
+        var body = Map.of(
+                "repair", step.repair(),
+                "expectedSetAt", step.expectedSetAt(),
+                "operator", System.getProperty("user.name"),
+                "reason", reason);
         var response = send(ledger.service(), post(ledger, "/repairs", body));
         return response.statusCode() == 200 ? Optional.empty() : Optional.of(problemOf(response));
     }

@@ -17,16 +17,4 @@ public record StoredRecord(
         byte @Nullable [] key,
         byte @Nullable [] value,
         Map<String, String> headers,
-        Map<String, byte @Nullable []> headerBytes) {
-    /// Creates a record without raw header values.
-    public StoredRecord(
-            String topic,
-            int partition,
-            long offset,
-            Instant timestamp,
-            byte @Nullable [] key,
-            byte @Nullable [] value,
-            Map<String, String> headers) {
-        this(topic, partition, offset, timestamp, key, value, headers, Map.of());
-    }
-}
+        Map<String, byte @Nullable []> headerBytes) {}

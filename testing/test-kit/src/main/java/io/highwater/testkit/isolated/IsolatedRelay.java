@@ -1,9 +1,9 @@
 package io.highwater.testkit.isolated;
 
 import io.highwater.relay.source.RelaySettings;
-import io.highwater.relay.source.Relays;
 import io.highwater.relay.source.SourceDatabase;
 import io.highwater.relay.source.SourceStatus;
+import io.highwater.relay.supervision.Relays;
 import io.highwater.testkit.bridge.RunningRelay;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;

@@ -35,11 +35,6 @@ public final class BrokerConfig {
     private static final List<Setting<?>> NAMES_OF_LISTENERS =
             List.of(Settings.CONTROLLER_LISTENER_NAMES, Settings.INTER_BROKER_LISTENER_NAME);
 
-    /// Values that count as unset, because the first release used them as "not set" or accepted them without
-    /// effect.
-    private static final Map<String, String> COUNTS_AS_NOT_SET =
-            Map.of("log.roll.ms", "-1", "compression.gzip.level", "0");
-
     private final Map<String, String> explicit;
     /// Effective values by key: the configured ones, and the defaults derived from them.
     private final Map<String, String> values = new HashMap<>();
@@ -130,14 +125,6 @@ public final class BrokerConfig {
     /// Returns the value of a setting, or its default if it is not configured.
     public <T> T get(Setting<T> setting) {
         return setting.in(values);
-    }
-
-    /// Returns the value of a setting, for programs written against the first release.
-    ///
-    /// @deprecated use the settings of [io.highwater.broker.settings.Settings]
-    @Deprecated(forRemoval = false)
-    public <T> T get(io.highwater.broker.server.config.Setting<T> setting) {
-        return setting.parser().apply(values.getOrDefault(setting.name(), setting.fallback()));
     }
 
     /// Returns the configured or derived value of a key; empty if only the built-in default applies.
@@ -317,7 +304,7 @@ public final class BrokerConfig {
         }
         Setting<?> setting = known.get();
         // Two keys have a real empty value: it disables host name verification, or keeps records forever.
-        if (COUNTS_AS_NOT_SET.getOrDefault(key, "").equals(value)
+        if (value.isEmpty()
                 && !key.endsWith(Settings.SSL_ENDPOINT_IDENTIFICATION.name())
                 && !key.equals(Settings.CLEANUP_POLICY.ofBroker().name())) {
             return;

@@ -31,11 +31,6 @@ public final class StatusPage implements AutoCloseable {
     /// Binds the port and starts serving.
     ///
     /// @param problem supplies the reason why the node is unhealthy, if it is
-    public StatusPage(InetSocketAddress address, MetricRegistry registry, Supplier<Optional<String>> problem)
-            throws IOException {
-        this(address, registry, problem, problem);
-    }
-
     /// @param unready supplies the reason why the node is not ready, if any
     public StatusPage(
             InetSocketAddress address,

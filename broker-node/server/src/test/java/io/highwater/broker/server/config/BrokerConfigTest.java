@@ -18,9 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BrokerConfigTest {
-    /// Number of settings in the first release.
-    private static final int RELEASED = 101;
-
     /// Apache Kafka's default `server.properties`, without its comments.
     private static final String STOCK_FILE = """
         process.roles=broker,controller
@@ -266,22 +263,5 @@ class BrokerConfigTest {
                 .containsExactly(
                         "confluent.balancer.enable has no effect: this broker has no such setting",
                         "my.plugin has no effect: this broker has no such setting");
-    }
-
-    /// Programs compiled against the first release still use its setting constants.
-    @Test
-    @SuppressWarnings({"deprecation", "unchecked"})
-    void theSettingsOfTheFirstReleaseAreStillRead() {
-        var config = BrokerConfig.of(Map.of("log.dir", "/a", "log.roll.ms", "-1"));
-
-        assertThat(config.get(io.highwater.broker.server.config.Settings.LOG_DIR))
-                .isEqualTo("/a");
-        assertThat(config.get(io.highwater.broker.server.config.Settings.LOG_RETENTION_MS))
-                .isEqualTo(-2);
-        assertThat(io.highwater.broker.server.config.Settings.all().values())
-                .hasSize(RELEASED)
-                .allSatisfy(
-                        setting -> assertThat(config.get((io.highwater.broker.server.config.Setting<Object>) setting))
-                                .isNotNull());
     }
 }

@@ -8,23 +8,18 @@ import io.highwater.outbox.consume.internal.endpoint.RecordFormat;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.SerializationException;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.converter.Converter;
-import org.springframework.core.convert.converter.GenericConverter;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.config.ContainerCustomizer;
-import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.BatchInterceptor;
@@ -37,7 +32,6 @@ import org.springframework.kafka.listener.RecordInterceptor;
 import org.springframework.kafka.listener.adapter.RecordFilterStrategy;
 import org.springframework.kafka.retrytopic.RetryTopicConfiguration;
 import org.springframework.kafka.retrytopic.RetryTopicConfigurationBuilder;
-import org.springframework.kafka.support.converter.BatchMessagingMessageConverter;
 import org.springframework.kafka.support.converter.RecordMessageConverter;
 import org.springframework.kafka.support.converter.StringJacksonJsonMessageConverter;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservationConvention;
@@ -301,8 +295,32 @@ interface BeanForms {
         }
     }
 
-    /// A listener whose messages the application converts itself, so that it stays untyped.
+    class BesideConverter extends Form {
+        @Bean
+        RecordMessageConverter converter() {
+            return new StringJacksonJsonMessageConverter();
+        }
+
+        @KafkaListener(topics = TOPIC)
+        void on(Message<Visit> message) {
+            handle(message.getPayload());
+        }
+    }
+
+    @Row(
+            properties =
+                    "spring.kafka.consumer.value-deserializer=org.springframework.kafka.support.serializer.JacksonJsonDeserializer")
+    class BesideDeserializer extends Form {
+        @KafkaListener(topics = TOPIC)
+        void on(ConsumerRecord<String, Visit> record) {
+            handle(record.value());
+        }
+    }
+
+    /// A listener that names the application's factory, and so stays untyped.
     abstract class Converted extends Form {
+        static final String FACTORY = "kafkaListenerContainerFactory";
+
         void take(Visit visit) {
             if (visit.patient() != null) {
                 handleElsewhere(visit);
@@ -322,41 +340,9 @@ interface BeanForms {
             return new StringJacksonJsonMessageConverter();
         }
 
-        @KafkaListener(topics = TOPIC)
+        @KafkaListener(topics = TOPIC, containerFactory = FACTORY)
         void on(Message<Visit> message) {
             take(message.getPayload());
-        }
-    }
-
-    @Row(warning = "has no inbox")
-    class ConverterOfOwnFactory extends Converted {
-        @Bean
-        ConcurrentKafkaListenerContainerFactory<Object, Object> kafkaListenerContainerFactory(
-                ConsumerFactory<Object, Object> consumers) {
-            var factory = new ConcurrentKafkaListenerContainerFactory<>();
-            factory.setConsumerFactory(consumers);
-            factory.setBatchListener(true);
-            factory.setBatchMessageConverter(
-                    new BatchMessagingMessageConverter(new StringJacksonJsonMessageConverter()));
-            return factory;
-        }
-
-        @KafkaListener(topics = TOPIC)
-        void on(List<Visit> visits) {
-            visits.forEach(this::take);
-        }
-    }
-
-    @Row(
-            warning = "has no inbox",
-            properties = {
-                "spring.kafka.consumer.value-deserializer=org.springframework.kafka.support.serializer.JacksonJsonDeserializer",
-                "spring.kafka.consumer.properties.spring.json.value.default.type=io.highwater.outbox.consume.forms.Form$Visit"
-            })
-    class Deserializer extends Converted {
-        @KafkaListener(topics = TOPIC)
-        void on(ConsumerRecord<String, Visit> record) {
-            take(record.value());
         }
     }
 
@@ -367,57 +353,7 @@ interface BeanForms {
             return json -> JsonMapper.shared().readValue(json, Visit.class);
         }
 
-        @KafkaListener(topics = TOPIC)
-        void on(Message<Visit> message) {
-            take(message.getPayload());
-        }
-    }
-
-    @Row(warning = "has no inbox")
-    class ConverterOfWholeParameter extends Converted {
-        @Bean
-        Converter<String, Set<Visit>> converter() {
-            return json -> Set.of(JsonMapper.shared().readValue(json, Visit.class));
-        }
-
-        @KafkaListener(topics = TOPIC)
-        void on(Set<Visit> visits) {
-            visits.forEach(this::take);
-        }
-    }
-
-    @Row(warning = "has no inbox")
-    class ConvertedBesideRecord extends Converted {
-        @Bean
-        RecordMessageConverter converter() {
-            return new StringJacksonJsonMessageConverter();
-        }
-
-        @KafkaListener(topics = TOPIC)
-        void on(Message<Visit> message, ConsumerRecord<String, ?> record) {
-            take(message.getPayload());
-        }
-    }
-
-    @Row(warning = "has no inbox")
-    class FactoryThatReadsItsEndpoints extends Converted {
-        @Bean
-        ConcurrentKafkaListenerContainerFactory<Object, Object> kafkaListenerContainerFactory(
-                ConsumerFactory<Object, Object> consumers) {
-            var factory = new ConcurrentKafkaListenerContainerFactory<Object, Object>() {
-                @Override
-                protected ConcurrentMessageListenerContainer<Object, Object> createContainerInstance(
-                        KafkaListenerEndpoint endpoint) {
-                    notes.add(endpoint.getId().strip());
-                    return super.createContainerInstance(endpoint);
-                }
-            };
-            factory.setConsumerFactory(consumers);
-            factory.setRecordMessageConverter(new StringJacksonJsonMessageConverter());
-            return factory;
-        }
-
-        @KafkaListener(topics = TOPIC)
+        @KafkaListener(topics = TOPIC, containerFactory = FACTORY)
         void on(Message<Visit> message) {
             take(message.getPayload());
         }
@@ -434,56 +370,17 @@ interface BeanForms {
             };
         }
 
-        @KafkaListener(topics = TOPIC, containerFactory = "kafkaListenerContainerFactory")
+        @KafkaListener(topics = TOPIC, containerFactory = FACTORY)
         void on(Visit visit) {
             take(visit);
         }
     }
 
-    class ConverterOfOtherLists extends Form {
-        @Bean
-        Converter<String, List<Duration>> converter() {
-            return text -> List.of(Duration.parse(text));
-        }
-
-        @KafkaListener(topics = TOPIC)
-        void on(List<Visit> visits) {
-            visits.forEach(this::handle);
-        }
-    }
-
-    class ConverterOfOtherClasses extends Form {
-        @Bean
-        GenericConverter converter() {
-            return new GenericConverter() {
-                @Override
-                public Set<ConvertiblePair> getConvertibleTypes() {
-                    return Set.of(new ConvertiblePair(String.class, Duration.class));
-                }
-
-                @Override
-                public Object convert(Object text, TypeDescriptor source, TypeDescriptor target) {
-                    return Duration.parse((String) text);
-                }
-            };
-        }
-
-        @KafkaListener(topics = TOPIC)
-        void on(Message<Visit> message) {
-            handle(message.getPayload());
-        }
-    }
-
-    /// A converter does not apply inside a `ConsumerRecord`, so this listener is typed.
-    class RecordBesideConverter extends Form {
-        @Bean
-        RecordMessageConverter converter() {
-            return new StringJacksonJsonMessageConverter();
-        }
-
-        @KafkaListener(topics = TOPIC)
-        void on(ConsumerRecord<String, Visit> record) {
-            handle(record.value());
+    @Row(refusal = "remove its containerFactory")
+    class UntypedWithTheLibrarysFactory extends Form {
+        @KafkaListener(topics = TOPIC, containerFactory = "highwaterListenerContainerFactory")
+        void on(String text) {
+            write(text);
         }
     }
 }

@@ -7,7 +7,6 @@ import io.highwater.contracts.MessageType;
 import io.highwater.kafka.redrive.DeadLetter;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.Outbox;
-import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.OutboxSerializer;
 import io.highwater.outbox.consume.EveryDelivery;
 import io.highwater.outbox.consume.annotation.RecordMapping;
@@ -15,7 +14,6 @@ import java.math.BigDecimal;
 import java.net.ConnectException;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.errors.SerializationException;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.listener.RecordInterceptor;
@@ -195,37 +192,6 @@ class CloudEventsIT extends RecordsFixture {
             new DeadLetter(deadLetters(1).getFirst()).writeBack(producer, "operator", "it is taken now");
             awaitEffects("Closed[]", "null null");
         });
-    }
-
-    static class Deleting extends Listener {
-        static final AtomicInteger CALLS = new AtomicInteger();
-
-        @Autowired
-        private Outbox outbox;
-
-        @KafkaListener(topics = TOPIC)
-        void on(Closed closed) {
-            CALLS.incrementAndGet();
-            outbox.append(OutboxMessage.tombstone("tills", "a"));
-            note(closed);
-        }
-    }
-
-    @Test
-    @Tag("full")
-    void aHandlerThatAppendsATombstoneWaitsForTheOutboxsMigration() {
-        application(Deleting.class)
-                .withPropertyValues("highwater.schema.name=unmigrated")
-                .run(context -> {
-                    var database = new JdbcTemplate(context.getBean(DataSource.class));
-                    database.execute("ALTER TABLE unmigrated.outbox_event DROP binary_key");
-                    send("a", "{}", "ce_id", "1", "ce_type", "Closed.v1");
-                    awaitThat(() -> assertThat(Deleting.CALLS).hasValueGreaterThan(3));
-
-                    database.execute("ALTER TABLE unmigrated.outbox_event ADD binary_key text");
-
-                    awaitEffects("Closed[]");
-                });
     }
 
     static class Publishing extends Listener {

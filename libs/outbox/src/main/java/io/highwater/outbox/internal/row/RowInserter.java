@@ -3,7 +3,6 @@ package io.highwater.outbox.internal.row;
 import static java.util.stream.Collectors.joining;
 
 import io.highwater.outbox.schema.Tables;
-import java.sql.SQLException;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,23 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.dao.DataAccessException;
-import org.springframework.dao.RecoverableDataAccessException;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.SqlParameterValue;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Inserts rows into the outbox. Columns that later migrations add are used only if a row needs them, so an older table
-/// still accepts all other rows.
+/// Inserts rows into the outbox. It names the column `headers` only if a row has headers, because an application may
+/// have its own column of that name.
 ///
 /// Thread-safety: any thread.
 public final class RowInserter {
-    /// The error message for a table that lacks the binary columns.
-    public static final String NOT_MIGRATED =
-            "The outbox takes only JSON with a text key: start again when no long transaction uses it,"
-                    + " or apply the scripts up to io/highwater/outbox/schema/3-outbox-binary.sql as its owner.";
-
-    private static final String UNDEFINED_COLUMN = "42703";
-
     private final JdbcClient jdbc;
     private final Tables tables;
     private final String source;
@@ -45,8 +35,6 @@ public final class RowInserter {
         this.source = source;
     }
 
-    /// @throws RecoverableDataAccessException if the row is binary and the table lacks the binary columns. It has no
-    ///     SQL cause, so that a listener retries instead of treating its message as faulty
     public void insert(Row row) {
         var insert = inserts.computeIfAbsent(new Shape(row.headers() != null, row.isBinary()), this::insertOf);
         var parameters = new ArrayList<Object>(insert.columns().size() + 2);
@@ -56,11 +44,7 @@ public final class RowInserter {
             // The value has a type, because Spring queries the driver's metadata for an untyped null.
             parameters.add(new SqlParameterValue(Types.VARCHAR, column.value().apply(row)));
         }
-        try {
-            jdbc.sql(insert.sql()).params(parameters).update();
-        } catch (BadSqlGrammarException e) {
-            throw lacksBinaryColumns(row, e) ? new RecoverableDataAccessException(NOT_MIGRATED) : e;
-        }
+        jdbc.sql(insert.sql()).params(parameters).update();
     }
 
     /// Aborts the transaction like a constraint violation: it can only be rolled back, fully or to a savepoint.
@@ -78,12 +62,6 @@ public final class RowInserter {
         } catch (DataAccessException expected) {
             // Any error suffices, including that of an already aborted transaction. The caller reports the reason.
         }
-    }
-
-    private static boolean lacksBinaryColumns(Row row, BadSqlGrammarException refusal) {
-        return row.isBinary()
-                && refusal.getCause() instanceof SQLException sql
-                && UNDEFINED_COLUMN.equals(sql.getSQLState());
     }
 
     private Insert insertOf(Shape shape) {

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import io.highwater.outbox.internal.row.Column;
 import io.highwater.outbox.schema.Catalog;
-import io.highwater.outbox.schema.OutboxTable;
 import io.highwater.outbox.schema.Schema;
 import io.highwater.outbox.schema.SetupException;
 import io.highwater.outbox.schema.Tables;
@@ -23,7 +22,6 @@ public final class ScheduledMessageTable {
             "scheduled messages",
             NAME,
             List.of("io/highwater/outbox/scheduling/1-scheduled-messages.sql"),
-            1,
             List.of(new Schema.Mark(1, NAME, "row_id", "previous_state", "due_at", "a unique key (name)")));
 
     /// The SQL assignments that clear the content of a sent or cancelled named message, keeping name and id.
@@ -39,14 +37,8 @@ public final class ScheduledMessageTable {
         this.catalog = new Catalog(jdbc, tables);
     }
 
-    /// @throws SetupException if the outbox table lacks a column to which due messages are copied
-    public void requireCurrentOutbox() {
-        var scripts = OutboxTable.SCHEMA.scripts();
-        if (catalog.versionOf(OutboxTable.SCHEMA) < scripts.size()) {
-            throw new SetupException(("Scheduled messages need an outbox that is up to date: start again when no long"
-                            + " transaction uses it, or apply the scripts up to %s as its owner.")
-                    .formatted(scripts.getLast()));
-        }
+    /// @throws SetupException if the outbox table's column `headers` is the application's own
+    public void requireHeadersColumn() {
         if (!catalog.hasPlainColumn("outbox_event", "headers", "text")) {
             throw new SetupException(tables.in("Scheduled messages need the column headers of outbox_event as nullable"
                     + " text without a default: rename your own column, and start again."));

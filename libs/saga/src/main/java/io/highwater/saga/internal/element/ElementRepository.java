@@ -1,10 +1,7 @@
 package io.highwater.saga.internal.element;
 
-import io.highwater.outbox.schema.Catalog;
-import io.highwater.outbox.schema.SetupException;
 import io.highwater.outbox.schema.Tables;
 import io.highwater.saga.store.ExactData;
-import io.highwater.saga.store.SagaStore;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,7 +15,6 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// Thread-safety: any thread.
 final class ElementRepository {
-    private static final int SCHEMA_VERSION = 5;
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final TypeReference<Map<String, String>> TYPES = new TypeReference<>() {};
 
@@ -34,16 +30,6 @@ final class ElementRepository {
 
     /// The oldest of the `count` sagas of one version that have elements in this step.
     record Sample(UUID sagaId, String step, long count) {}
-
-    /// @throws SetupException if the table is missing, which can happen if the schema is managed manually
-    void requireTable() {
-        if (new Catalog(jdbc, tables).versionOf(SagaStore.SCHEMA) < SCHEMA_VERSION) {
-            throw new SetupException("A saga has a ForEach step, which needs the table %s: apply the scripts up to %s."
-                    .formatted(
-                            tables.nameOf("saga_element"),
-                            SagaStore.SCHEMA.scripts().get(SCHEMA_VERSION - 1)));
-        }
-    }
 
     /// Returns one sample for each saga version and step. Needs no transaction and no lock.
     List<Sample> samples() {

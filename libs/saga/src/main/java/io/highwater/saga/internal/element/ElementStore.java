@@ -55,12 +55,10 @@ public final class ElementStore {
     /// Checks at startup that one stored element of each step and version can be read.
     ///
     /// @return a description of the stranded sagas, if an element cannot be read
-    /// @throws io.highwater.outbox.schema.SetupException if a definition needs the table, and it is missing
     public Optional<String> check(SagaViews views) {
         if (!definitions.hasElements()) {
             return Optional.empty();
         }
-        repository.requireTable();
         return repository.samples().stream()
                 .flatMap(sample -> views.get(sample.sagaId()).flatMap(saga -> flawOf(sample, saga)).stream())
                 .findFirst();

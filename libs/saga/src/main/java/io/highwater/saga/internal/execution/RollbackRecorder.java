@@ -107,7 +107,7 @@ public final class RollbackRecorder {
             var running = executor.running(saga);
             int attempts = Math.max(
                     MIN_ATTEMPTS,
-                    running.machine().definition().timing().mustSucceedPolicy().attempts());
+                    running.machine().definition().timing().mustSucceed().attempts());
             if (!store.postponedAmong(Set.of(saga.id()), attempts).isEmpty()) {
                 executor.store(saga, running.callOperator("could not go on in %s attempts".formatted(attempts)));
             }

@@ -83,7 +83,7 @@ public final class SagaInputQueue {
     /// Returns the saga if it is at a local step and another transaction holds its lock. The caller should then
     /// park its input, because a listener that waits for the lock delays the replies and deadlines of all sagas.
     public Optional<StoredSaga> findLockedInLocalStep(Address address) {
-        return hasLocalSteps && store.canPark()
+        return hasLocalSteps
                 ? store.lockedByOther(address)
                         .filter(saga -> executor.localStepOf(saga).isPresent())
                 : Optional.empty();
@@ -135,9 +135,7 @@ public final class SagaInputQueue {
         try {
             moved = recordFailures(saga, nameOf(event), () -> executor.decide(saga, event));
         } catch (StrandedSagaException e) {
-            if (!parkFor(saga, toPark)) {
-                throw e;
-            }
+            parkFor(saga, toPark);
             AfterCommit.run(() -> LOG.info(
                     "parked an input of saga {} for an instance that runs {} version {}",
                     saga.id(),
@@ -170,22 +168,14 @@ public final class SagaInputQueue {
                 saga, new SagaEvent.CancelRequested(reason), address -> ParkedInput.cancellation(address, reason));
     }
 
-    /// Parks an input. Returns false if the database lacks the table `saga_input`.
-    public boolean park(ParkedInput input) {
-        if (!store.canPark()) {
-            return false;
-        }
+    public void park(ParkedInput input) {
         parked.add(input, clock.instant());
-        return true;
     }
 
-    /// Parks an input for a saga that the caller has locked, like [#park].
-    public boolean parkFor(StoredSaga locked, Function<Address, ParkedInput> toPark) {
-        var isParked = park(toPark.apply(Address.of(locked.id())));
-        if (isParked) {
-            store.markParked(locked.id());
-        }
-        return isParked;
+    /// Parks an input for a saga that the caller has locked.
+    public void parkFor(StoredSaga locked, Function<Address, ParkedInput> toPark) {
+        park(toPark.apply(Address.of(locked.id())));
+        store.markParked(locked.id());
     }
 
     /// Decodes a parked message. Returns empty if no definition of this instance reads its type.

@@ -55,10 +55,6 @@ public final class ParkedInputProcessor {
     ///
     /// @return false if the batch was full, so that more inputs may be deliverable
     public boolean run(Instant now) {
-        if (!store.canPark()) {
-            waitingFor = List.of("the tables of " + SagaStore.SCHEMA.scripts().get(SagaStore.SCHEMA.required()));
-            return true;
-        }
         if (parked.isEmpty()) {
             waitingFor = List.of();
             return true;

@@ -2,14 +2,12 @@ package io.highwater.saga.internal.messaging;
 
 import io.highwater.outbox.Envelope;
 import io.highwater.saga.internal.registry.MessageTypeRegistry;
-import io.highwater.saga.store.SagaStore;
 import io.highwater.saga.store.SharedRoutes;
 import io.highwater.saga.store.SharedRoutes.Route;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -25,7 +23,6 @@ public final class PeerRoutes {
 
     private final MessageTypeRegistry own;
     private final SharedRoutes shared;
-    private final SagaStore store;
     private final TransactionOperations transactions;
     private final Clock clock;
     private final Duration maxAge;
@@ -36,13 +33,11 @@ public final class PeerRoutes {
     public PeerRoutes(
             MessageTypeRegistry own,
             SharedRoutes shared,
-            SagaStore store,
             TransactionOperations transactions,
             Clock clock,
             Duration maxAge) {
         this.own = own;
         this.shared = shared;
-        this.store = store;
         this.transactions = transactions;
         this.clock = clock;
         this.maxAge = maxAge;
@@ -50,9 +45,6 @@ public final class PeerRoutes {
 
     /// Stores this instance's routes, at most hourly. Call it at startup and periodically, outside a transaction.
     public void announce() {
-        if (!store.lookForParking()) {
-            return;
-        }
         var now = clock.instant();
         if (now.isAfter(nextAnnouncement)) {
             own.routesByVersion()
@@ -80,9 +72,11 @@ public final class PeerRoutes {
 
     private Snapshot read() {
         long readAtNs = System.nanoTime();
-        Set<Route> all = store.canPark() ? shared.all() : Set.of();
         return new Snapshot(
-                all.stream().filter(route -> !own.routes().contains(route)).toList(), readAtNs);
+                shared.all().stream()
+                        .filter(route -> !own.routes().contains(route))
+                        .toList(),
+                readAtNs);
     }
 
     /// The routes of other instances.

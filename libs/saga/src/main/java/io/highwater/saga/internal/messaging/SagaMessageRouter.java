@@ -3,7 +3,6 @@ package io.highwater.saga.internal.messaging;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.LogText;
-import io.highwater.outbox.UuidV7;
 import io.highwater.saga.Sagas;
 import io.highwater.saga.engine.Input;
 import io.highwater.saga.engine.SagaDefinition;
@@ -16,8 +15,6 @@ import io.highwater.saga.store.ParkedInput;
 import io.highwater.saga.store.ParkedInput.Address;
 import io.highwater.saga.store.ParkedInput.Kind;
 import io.highwater.saga.store.StoredSaga;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -31,7 +28,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Finds the sagas that a message starts, cancels or replies to. A message for a missing saga is parked: the start may
@@ -43,27 +39,21 @@ public final class SagaMessageRouter {
     /// The logger name is fixed, because applications configure its level.
     private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.SagaReceiver");
 
-    /// Assumed maximum time between the relay seeing a commit and all PostgreSQL sessions seeing it.
-    private static final Duration LONGEST_DELAY_OF_COMMIT = Duration.ofSeconds(10);
-
     private final SagaDefinitionRegistry definitions;
     private final Sagas sagas;
     private final SagaInputQueue inputQueue;
     private final TransactionOperations newTransactions;
-    private final Clock clock;
 
     /// @param newTransactions begins a transaction even in a callback after the commit
     public SagaMessageRouter(
             SagaDefinitionRegistry definitions,
             Sagas sagas,
             SagaInputQueue inputQueue,
-            TransactionOperations newTransactions,
-            Clock clock) {
+            TransactionOperations newTransactions) {
         this.definitions = definitions;
         this.sagas = sagas;
         this.inputQueue = inputQueue;
         this.newTransactions = newTransactions;
-        this.clock = clock;
     }
 
     /// @param number the message's sequence number among the parked inputs
@@ -227,7 +217,8 @@ public final class SagaMessageRouter {
     /// Parks the input, and delivers it after the commit in a transaction of its own. Otherwise the `SagaEnded`
     /// listeners of several sagas would share a persistence context, and one's failure would roll back all.
     private void deliverApart(Recipient recipient) {
-        if (recipient.isRunning() && inputQueue.parkFor(recipient.saga(), recipient.toPark())) {
+        if (recipient.isRunning()) {
+            inputQueue.parkFor(recipient.saga(), recipient.toPark());
             AfterCommit.run(() -> deliverParked(Address.of(recipient.saga().id())));
         } else {
             deliver(recipient, false, SagaInputQueue.LATEST);
@@ -246,21 +237,13 @@ public final class SagaMessageRouter {
         }
     }
 
-    /// Parks an input, and describes the outcome. Without the table, throws to retry a reply to a recent saga.
+    /// Parks an input unless no saga can ever have its address, and describes the outcome.
     private String park(ParkedInput input) {
-        var sagaId = input.address().sagaId();
-        if ((sagaId != null || BusinessKeys.isValid(input.address().businessKey())) && inputQueue.park(input)) {
-            return "kept in case the saga starts";
+        if (input.address().sagaId() == null
+                && !BusinessKeys.isValid(input.address().businessKey())) {
+            return "dropped";
         }
-        if (sagaId != null && isYoung(sagaId)) {
-            throw new CannotAcquireLockException(
-                    "saga %s was not found; the transaction that starts it may not be visible yet".formatted(sagaId));
-        }
-        return "dropped";
-    }
-
-    private boolean isYoung(UUID sagaId) {
-        var age = Duration.between(UuidV7.timeOf(sagaId), clock.instant());
-        return age.abs().compareTo(LONGEST_DELAY_OF_COMMIT) < 0;
+        inputQueue.park(input);
+        return "kept in case the saga starts";
     }
 }

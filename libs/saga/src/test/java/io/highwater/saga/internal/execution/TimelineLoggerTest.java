@@ -12,6 +12,7 @@ import io.highwater.saga.store.StoredSaga;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,18 @@ class TimelineLoggerTest {
         at(13, reply(new TripSaga.CalledOff()));
 
         var stored = new StoredSaga(
-                saga.id(), "trip", 1, "", "42", "{}", moves.getLast().state(), "", Instant.EPOCH);
+                saga.id(),
+                "trip",
+                1,
+                "",
+                "42",
+                "{}",
+                moves.getLast().state(),
+                "",
+                Instant.EPOCH,
+                Map.of(),
+                false,
+                null);
         assertThat(moves)
                 .flatMap(Moved::timeline)
                 .map(entry -> new TimelineLogger(true).message(stored, entry))

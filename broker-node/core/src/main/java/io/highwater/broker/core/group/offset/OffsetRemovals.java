@@ -30,11 +30,6 @@ public final class OffsetRemovals {
     private final Effects effects;
     private final Topics topics;
 
-    /// Creates an instance without topic metadata.
-    public OffsetRemovals(OffsetSettings settings, Groups groups, Effects effects) {
-        this(settings, groups, effects, Topics.NONE);
-    }
-
     public OffsetRemovals(OffsetSettings settings, Groups groups, Effects effects, Topics topics) {
         this.settings = settings;
         this.groups = groups;

@@ -41,12 +41,8 @@ public final class ListenerHooks {
     private final SingletonSupplier<Optional<Interception>> interception;
 
     /// @param shared the application's container beans; empty if `highwater.listener.container-beans` is false
-    /// @param filter the container factory's filter
     public record Context(
-            ConfigurableListableBeanFactory beans,
-            HandlerTimeout timeout,
-            Optional<ContainerBeans> shared,
-            @Nullable RecordFilterStrategy<?, ?> filter) {}
+            ConfigurableListableBeanFactory beans, HandlerTimeout timeout, Optional<ContainerBeans> shared) {}
 
     /// @param container the listener container, after the endpoint has set it up
     public ListenerHooks(
@@ -77,11 +73,9 @@ public final class ListenerHooks {
     }
 
     private Optional<RecordFilter> sharedFilter() {
-        RecordFilterStrategy<?, ?> bean =
-                context.shared().flatMap(ContainerBeans::filter).orElse(null);
-        return Optional.<RecordFilterStrategy<?, ?>>ofNullable(context.filter() == null ? bean : context.filter())
-                .map(it -> new RecordFilter(
-                        untyped(it), viewFor(it, RecordFilterStrategy.class, bean), invokerOf(it), true));
+        return context.shared()
+                .flatMap(shared -> shared.filter()
+                        .map(bean -> new RecordFilter(bean, viewIn(shared.format()), invokerOf(bean), true)));
     }
 
     /// Chooses the batch interceptor for a list parameter, and otherwise the record interceptor, like spring-kafka.
@@ -103,16 +97,15 @@ public final class ListenerHooks {
         var bean = shared.recordInterceptor();
         return Optional.ofNullable((RecordInterceptor<Object, Object>) (Object) container.getRecordInterceptor())
                 .or(() -> bean)
-                .map(it -> Interception.ofRecords(
-                        it, viewFor(it, RecordInterceptor.class, bean.orElse(null)), invokerOf(it)));
+                .map(it -> Interception.ofRecords(it, viewFor(it, bean.orElse(null)), invokerOf(it)));
     }
 
-    /// @param bean the application's bean of this kind, which gets records in the format of untyped listeners
-    private RecordView viewFor(Object hook, Class<?> kind, @Nullable Object bean) {
+    /// @param bean the application's interceptor bean, which gets records in the format of untyped listeners
+    private RecordView viewFor(Object hook, @Nullable Object bean) {
         return viewIn(context.shared()
                 .filter(shared -> hook.equals(bean))
                 .map(ContainerBeans::format)
-                .orElseGet(() -> RecordFormat.declaredBy(typeOf(hook, kind))));
+                .orElseGet(() -> RecordFormat.declaredBy(typeOf(hook, RecordInterceptor.class))));
     }
 
     /// Returns the hook's generic type. For a lambda, only the bean definition has the type arguments.

@@ -5,7 +5,6 @@ import io.highwater.outbox.consume.internal.retry.ConcurrentConsumer;
 import io.highwater.outbox.consume.internal.retry.RecordKey;
 import io.highwater.outbox.consume.internal.retry.RetryingConsumer;
 import java.util.List;
-import java.util.function.IntConsumer;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
@@ -15,8 +14,7 @@ public record BatchListener(
         BatchHandler batches,
         BatchHandler.Context context,
         AbstractMessageListenerContainer<?, ?> container,
-        ConsumerLagMetrics lag,
-        IntConsumer onHandled) {
+        ConsumerLagMetrics lag) {
     public void onMessages(List<ConsumerRecord<byte[], byte[]>> records, Consumer<?, ?> consumer, Invoker invoker) {
         if (!(consumer instanceof ConcurrentConsumer)) { // The workers already have the records.
             invoker.withThreadState(() -> handlePoll(records, consumer, invoker));
@@ -30,10 +28,8 @@ public record BatchListener(
                 var partitions =
                         records.stream().map(RecordKey::partitionOf).distinct().toList();
                 retrying.retryQueue().completeExcept(partitions, untried, List.of());
-                onHandled.accept(retrying.pollSize());
             } else {
                 handle(records, consumer, invoker, BatchLimit.Deferral.NEVER);
-                onHandled.accept(records.size());
             }
             goesOn();
         } catch (RecordFailure.Outage e) {

@@ -90,7 +90,6 @@ public record KeyListener(BatchListener listener, Function<Consumer<?, ?>, Invok
                     listener.context().maxBatchTime(), BatchLimit.Deferral.ALWAYS, isCancelled, System::nanoTime);
             var untried = listener.batches().handle(records, invoker, limit);
             completeFirst(records, records.size() - untried.size());
-            listener.onHandled().accept(consumer.retryQueue().size());
             listener.goesOn();
         }
 

@@ -80,12 +80,6 @@ public final class KafkaClients implements AutoCloseable {
         return new KafkaTemplate<>(producers);
     }
 
-    public int maxPollRecords() {
-        return Integer.parseInt(
-                String.valueOf(consumers.getConfigurationProperties().get(ConsumerConfig.MAX_POLL_RECORDS_CONFIG))
-                        .strip());
-    }
-
     /// Returns admin client settings with the consumers' addresses and credentials.
     public Map<String, Object> admin() {
         return adminOf(consumers.getConfigurationProperties());

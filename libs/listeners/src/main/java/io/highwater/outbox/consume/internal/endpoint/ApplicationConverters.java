@@ -22,26 +22,10 @@ import org.springframework.kafka.support.converter.BatchMessageConverter;
 import org.springframework.kafka.support.converter.BatchMessagingMessageConverter;
 import org.springframework.kafka.support.converter.MessageConverter;
 
-/// Detects whether an application converts a listener's payloads itself, and assumes so when in doubt. Such a listener
-/// may read records that are not CloudEvents, so it must stay with spring-kafka.
+/// Detects whether the container factory that a listener names converts its payloads, and assumes so when in doubt.
+/// Otherwise spring-kafka would drop each of its messages.
 public record ApplicationConverters(ConfigurableListableBeanFactory beans) {
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationConverters.class);
-
-    /// Whether a listener becomes typed instead of getting a plain container from this factory. Logs a warning if
-    /// it accepts wrapped messages and stays untyped.
-    public boolean leaveToLibrary(ListenerDeclaration listener, KafkaListenerContainerFactory<?> factory) {
-        if (listener.any(ListenerMethod::isAlwaysTyped)) {
-            return true;
-        }
-        if (!listener.any(ListenerMethod::mentionsMessages)) {
-            return false;
-        }
-        if (!convert(listener, factory)) {
-            return true;
-        }
-        warnOfMissingInbox(listener);
-        return false;
-    }
 
     /// Whether a plain container of this factory would convert the listener's messages.
     private boolean convert(ListenerDeclaration listener, KafkaListenerContainerFactory<?> factory) {

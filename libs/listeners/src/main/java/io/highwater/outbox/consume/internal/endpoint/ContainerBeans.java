@@ -33,7 +33,6 @@ public record ContainerBeans(
     /// Whether the application has replaced the default factory, and therefore assigns beans to listeners itself.
     public boolean hasOwnFactory() {
         var name = KafkaListenerAnnotationBeanPostProcessor.DEFAULT_KAFKA_LISTENER_CONTAINER_FACTORY_BEAN_NAME;
-        // With the starter, the name is only an alias.
         return beans.containsBeanDefinition(name)
                 && !String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName())
                         .startsWith(KafkaProperties.class.getPackageName());

@@ -10,7 +10,7 @@ import org.springframework.kafka.support.serializer.ErrorHandlingDeserializer;
 import org.springframework.util.ClassUtils;
 
 /// Determines the result type of a consumer's key or value deserializer.
-public enum Deserializers {
+enum Deserializers {
     KEY(ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, ErrorHandlingDeserializer.KEY_DESERIALIZER_CLASS),
     VALUE(ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, ErrorHandlingDeserializer.VALUE_DESERIALIZER_CLASS);
 
@@ -22,7 +22,7 @@ public enum Deserializers {
         this.delegateSetting = delegateSetting;
     }
 
-    public String setting() {
+    String setting() {
         return setting;
     }
 
@@ -36,7 +36,7 @@ public enum Deserializers {
 
     /// Returns false if the configured deserializer is certain not to return bytes. A custom deserializer may
     /// return them, for example after decryption.
-    public boolean mayGiveBytes(Map<?, ?> settings) {
+    boolean mayGiveBytes(Map<?, ?> settings) {
         var type = typeIn(settings);
         var result = resultOf(type);
         return result == byte[].class || (result == Object.class && type.getTypeParameters().length == 0);
@@ -61,7 +61,7 @@ public enum Deserializers {
     }
 
     /// Resolves a class or a class name. Returns `Object` for an invalid setting, which Kafka will report.
-    static Class<?> classOf(@Nullable Object setting) {
+    private static Class<?> classOf(@Nullable Object setting) {
         if (setting instanceof Class<?> type) {
             return type;
         }

@@ -7,19 +7,14 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.RetryableTopic;
 import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.config.MultiMethodKafkaListenerEndpoint;
-import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.ContainerGroupSequencer;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.MessageListenerContainer;
@@ -28,7 +23,6 @@ import org.springframework.kafka.retrytopic.RetryTopicConfiguration;
 import org.springframework.kafka.support.KafkaNull;
 import org.springframework.kafka.support.ShareAcknowledgment;
 import org.springframework.kafka.support.TopicPartitionOffset;
-import org.springframework.kafka.support.converter.MessagingMessageConverter;
 import org.springframework.messaging.handler.annotation.SendTo;
 import org.springframework.util.StringUtils;
 
@@ -37,14 +31,13 @@ public record EndpointCheck(
         MethodKafkaListenerEndpoint<?, ?> endpoint, ListenerDeclaration listener, ListableBeanFactory beans) {
     private static final Logger LOG = LoggerFactory.getLogger(EndpointCheck.class);
 
-    /// @param replyTemplate the container factory's reply template
     /// @throws SetupException if the listener cannot work; the message names the method and the remedy
-    public void run(@Nullable KafkaTemplate<?, ?> replyTemplate) {
+    public void run() {
         new MappingCheck(endpoint, listener).run();
         for (var method : listener.methods()) {
             checkPayload(method);
             checkOtherParameters(method);
-            checkResult(method, replyTemplate);
+            checkResult(method);
         }
         checkRetryTopics();
         checkConsumerProperties();
@@ -89,31 +82,19 @@ public record EndpointCheck(
         }
     }
 
-    private void checkResult(ListenerMethod method, @Nullable KafkaTemplate<?, ?> replyTemplate) {
-        if (method.replies() && (replyTemplate == null || !canSend(replyTemplate, method))) {
+    private void checkResult(ListenerMethod method) {
+        if (method.replies()) {
             throw refusal(
                     method,
                     "replies by @SendTo or by returning a Message, which is outside its transaction: return void, and"
                             + " call Outbox.append");
         }
-        if (method.replies() || method.has(SendTo.class)) {
+        if (method.has(SendTo.class)) {
             warn(method, "can lose or repeat what it sends by @SendTo or as a Message. Call Outbox.append instead");
         }
         if (method.isFireAndForgetOn(endpoint.getBean())) {
             warn(method, "runs on the consumer's thread despite @Async, so that no failure is lost. Remove @Async");
         }
-    }
-
-    /// Whether the template can serialize the method's reply. Otherwise spring-kafka would drop it silently.
-    private static boolean canSend(KafkaTemplate<?, ?> template, ListenerMethod method) {
-        var result = new PayloadParameter(
-                ResolvableType.forMethodReturnType(method.method()), PayloadParameter.Messages.NAMED);
-        var producers = template.getProducerFactory();
-        var serializer = producers.getConfigurationProperties().get(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG);
-        var takesOnlyBytes = template.getMessageConverter().getClass() == MessagingMessageConverter.class
-                && producers.getValueSerializer() == null
-                && Deserializers.classOf(serializer) == ByteArraySerializer.class;
-        return !takesOnlyBytes || !(result.mentionsMessages() || result.payloadClass() == String.class);
     }
 
     private void checkRetryTopics() {

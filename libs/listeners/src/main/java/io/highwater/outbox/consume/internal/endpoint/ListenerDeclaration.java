@@ -54,6 +54,11 @@ public record ListenerDeclaration(
         return (RecordFilterStrategy<?, ?>) new DirectFieldAccessor(endpoint).getPropertyValue("recordFilterStrategy");
     }
 
+    /// Whether a method takes messages, or has a `@RecordMapping`.
+    public boolean isTyped() {
+        return any(method -> method.mapping().isPresent() || method.mentionsMessages());
+    }
+
     public boolean any(Predicate<ListenerMethod> condition) {
         return methods.stream().anyMatch(condition);
     }

@@ -108,11 +108,6 @@ public final class ListenerMethod {
         return mapping;
     }
 
-    /// Whether the method is typed regardless of the application's converters.
-    public boolean isAlwaysTyped() {
-        return mapping.isPresent() || takesPlainMessage();
-    }
-
     /// Returns the [#messageClasses] with their type arguments.
     public Stream<ResolvableType> messageTypes() {
         return messageParameters().map(PayloadParameter::resolvedPayloadType);
@@ -133,11 +128,6 @@ public final class ListenerMethod {
                 .filter(parameter ->
                         mayBePayload(parameter) && asPayload(parameter).mentionsMessages())
                 .anyMatch(condition);
-    }
-
-    /// Whether a parameter is declared with a message class itself, and not with a wrapper or a type variable.
-    private boolean takesPlainMessage() {
-        return Stream.of(method.getParameterTypes()).anyMatch(MessageClasses::standsForMessages);
     }
 
     /// Returns the class to which a default handler's payloads are decoded, whatever their type.
@@ -171,8 +161,7 @@ public final class ListenerMethod {
         return messageParameters().anyMatch(PayloadParameter::isList);
     }
 
-    /// Returns the format of a `ConsumerRecord` parameter, if any. Next to a plain message parameter, a key that is
-    /// not a `String` stays bytes: version 1.0.0 ran such methods, whose keys need not be text.
+    /// Returns the format of a `ConsumerRecord` parameter, if any.
     public Optional<RecordFormat> recordFormat() {
         return payloads.stream()
                 .flatMap(parameter -> parameter.recordFormat().stream())
@@ -181,13 +170,8 @@ public final class ListenerMethod {
     }
 
     private RecordFormat adapt(RecordFormat declared) {
-        if (mapping.isPresent()) {
-            var leavesClassOpen = messageClasses().equals(List.of(Object.class));
-            return leavesClassOpen ? new RecordFormat(declared.key(), Object.class) : declared;
-        }
-        return takesPlainMessage() && declared.key() != String.class
-                ? new RecordFormat(byte[].class, declared.value())
-                : declared;
+        var leavesClassOpen = mapping.isPresent() && messageClasses().equals(List.of(Object.class));
+        return leavesClassOpen ? new RecordFormat(declared.key(), Object.class) : declared;
     }
 
     public boolean takes(Class<?> type) {

@@ -18,7 +18,7 @@ import org.springframework.kafka.support.KafkaNull;
 public record RecordFormat(Class<?> key, Class<?> value) {
     public static final RecordFormat BYTES = new RecordFormat(byte[].class, byte[].class);
 
-    /// Returns a type's format. If both classes are unspecified, it is bytes, which programs for 1.0.0 rely on.
+    /// Returns a type's format. If both classes are unspecified, it is bytes.
     ///
     /// @param type a generic type whose two arguments are the key and value classes
     public static RecordFormat declaredBy(ResolvableType type) {

@@ -8,11 +8,11 @@ import static io.highwater.outbox.consume.internal.failure.Causes.isUndecodable;
 
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.UndecodableMessageException;
-import io.highwater.outbox.outage.OutageLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,13 +28,14 @@ public final class FailureLogger implements RetryListener {
     /// Minimum interval between stack traces of one exception class. A handler can fail hundreds of times a second.
     private static final Duration BETWEEN_STACK_TRACES = Duration.ofSeconds(1);
 
-    private final OutageLog outages;
+    private final Consumer<String> onOutage;
     private final MeterRegistry meters;
     private final Map<Class<?>, Long> lastStackTraceNs = new ConcurrentHashMap<>();
 
+    /// @param onOutage called with the reason of each attempt that has met an outage
     /// @param meters the registry for the counter `highwater.consumer.dead.letters`, tagged by topic
-    public FailureLogger(OutageLog outages, MeterRegistry meters) {
-        this.outages = outages;
+    public FailureLogger(Consumer<String> onOutage, MeterRegistry meters) {
+        this.onOutage = onOutage;
         this.meters = meters;
     }
 
@@ -47,7 +48,7 @@ public final class FailureLogger implements RetryListener {
             return; // DependencyOutages has logged it.
         }
         if (isOutage(thrown)) {
-            outages.down(reason(causeOf(thrown)));
+            onOutage.accept(reason(causeOf(thrown)));
         } else if (!isUndecodable(causeOf(thrown))) {
             LOG.atWarn()
                     .addKeyValue("record", RecordFailure.position(message))

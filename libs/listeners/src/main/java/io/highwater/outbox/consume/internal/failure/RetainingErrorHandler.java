@@ -69,23 +69,6 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         this.backOffs = backOffs;
     }
 
-    /// Queues an untyped listener's failed record. The container acknowledges it, but the queue limits commits.
-    @Override
-    public boolean handleOne(
-            Exception thrown,
-            ConsumerRecord<?, ?> record,
-            Consumer<?, ?> consumer,
-            MessageListenerContainer container) {
-        POLICY.set(policies.of(container));
-        if (consumer instanceof RetryingConsumer retrying
-                && !policy().isOutageOfAnyKind(thrown)
-                && retrying.retryQueue().hold(record)) {
-            failedRecords().handle(List.of(new RecordFailure.Defect(record, thrown)), retrying.retryQueue(), consumer);
-            return true;
-        }
-        return super.handleOne(thrown, record, consumer, container);
-    }
-
     /// Handles a worker's failed record, which is already in the queue.
     public void handleDefect(
             RecordFailure.Defect defect, RetryingConsumer consumer, MessageListenerContainer container) {
@@ -169,9 +152,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             new CommonContainerStoppingErrorHandler().handleOtherException(thrown, consumer, container, batchListener);
             return;
         }
-        var rewound = !(thrown instanceof TimeoutException
-                || thrown instanceof WakeupException
-                || thrown instanceof ExceptionWrappingInterceptor.InterceptorFailedException);
+        var rewound = !(thrown instanceof TimeoutException || thrown instanceof WakeupException);
         while (!rewound && container.isRunning()) {
             rewound = seekToCommitted(consumer);
         }

@@ -129,37 +129,8 @@ final class PartitionQueue {
         delivered = List.of();
     }
 
-    /// Marks the delivered records before this offset as finished, for a container that handles them sequentially.
-    void completeBefore(long offset) {
-        while (!delivered.isEmpty() && delivered.getFirst().offset() < offset) {
-            find(takeDelivered().offset()).ifPresent(this::remove);
-        }
-    }
-
-    /// Moves the delivered record at this offset to the waiting ones. Returns false if there is no such record.
-    boolean hold(long offset, long nowMs) {
-        completeBefore(offset);
-        if (delivered.isEmpty() || delivered.getFirst().offset() != offset) {
-            return false;
-        }
-        add(takeDelivered(), nowMs);
-        return true;
-    }
-
-    /// Whether an earlier record with the same key is waiting.
-    boolean isBehindOther(ConsumerRecord<?, ?> record) {
-        var ofKey = byKey.isEmpty() ? null : byKey.get(RecordKey.of(record));
-        return ofKey != null && ofKey.first().offset() < record.offset();
-    }
-
     boolean hasDelivered() {
         return !delivered.isEmpty();
-    }
-
-    private ConsumerRecord<?, ?> takeDelivered() {
-        var first = delivered.getFirst();
-        delivered = delivered.subList(1, delivered.size());
-        return first;
     }
 
     void redeliverAt(long dueMs) {

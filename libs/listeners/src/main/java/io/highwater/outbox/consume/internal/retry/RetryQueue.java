@@ -74,35 +74,6 @@ public final class RetryQueue {
                         RecordKey::partitionOf, Collectors.mapping(ConsumerRecord::offset, Collectors.toSet())));
     }
 
-    /// Marks a record listener's record as finished, together with those that were delivered before it.
-    synchronized void completeThrough(ConsumerRecord<?, ?> record) {
-        queueOf(RecordKey.partitionOf(record)).ifPresent(queue -> queue.completeBefore(record.offset() + 1));
-    }
-
-    /// Moves a record listener's delivered record to the waiting ones, where it is due immediately.
-    ///
-    /// @return false if the record is not among the delivered ones, as after a revocation
-    public synchronized boolean hold(ConsumerRecord<?, ?> record) {
-        var partition = RecordKey.partitionOf(record);
-        var queue = partitions.get(partition);
-        if (queue == null || !queue.hold(record.offset(), nowMs())) {
-            return false;
-        }
-        reordered.add(partition);
-        return true;
-    }
-
-    /// Calls [#hold] if an earlier record with the same key is waiting, and returns whether this record waits.
-    /// After a failed commit, the container redelivers a record that is already waiting.
-    synchronized boolean holdIfKeyWaits(ConsumerRecord<?, ?> record) {
-        var queue = partitions.get(RecordKey.partitionOf(record));
-        if (queue == null) {
-            return false;
-        }
-        queue.completeBefore(record.offset());
-        return queue.isBehindOther(record) && (hold(record) || find(record).isPresent());
-    }
-
     /// Whether these partitions have delivered records that the listener has not finished.
     public synchronized boolean hasDelivered(Collection<TopicPartition> delivered) {
         return queuesOf(delivered).anyMatch(PartitionQueue::hasDelivered);

@@ -37,7 +37,6 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
 
     private final TimeSlice retrySlice = new TimeSlice();
     private final TimeSlice deferredSlice = new TimeSlice();
-    private int pollSize;
 
     RetryingConsumer(Consumer<byte[], byte[]> consumer, RetryQueue queue, Runnable onClose) {
         super(consumer);
@@ -47,11 +46,6 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
 
     public RetryQueue retryQueue() {
         return queue;
-    }
-
-    /// Returns the size of the current batch before any of its records were deferred.
-    public int pollSize() {
-        return pollSize;
     }
 
     /// Returns the delegate for keep-alive polls, which must not deliver records or use up a time slice.
@@ -119,7 +113,6 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
         if (queued.isEmpty()) {
             queued = deferredSlice.take(queue.nowMs(), () -> queue.deliverDeferred(wanted));
         } else {
-            pollSize = queued.size();
         }
         return queued.isEmpty()
                 ? admit(fetch(wanted, timeout))
@@ -133,7 +126,6 @@ public sealed class RetryingConsumer extends DelegatingConsumer<byte[], byte[]> 
         pausedForPoll.addAll(deferred);
         var fetched = pollUnlessFull(wanted, untilDue.compareTo(timeout) < 0 ? untilDue : timeout);
         if (!fetched.isEmpty()) {
-            pollSize = fetched.count();
         } else if (deferred.isEmpty()) {
             retrySlice.resume();
         } else {

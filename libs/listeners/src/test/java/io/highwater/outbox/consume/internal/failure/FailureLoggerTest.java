@@ -2,7 +2,6 @@ package io.highwater.outbox.consume.internal.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.outbox.outage.OutageLog;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,7 @@ class FailureLoggerTest {
     /// Most log patterns print no key-value pairs, and most log lines have no stack trace.
     @Test
     void eachAttemptHasItsReasonInItsMessage(CapturedOutput output) {
-        var log = new FailureLogger(new OutageLog("the database"), new SimpleMeterRegistry());
+        var log = new FailureLogger(_ -> {}, new SimpleMeterRegistry());
 
         log.failedDelivery(new ConsumerRecord<>("notes", 0, 1, "", ""), new IllegalStateException("no reader"), 1);
         log.failedDelivery(new ConsumerRecord<>("notes", 0, 2, "", ""), new IllegalStateException("no book"), 1);

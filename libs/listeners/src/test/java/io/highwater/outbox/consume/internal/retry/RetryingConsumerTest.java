@@ -51,7 +51,6 @@ class RetryingConsumerTest {
     private final Set<ConsumerRecord<byte[], byte[]>> finished = new LinkedHashSet<>();
     private final AtomicLong nowMs = new AtomicLong();
     private final RetryQueues queues = new RetryQueues(BUFFER_BYTES, () -> nowMs.get() * 1_000_000);
-    private boolean handlesSingleRecords;
 
     /// The number of handler calls after which a batch ends early.
     private int maxCalls = Integer.MAX_VALUE;
@@ -96,14 +95,6 @@ class RetryingConsumerTest {
                         .values())
                 .allSatisfy(ofKey ->
                         assertThat(ofKey).extracting(ConsumerRecord::offset).isSorted());
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void theSameHoldsForAListenerOfSingleRecords(long seed) {
-        handlesSingleRecords = true;
-
-        keysKeepTheirOrderAndNoCommitPassesAnUnfinishedRecord(seed);
     }
 
     @ParameterizedTest
@@ -231,10 +222,6 @@ class RetryingConsumerTest {
 
     /// Acknowledges all records, as the container does.
     private void handle(ConsumerRecords<byte[], byte[]> batch, Predicate<ConsumerRecord<?, ?>> fails) {
-        if (handlesSingleRecords) {
-            batch.forEach(record -> handle(record, fails));
-            return;
-        }
         var failed = new HashMap<RecordKey, ConsumerRecord<?, ?>>();
         var unfinished = new ArrayList<ConsumerRecord<?, ?>>();
         var calls = 0;
@@ -257,24 +244,6 @@ class RetryingConsumerTest {
         for (var record : failed.values()) {
             var waiting = queue().find(record).orElseThrow();
             queue().postpone(waiting, waiting.fail(() -> new FixedBackOff(100)));
-        }
-    }
-
-    /// Commits after some records, as a container does with `AckMode.COUNT`.
-    private void handle(ConsumerRecord<byte[], byte[]> record, Predicate<ConsumerRecord<?, ?>> fails) {
-        if (queue().holdIfKeyWaits(record)) {
-            assertThat(queue().find(record)).isPresent();
-        } else if (fails.test(record)) {
-            assertThat(queue().hold(record)).isTrue();
-            var waiting = queue().find(record).orElseThrow();
-            queue().postpone(waiting, waiting.fail(() -> new FixedBackOff(100)));
-        } else {
-            finished.add(record);
-            queue().completeThrough(record);
-        }
-        acknowledged.put(RecordKey.partitionOf(record), new OffsetAndMetadata(record.offset() + 1));
-        if (record.offset() % 3 == 0) {
-            commit();
         }
     }
 

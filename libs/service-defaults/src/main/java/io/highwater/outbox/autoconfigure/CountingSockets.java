@@ -1,4 +1,4 @@
-package io.highwater.outbox.pipeline;
+package io.highwater.outbox.autoconfigure;
 
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;

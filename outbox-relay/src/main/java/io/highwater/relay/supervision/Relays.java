@@ -1,6 +1,7 @@
-package io.highwater.relay.source;
+package io.highwater.relay.supervision;
 
-import io.highwater.relay.supervision.SourceRelay;
+import io.highwater.relay.source.RelaySettings;
+import io.highwater.relay.source.SourceStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.time.Clock;
@@ -26,11 +27,6 @@ public class Relays implements SmartLifecycle {
 
     private final Map<String, SourceRelay> relays = new LinkedHashMap<>();
     private volatile boolean running;
-
-    /// Creates the relays without tracing.
-    public Relays(RelaySettings settings, MeterRegistry meters) {
-        this(settings, meters, Optional.empty());
-    }
 
     /// Creates the relays without tracing, for the test kit.
     ///

@@ -1,4 +1,4 @@
-package io.highwater.outbox.autoconfigure;
+package io.highwater.starter;
 
 import java.util.Map;
 import org.springframework.boot.EnvironmentPostProcessor;

@@ -1,5 +1,0 @@
-/// Counts round trips to PostgreSQL: [io.highwater.outbox.pipeline.CountingSockets].
-@NullMarked
-package io.highwater.outbox.pipeline;
-
-import org.jspecify.annotations.NullMarked;
