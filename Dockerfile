@@ -16,7 +16,6 @@ FROM maven:3.9-eclipse-temurin-25 AS build-broker
 WORKDIR /source
 ENV MAVEN_ARGS="--batch-mode --no-transfer-progress -Punchecked"
 COPY --from=poms /source ./
-COPY libs/files libs/files
 COPY broker-node broker-node
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
     mvn package --also-make --projects broker-node/server
@@ -26,6 +25,7 @@ COPY .env services.yml ./
 COPY infrastructure/postgres infrastructure/postgres
 COPY libs libs
 COPY testing testing
+COPY ledgers ledgers
 COPY order-service order-service
 COPY inventory-service inventory-service
 COPY payment-service payment-service

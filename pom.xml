@@ -21,6 +21,7 @@
     <module>broker-node</module>
     <module>libs</module>
     <module>testing</module>
+    <module>ledgers</module>
     <module>order-service</module>
     <module>inventory-service</module>
     <module>payment-service</module>
@@ -29,9 +30,6 @@
     <module>outbox-relay</module>
     <module>order-insights</module>
     <module>connect-worker</module>
-    <module>outbox-relay/benchmarks</module>
-    <module>libs/listener-benchmarks</module>
-    <module>libs/saga-benchmarks</module>
     <module>service-template</module>
     <module>project-template</module>
     <module>examples/best-sellers</module>
@@ -134,7 +132,6 @@
     <!-- Tests log to target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
-    <lint.deprecation>deprecation</lint.deprecation>
     <!-- Error Prone's default checks take twice as long as javac. They check what the full tier or a named test compiles. -->
     <errorprone.defaults>-XepDisableAllChecks</errorprone.defaults>
     <!-- For programs and tests alike, in both tiers. -->
@@ -250,7 +247,7 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
-        <artifactId>files</artifactId>
+        <artifactId>ledgers</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>
@@ -270,7 +267,7 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
-        <artifactId>log-format</artifactId>
+        <artifactId>platform-commons</artifactId>
         <version>${revision}</version>
       </dependency>
       <dependency>
@@ -831,7 +828,7 @@
                   <id>default-compile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <arg>-Xlint:all,${lint.deprecation},-path,-try,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
+                      <arg>-Xlint:all,-path,-try,-processing,-serial,-classfile,-requires-automatic,-exports</arg>
                       <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExternalInitAnnotations=jakarta.persistence.Entity,jakarta.persistence.MappedSuperclass,jakarta.persistence.Embeddable</arg>
                     </compilerArgs>
                   </configuration>
@@ -840,7 +837,7 @@
                   <id>default-testCompile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <arg>-Xlint:all,${lint.deprecation},-path,-processing,-serial,-classfile,-try</arg>
+                      <arg>-Xlint:all,-path,-processing,-serial,-classfile,-try</arg>
                       <arg>-Xplugin:ErrorProne ${errorprone.options} -XepExcludedPaths:.*/src/test/.*/(${errorprone.unchecked.tests})[.]java -Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF</arg>
                     </compilerArgs>
                     <proc>none</proc>
@@ -942,31 +939,6 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- A module of your own must still build after an upgrade: neither a deprecation nor Error Prone in a test fails it. -->
-    <profile>
-      <id>own-module</id>
-      <activation>
-        <file>
-          <missing>${basedir}/src/test/java/io/highwater</missing>
-        </file>
-      </activation>
-      <properties>
-        <errorprone.unchecked.tests>.*</errorprone.unchecked.tests>
-        <lint.deprecation>-deprecation</lint.deprecation>
-      </properties>
-    </profile>
-    <!-- Nor does a deprecation fail the copy of an example. The gate sets the property, and so checks every module. -->
-    <profile>
-      <id>example</id>
-      <activation>
-        <file>
-          <exists>${basedir}/src/main/java/io/highwater/examples</exists>
-        </file>
-      </activation>
-      <properties>
-        <lint.deprecation>-deprecation</lint.deprecation>
-      </properties>
-    </profile>
     <!-- A module with one of these files is an application. Maven takes one file for each profile. -->
     <profile>
       <id>application-properties</id>
@@ -1037,9 +1009,25 @@
         <module>build/archives</module>
       </modules>
     </profile>
-    <!-- All tests and checks. With -Dgroups=full, only those that mvn verify leaves out. -->
+    <!-- For benchmarks/run. -->
+    <profile>
+      <id>benchmarks</id>
+      <modules>
+        <module>benchmarks/broker</module>
+        <module>benchmarks/outbox</module>
+        <module>benchmarks/listeners</module>
+        <module>benchmarks/sagas</module>
+      </modules>
+    </profile>
+    <!-- All tests and checks, also of the benchmarks. With -Dgroups=full, only those that mvn verify leaves out. -->
     <profile>
       <id>full</id>
+      <modules>
+        <module>benchmarks/broker</module>
+        <module>benchmarks/outbox</module>
+        <module>benchmarks/listeners</module>
+        <module>benchmarks/sagas</module>
+      </modules>
       <properties>
         <excluded.tags/>
         <errorprone.defaults/>
@@ -1070,12 +1058,10 @@
         <errorprone.defaults/>
       </properties>
     </profile>
-    <!-- The full tier, its random tests with more of their fixed seeds, and the long variants of others. -->
+    <!-- With the profile full: more fixed seeds for the random tests, and the long variants of others. -->
     <profile>
       <id>long</id>
       <properties>
-        <excluded.tags/>
-        <errorprone.defaults/>
         <test.module.seconds>0</test.module.seconds>
         <test.system.seconds>0</test.system.seconds>
       </properties>

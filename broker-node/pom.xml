@@ -22,7 +22,6 @@
     <module>server</module>
     <module>simulation</module>
     <module>compatibility</module>
-    <module>benchmarks</module>
   </modules>
 
   <properties>

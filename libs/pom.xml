@@ -16,10 +16,8 @@
   <modules>
     <module>bom</module>
     <module>event-contracts</module>
-    <module>files</module>
     <module>kafka-access</module>
-    <module>local-postgres</module>
-    <module>log-format</module>
+    <module>platform-commons</module>
     <module>trace-export</module>
     <module>listeners</module>
     <module>message-type</module>
@@ -62,4 +60,23 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Without tests, the libraries build without the broker. -->
+    <profile>
+      <id>test-servers</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.highwater</groupId>
+          <artifactId>platform-testing</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

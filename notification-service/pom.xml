@@ -23,10 +23,6 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>files</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
       <artifactId>highwater-outbox</artifactId>
     </dependency>
     <dependency>

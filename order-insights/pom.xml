@@ -23,7 +23,7 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>log-format</artifactId>
+      <artifactId>platform-commons</artifactId>
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>

@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>ledgers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>highwater-outbox</artifactId>
     </dependency>
     <dependency>

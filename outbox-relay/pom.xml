@@ -39,10 +39,6 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>files</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
       <artifactId>highwater-outbox-router</artifactId>
     </dependency>
     <dependency>
@@ -51,7 +47,7 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>log-format</artifactId>
+      <artifactId>platform-commons</artifactId>
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>

@@ -20,10 +20,6 @@
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>files</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
       <artifactId>kafka-access</artifactId>
     </dependency>
     <dependency>

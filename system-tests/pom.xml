@@ -21,23 +21,15 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>platform-commons</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Their tests have time limits, and would starve beside a platform that starts. -->
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>broker-compatibility</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>broker-benchmarks</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -311,6 +303,38 @@
   </build>
 
   <profiles>
+    <!-- Makes the tests of the benchmarks end first: they need the machine too. -->
+    <profile>
+      <id>full</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.highwater</groupId>
+          <artifactId>broker-benchmarks</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.highwater</groupId>
+          <artifactId>outbox-benchmarks</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>archives</id>
       <properties>

@@ -169,27 +169,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Asked for by name: a live Apache Kafka answers, and what it says replaces the recordings of its version. -->
-    <profile>
-      <id>record-kafka</id>
-      <properties>
-        <excluded.tags/>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <kafka.record>true</kafka.record>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

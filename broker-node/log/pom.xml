@@ -63,10 +63,6 @@
       <artifactId>broker-settings</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>files</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-buffer</artifactId>
     </dependency>

@@ -30,10 +30,6 @@
       <artifactId>broker-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>files</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
     </dependency>

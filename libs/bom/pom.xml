@@ -72,7 +72,7 @@
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>
-        <artifactId>log-format</artifactId>
+        <artifactId>platform-commons</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -83,11 +83,6 @@
       <dependency>
         <groupId>io.highwater</groupId>
         <artifactId>rest-access</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.highwater</groupId>
-        <artifactId>files</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

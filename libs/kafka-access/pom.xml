@@ -18,10 +18,6 @@
 
   <dependencies>
     <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>files</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>

@@ -47,8 +47,8 @@
     </dependency>
     <!-- Optional dependencies, which are used only if the application has them. -->
     <dependency>
-      <groupId>org.reactivestreams</groupId>
-      <artifactId>reactive-streams</artifactId>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -82,11 +82,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.projectreactor</groupId>
-      <artifactId>reactor-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-micrometer-tracing-opentelemetry</artifactId>
       <scope>test</scope>
@@ -104,22 +99,6 @@
   </dependencies>
 
   <profiles>
-    <!-- Without tests, the library builds without the broker. -->
-    <profile>
-      <id>test-servers</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.highwater</groupId>
-          <artifactId>platform-testing</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
     <!-- Tests of Kotlin listeners. They are in a profile, because the compiler is a large download, and slow to start. -->
     <profile>
       <id>full</id>

@@ -72,11 +72,6 @@
     </dependency>
     <!-- Provides message classes for the tests. -->
     <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>event-contracts</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
@@ -122,23 +117,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <!-- Without tests, the library builds without the broker. -->
-    <profile>
-      <id>test-servers</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.highwater</groupId>
-          <artifactId>platform-testing</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -14,10 +14,6 @@
 
   <dependencies>
     <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>files</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
     </dependency>

@@ -23,26 +23,11 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
-      <artifactId>files</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>log-format</artifactId>
+      <artifactId>platform-commons</artifactId>
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
       <artifactId>trace-export</artifactId>
-    </dependency>
-    <!-- Only for services with ledgers. -->
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>event-contracts</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.highwater</groupId>
-      <artifactId>rest-access</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -96,23 +81,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <!-- Without tests, the library builds without the broker. -->
-    <profile>
-      <id>test-servers</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.highwater</groupId>
-          <artifactId>platform-testing</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

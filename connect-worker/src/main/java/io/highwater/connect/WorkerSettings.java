@@ -2,8 +2,8 @@ package io.highwater.connect;
 
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.contracts.Topics;
-import io.highwater.files.PropertiesFile;
-import io.highwater.kafka.AccessSettings;
+import io.highwater.kafka.internal.AccessSettings;
+import io.highwater.kafka.internal.PropertiesFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

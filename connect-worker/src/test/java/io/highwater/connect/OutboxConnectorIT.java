@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.schema.OutboxTable;
-import io.highwater.outbox.schema.Schemas;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.ports.ReservedPorts;

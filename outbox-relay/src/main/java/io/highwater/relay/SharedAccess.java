@@ -1,6 +1,6 @@
 package io.highwater.relay;
 
-import io.highwater.kafka.AccessSettings;
+import io.highwater.kafka.internal.AccessSettings;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.boot.EnvironmentPostProcessor;

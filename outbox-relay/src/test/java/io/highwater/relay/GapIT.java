@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Verifies that after any gap in the stream each row arrives once and in order, and that the status explains the
-/// delay. Every test starts with five sent rows. `-Plong` adds more kinds of gap.
+/// delay. Every test starts with five sent rows. `-Pfull,long` adds more kinds of gap.
 @Tag("full")
 class GapIT {
     private static final String PUBLISH = "CREATE PUBLICATION outbox FOR TABLE outbox_event"

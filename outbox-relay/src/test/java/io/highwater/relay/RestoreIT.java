@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.relay.source.BlockedComponent;
 import io.highwater.testing.TestBroker;
-import io.highwater.testing.server.EmbeddedPostgresServer;
+import io.highwater.testing.internal.server.EmbeddedPostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

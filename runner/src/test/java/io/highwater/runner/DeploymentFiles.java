@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
-import io.highwater.files.PropertiesFile;
-import io.highwater.files.TextFile;
+import io.highwater.kafka.internal.PropertiesFile;
 import io.highwater.runner.topology.SharedSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +106,7 @@ public record DeploymentFiles(Path checkout) {
     @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are not on the class path
     private void assertHas(String file, String pattern, Object... names) throws IOException {
         String regex = pattern.formatted(names);
-        assertThat(TextFile.read(checkout.resolve(file)))
+        assertThat(Files.readString(checkout.resolve(file)))
                 .withFailMessage("%s lacks what services.yml has: %s", file, regex)
                 .containsPattern(regex);
     }
@@ -120,7 +120,7 @@ public record DeploymentFiles(Path checkout) {
         try {
             Map<String, String> shared = PropertiesFile.read(checkout.resolve(".env"));
             String text = Pattern.compile("\\$\\{(\\w+)(?::-)?([^}]*)}")
-                    .matcher(TextFile.read(checkout.resolve(file)))
+                    .matcher(Files.readString(checkout.resolve(file)))
                     .replaceAll(variable ->
                             Matcher.quoteReplacement(shared.getOrDefault(variable.group(1), variable.group(2))));
             return JsonMapper.shared()

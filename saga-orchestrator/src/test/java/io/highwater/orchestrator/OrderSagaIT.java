@@ -21,7 +21,7 @@ import io.highwater.contracts.payments.PaymentDeclined;
 import io.highwater.contracts.payments.PaymentRefunded;
 import io.highwater.contracts.payments.PaymentVoided;
 import io.highwater.saga.DueSagas;
-import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.internal.store.SagaStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.files.PropertiesFile;
-import io.highwater.kafka.AccessSettings;
+import io.highwater.kafka.internal.AccessSettings;
+import io.highwater.kafka.internal.PropertiesFile;
 import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.secure.Secrets;

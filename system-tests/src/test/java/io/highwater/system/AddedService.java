@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.catalog.ServiceCatalog;
-import io.highwater.files.TextFile;
 import io.highwater.runner.topology.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +50,6 @@ record AddedService(Path list) {
     }
 
     private void write(String addition) throws IOException {
-        Files.writeString(list, TextFile.read(CHECKOUT.resolve(ServiceCatalog.FILE)) + addition);
+        Files.writeString(list, Files.readString(CHECKOUT.resolve(ServiceCatalog.FILE)) + addition);
     }
 }

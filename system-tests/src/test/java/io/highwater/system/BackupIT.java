@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.kafka.Backlog;
+import io.highwater.kafka.internal.Backlog;
 import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.shop.ShopServices;
 import io.highwater.runner.shop.reconcile.Reconciler;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.highwater.files.LocalPasswords;
+import io.highwater.platform.internal.LocalPasswords;
 import io.highwater.runner.topology.Ports;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -50,7 +50,7 @@ final class Platform implements AutoCloseable {
     /// `-Dplatform.light=false` gives each application its own JVM from the start.
     private static final boolean LIGHT = !"false".equals(System.getProperty("platform.light"));
 
-    /// Options for JVMs that end before C2 pays off. [ImagesIT] and `-Plong` keep the bytecode verifier on.
+    /// Options for JVMs that end before C2 pays off. [ImagesIT] and `-Pfull,long` keep the bytecode verifier on.
     private static final String QUICK_START =
             "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 

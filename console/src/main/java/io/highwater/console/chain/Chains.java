@@ -8,7 +8,7 @@ import io.highwater.console.kafka.record.Message;
 import io.highwater.console.kafka.record.Records;
 import io.highwater.console.kafka.record.Start;
 import io.highwater.console.reading.ProblemException;
-import io.highwater.kafka.Scan.Range;
+import io.highwater.kafka.internal.Scan.Range;
 import io.highwater.kafka.redrive.DeadLetterTopics;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.highwater.console.kafka;
 
 import io.highwater.console.reading.ProblemException;
-import io.highwater.kafka.AccessSettings;
-import io.highwater.kafka.AuditTopic;
-import io.highwater.kafka.Complaint;
-import io.highwater.kafka.ConnectTimeouts;
-import io.highwater.kafka.Scan;
+import io.highwater.kafka.internal.AccessSettings;
+import io.highwater.kafka.internal.AuditTopic;
+import io.highwater.kafka.internal.Complaint;
+import io.highwater.kafka.internal.ConnectTimeouts;
+import io.highwater.kafka.internal.Scan;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.highwater.console.kafka;
 
 import io.highwater.console.reading.ProblemException;
-import io.highwater.kafka.Scan.Range;
+import io.highwater.kafka.internal.Scan.Range;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,7 +2,6 @@ package io.highwater.console.processes;
 
 import io.highwater.console.reading.ProblemException;
 import io.highwater.console.settings.ConsoleSettings;
-import io.highwater.files.FileFault;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -154,7 +153,6 @@ public final class Processes {
     }
 
     private ProblemException unusable(IOException cause) {
-        return ProblemException.unavailable(
-                "Cannot use %s: %s".formatted(folder, FileFault.reason(Path.of(folder), cause)));
+        return ProblemException.unavailable("Cannot use %s: %s".formatted(folder, cause));
     }
 }

@@ -3,9 +3,9 @@ package io.highwater.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.outbox.housekeeping.Expiry;
-import io.highwater.outbox.schema.Catalog;
-import io.highwater.outbox.schema.Schema;
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.schema.Catalog;
+import io.highwater.outbox.internal.schema.Schema;
+import io.highwater.outbox.internal.schema.Tables;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Clock;

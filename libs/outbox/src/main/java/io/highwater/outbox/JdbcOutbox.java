@@ -1,9 +1,11 @@
 package io.highwater.outbox;
 
+import io.highwater.outbox.internal.message.PayloadWriter;
+import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.outbox.internal.row.Row;
 import io.highwater.outbox.internal.row.RowInserter;
-import io.highwater.outbox.schema.Tables;
-import io.highwater.outbox.transaction.TransactionGuard;
+import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.transaction.TransactionGuard;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;

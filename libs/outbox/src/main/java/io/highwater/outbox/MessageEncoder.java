@@ -3,6 +3,7 @@ package io.highwater.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.contracts.MessageType;
+import io.highwater.outbox.internal.message.PayloadWriter;
 import io.highwater.outbox.internal.row.Content;
 import io.highwater.outbox.internal.row.Row;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.highwater.outbox.internal.row.Row;
 import io.highwater.outbox.internal.scheduling.DueMessageMover;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageStore;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageStore.State;
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.schema.Tables;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

@@ -1,5 +1,7 @@
 package io.highwater.outbox;
 
+import io.highwater.outbox.internal.message.CurrentMessage;
+import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.outbox.internal.row.Row;
 import java.time.Clock;
 import java.util.function.Consumer;

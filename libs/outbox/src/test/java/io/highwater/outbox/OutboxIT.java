@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.contracts.Externalized;
-import io.highwater.contracts.orders.ConfirmOrder;
+import io.highwater.contracts.MessageType;
+import io.highwater.outbox.internal.message.CurrentMessage;
 import io.highwater.testing.TestDatabase;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
@@ -258,4 +259,7 @@ class OutboxIT {
         return new Envelope(
                 id, "Any.v1", "/any", "", Instant.EPOCH, correlationId, "", "", "key", payload, "topic", 0, 0);
     }
+
+    @MessageType("ConfirmOrder.v1")
+    record ConfirmOrder(UUID sagaId, UUID orderId) {}
 }

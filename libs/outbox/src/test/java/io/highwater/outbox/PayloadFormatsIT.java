@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.highwater.contracts.MessageType;
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.message.PayloadWriter;
+import io.highwater.outbox.internal.message.TraceContext;
+import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.transaction.CommitCheck;
+import io.highwater.outbox.internal.transaction.TransactionGuard;
 import io.highwater.outbox.schema.SetupException;
-import io.highwater.outbox.schema.Tables;
-import io.highwater.outbox.transaction.TransactionGuard;
 import io.highwater.testing.TestDatabase;
 import java.time.Clock;
 import java.util.Arrays;

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.housekeeping.CleanupJob;
+import io.highwater.outbox.internal.message.CurrentMessage;
 import io.highwater.testing.TestDatabase;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -14,7 +14,7 @@ import org.springframework.core.env.MapPropertySource;
 
 /// Applies secure defaults: a service listens on loopback unless configured otherwise, and other addresses require
 /// tokens. Tokens must have the audience `highwater`, unless other audiences are configured.
-public final class AccessDefaults implements EnvironmentPostProcessor {
+final class AccessDefaults implements EnvironmentPostProcessor {
     private static final String JWT = "spring.security.oauth2.resourceserver.jwt.";
 
     static boolean needsTokens(Environment environment) {

@@ -20,8 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Rejects a request with a problem detail (RFC 9457) and a challenge (RFC 6750). No part of the token is echoed.
 final class AccessProblemHandler
         implements AuthenticationEntryPoint, AccessDeniedHandler, ObjectPostProcessor<BearerTokenAuthenticationFilter> {
-    /// The logger name is fixed, because applications configure the log level by it.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.rest.Refusals");
+    private static final Logger LOG = LoggerFactory.getLogger(AccessProblemHandler.class);
 
     /// Routes the filter's failures here. By default, an outage of the issuer would produce a stack trace.
     @Override

@@ -20,8 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Responds with 403 to requests that the [BrowserRules] reject.
 final class CrossSiteRequestFilter extends OncePerRequestFilter implements Ordered {
-    /// The logger name is fixed, because applications configure the log level by it.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.rest.BrowserGuard");
+    private static final Logger LOG = LoggerFactory.getLogger(CrossSiteRequestFilter.class);
 
     /// Exempt paths. Health probes and Prometheus may use any host name, and would not show why they were rejected.
     private static final Pattern MONITORING = Pattern.compile("/actuator/(prometheus|health(/[a-zA-Z]+)?)");

@@ -1,6 +1,6 @@
 package io.highwater.saga;
 
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -15,8 +15,7 @@ import org.springframework.context.SmartLifecycle;
 ///
 /// Thread-safety: any thread.
 final class PeriodicTask implements SmartLifecycle {
-    /// The logger name is fixed, because applications configure its level.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.Repeated");
+    private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
     private static final Duration TIME_TO_FINISH = Duration.ofSeconds(5);
 
     private final String name;

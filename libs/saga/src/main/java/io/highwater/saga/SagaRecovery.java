@@ -1,9 +1,9 @@
 package io.highwater.saga;
 
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.internal.message.PayloadReader;
 import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.Failure;
@@ -14,7 +14,7 @@ import io.highwater.saga.internal.execution.SagaExecutor;
 import io.highwater.saga.internal.execution.SagaInputQueue;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
 import io.highwater.saga.internal.registry.StrandedSagaException;
-import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.highwater.saga;
 
-import io.highwater.outbox.transaction.TransactionGuard;
+import io.highwater.outbox.internal.transaction.TransactionGuard;
 import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.EndedSaga;
@@ -18,8 +18,8 @@ import io.highwater.saga.internal.execution.SagaTracing;
 import io.highwater.saga.internal.registry.MessageTypeRegistry;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
 import io.highwater.saga.internal.registry.StrandedSagaException;
-import io.highwater.saga.store.ParkedInput;
-import io.highwater.saga.store.ParkedInput.Address;
+import io.highwater.saga.internal.store.ParkedInput;
+import io.highwater.saga.internal.store.ParkedInput.Address;
 import io.highwater.saga.store.StoredSaga;
 import java.util.Optional;
 import java.util.Set;

@@ -19,7 +19,7 @@ import io.highwater.saga.engine.TripSaga;
 import io.highwater.saga.engine.TripSaga.Approved;
 import io.highwater.saga.engine.TripSaga.Sorry;
 import io.highwater.saga.engine.TripSaga.Trip;
-import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.store.SagaViews;
 import java.time.Duration;
 import java.util.List;

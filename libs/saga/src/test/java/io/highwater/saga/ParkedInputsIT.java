@@ -14,7 +14,7 @@ import io.highwater.saga.engine.TripSaga.Sorry;
 import io.highwater.saga.engine.TripSaga.Trip;
 import io.highwater.saga.internal.execution.SagaTracing;
 import io.highwater.saga.internal.messaging.PeerRoutes;
-import io.highwater.saga.store.ParkedInputs;
+import io.highwater.saga.internal.store.ParkedInputs;
 import io.highwater.saga.store.SagaViews;
 import io.highwater.testing.sql.Statements;
 import java.time.Duration;

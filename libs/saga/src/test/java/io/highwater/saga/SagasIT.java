@@ -19,7 +19,7 @@ import io.highwater.saga.engine.TripSaga.SeatBooked;
 import io.highwater.saga.engine.TripSaga.SeatCancelled;
 import io.highwater.saga.engine.TripSaga.Sorry;
 import io.highwater.saga.engine.TripSaga.Trip;
-import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.store.SagaViews;
 import io.highwater.testing.TestDatabase;
 import java.time.Clock;

@@ -1,7 +1,7 @@
 package io.highwater.catalog;
 
-import io.highwater.files.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -54,10 +54,10 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
 
     /// @throws ServiceCatalogException if the file is unreadable or invalid
     public static ServiceCatalog read(Path file) {
-        try {
-            return new CatalogParser(file.toString()).parse(TextFile.read(file));
+        try (var content = Files.newInputStream(file)) {
+            return new CatalogParser(file.toString()).parse(new UnicodeReader(content).readAllAsString());
         } catch (IOException e) {
-            throw new ServiceCatalogException(String.valueOf(e.getMessage()));
+            throw new ServiceCatalogException("cannot read %s as UTF-8: %s".formatted(file, e));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.highwater.notification.delivery;
 
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -10,9 +11,9 @@ import java.util.random.RandomGenerator;
 /// @param max the maximum limit
 public record Backoff(Duration base, Duration max) {
     public Backoff {
-        if (!base.isPositive() || base.compareTo(max) > 0) {
+        if (base.toMillis() < 1 || base.compareTo(max) > 0) {
             throw new IllegalArgumentException(
-                    "backoff must rise from a positive base, but is %s to %s".formatted(base, max));
+                    "backoff must rise from a base of at least 1 ms, but is %s to %s".formatted(base, max));
         }
     }
 
@@ -22,10 +23,7 @@ public record Backoff(Duration base, Duration max) {
     }
 
     Duration limitAfter(int attempt) {
-        var limit = base;
-        for (var i = 1; i < attempt && limit.compareTo(max) < 0; i++) {
-            limit = limit.multipliedBy(2);
-        }
-        return limit.compareTo(max) < 0 ? limit : max;
+        return Duration.ofMillis(
+                IntervalFunction.ofExponentialBackoff(base, 2, max).apply(attempt));
     }
 }

@@ -5,7 +5,7 @@ import io.highwater.notification.template.MessageText;
 import io.highwater.notification.template.TemplateRenderer;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.MessageTypes;
-import io.highwater.outbox.TraceContext;
+import io.highwater.outbox.internal.message.TraceContext;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;

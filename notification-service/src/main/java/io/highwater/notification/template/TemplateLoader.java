@@ -1,6 +1,6 @@
 package io.highwater.notification.template;
 
-import io.highwater.files.PropertiesFile;
+import io.highwater.kafka.internal.PropertiesFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;

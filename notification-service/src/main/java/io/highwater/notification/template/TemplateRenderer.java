@@ -2,7 +2,7 @@ package io.highwater.notification.template;
 
 import io.highwater.contracts.orders.OrderEvent;
 import io.highwater.contracts.orders.ReviewRequested;
-import io.highwater.outbox.RecordFields;
+import io.highwater.outbox.internal.message.RecordFields;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.highwater.insights.projection;
 
 import io.highwater.insights.topology.InsightsTopology;
-import io.highwater.kafka.Backlog;
-import io.highwater.kafka.ConnectTimeouts;
+import io.highwater.kafka.internal.Backlog;
+import io.highwater.kafka.internal.ConnectTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.highwater.insights.projection;
 
-import io.highwater.kafka.Backlog;
+import io.highwater.kafka.internal.Backlog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.highwater.insights.projection;
 
 import io.highwater.insights.topology.StateStores;
-import io.highwater.kafka.AccessSettings;
-import io.highwater.kafka.Complaint;
+import io.highwater.kafka.internal.AccessSettings;
+import io.highwater.kafka.internal.Complaint;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.highwater.insights.projection;
 
 import io.highwater.insights.topology.InsightsTopology;
-import io.highwater.kafka.ConnectTimeouts;
+import io.highwater.kafka.internal.ConnectTimeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.highwater.insights.projection;
 
 import static io.highwater.insights.topology.InsightsTopology.SOURCE;
 
-import io.highwater.kafka.Backlog;
+import io.highwater.kafka.internal.Backlog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.highwater.insights.projection;
 
-import io.highwater.files.FileFault;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -41,7 +40,7 @@ final class StateDirectory implements AutoCloseable {
             NativeLibraryLoader.getInstance().loadLibrary(root.toString());
             return new StateDirectory(root, lock);
         } catch (IOException e) {
-            throw unusable(root, FileFault.reason(root, e));
+            throw unusable(root, e.toString());
         }
     }
 

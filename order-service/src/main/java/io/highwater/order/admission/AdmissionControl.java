@@ -1,7 +1,7 @@
 package io.highwater.order.admission;
 
 import io.github.resilience4j.bulkhead.BulkheadFullException;
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;

@@ -1,6 +1,6 @@
 package io.highwater.relay.source;
 
-import io.highwater.kafka.ClusterProbe;
+import io.highwater.kafka.internal.ClusterProbe;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.highwater.relay.source;
 
-import io.highwater.kafka.Complaint;
-import io.highwater.kafka.ConnectTimeouts;
+import io.highwater.kafka.internal.Complaint;
+import io.highwater.kafka.internal.ConnectTimeouts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

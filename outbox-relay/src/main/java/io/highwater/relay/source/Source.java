@@ -2,7 +2,7 @@ package io.highwater.relay.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.files.LocalPasswords;
+import io.highwater.platform.internal.LocalPasswords;
 import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.highwater.runner.command;
 
-import io.highwater.kafka.AccessSettings;
+import io.highwater.kafka.internal.AccessSettings;
 import io.highwater.runner.PlatformException;
 import java.util.Map;
 

@@ -1,6 +1,5 @@
 package io.highwater.runner.command;
 
-import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.generator.ProjectGenerator;
 import java.io.IOException;
@@ -47,7 +46,7 @@ final class NewProjectCommand extends PlatformCommand {
             new ProjectGenerator(installation, root).write(name, javaPackage);
             script = link(root, installation.resolve("highwater"));
         } catch (IOException e) {
-            throw new PlatformException("cannot write %s: %s".formatted(name, FileFault.reason(root, e)), e);
+            throw new PlatformException("cannot write %s: %s".formatted(name, e), e);
         }
         System.out.printf("""
             wrote %s

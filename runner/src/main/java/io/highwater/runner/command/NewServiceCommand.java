@@ -1,6 +1,5 @@
 package io.highwater.runner.command;
 
-import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.generator.AddedService;
 import io.highwater.runner.generator.ProjectGenerator;
@@ -57,7 +56,7 @@ final class NewServiceCommand extends PlatformCommand {
             return 0;
         } catch (IOException e) {
             Path place = Objects.requireNonNullElse(folder, project.orElse(installation));
-            throw new PlatformException("cannot write %s: %s".formatted(name, FileFault.reason(place, e)), e);
+            throw new PlatformException("cannot write %s: %s".formatted(name, e), e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.highwater.runner.directory;
 
-import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,6 +81,6 @@ public record ProcessControlFiles(RunDirectory directory) {
     }
 
     private static PlatformException unwritable(Path path, IOException cause) {
-        return new PlatformException("cannot write " + path + ": " + FileFault.reason(path, cause), cause);
+        return new PlatformException("cannot write " + path + ": " + cause, cause);
     }
 }

@@ -1,8 +1,7 @@
 package io.highwater.runner.directory;
 
 import io.highwater.catalog.ServiceCatalog;
-import io.highwater.files.FileFault;
-import io.highwater.kafka.AccessSettings;
+import io.highwater.kafka.internal.AccessSettings;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.secure.Secrets;
 import io.highwater.runner.topology.Instance;
@@ -39,9 +38,7 @@ public record RunDirectory(Path root) {
             return Files.createDirectories(folder);
         } catch (IOException e) {
             throw new PlatformException(
-                    "cannot create %s: %s. Give another place with --data DIR"
-                            .formatted(folder, FileFault.reason(folder, e)),
-                    e);
+                    "cannot create %s: %s. Give another place with --data DIR".formatted(folder, e), e);
         }
     }
 
@@ -74,7 +71,7 @@ public record RunDirectory(Path root) {
             }
             Files.createFile(log);
         } catch (IOException e) {
-            throw new PlatformException("cannot write " + log + ": " + FileFault.reason(log, e), e);
+            throw new PlatformException("cannot write " + log + ": " + e, e);
         }
     }
 
@@ -85,7 +82,7 @@ public record RunDirectory(Path root) {
             Files.copy(log, previousLog(process), StandardCopyOption.REPLACE_EXISTING);
             channel.truncate(0);
         } catch (IOException e) {
-            throw new PlatformException("cannot shorten " + log + ": " + FileFault.reason(log, e), e);
+            throw new PlatformException("cannot shorten " + log + ": " + e, e);
         }
     }
 
@@ -100,8 +97,7 @@ public record RunDirectory(Path root) {
             Files.move(
                     temporary, pidFile(process), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new PlatformException(
-                    "cannot write " + pidFile(process) + ": " + FileFault.reason(pidFile(process), e), e);
+            throw new PlatformException("cannot write " + pidFile(process) + ": " + e, e);
         }
     }
 
@@ -109,8 +105,7 @@ public record RunDirectory(Path root) {
         try {
             Files.deleteIfExists(pidFile(process));
         } catch (IOException e) {
-            throw new PlatformException(
-                    "cannot remove " + pidFile(process) + ": " + FileFault.reason(pidFile(process), e), e);
+            throw new PlatformException("cannot remove " + pidFile(process) + ": " + e, e);
         }
     }
 
@@ -124,8 +119,7 @@ public record RunDirectory(Path root) {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new PlatformException(
-                    "cannot read " + pidFile(process) + ": " + FileFault.reason(pidFile(process), e), e);
+            throw new PlatformException("cannot read " + pidFile(process) + ": " + e, e);
         } catch (NumberFormatException e) {
             throw new PlatformException(pidFile(process) + " names no process. Remove it", e);
         }
@@ -140,7 +134,7 @@ public record RunDirectory(Path root) {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new PlatformException("cannot read " + folder("run") + ": " + FileFault.reason(folder("run"), e), e);
+            throw new PlatformException("cannot read " + folder("run") + ": " + e, e);
         }
     }
 
@@ -168,7 +162,7 @@ public record RunDirectory(Path root) {
                 Files.deleteIfExists(catalogFile());
             }
         } catch (IOException e) {
-            throw new PlatformException("cannot write " + catalogFile() + ": " + FileFault.reason(catalogFile(), e), e);
+            throw new PlatformException("cannot write " + catalogFile() + ": " + e, e);
         }
     }
 
@@ -240,7 +234,7 @@ public record RunDirectory(Path root) {
         try {
             Files.writeString(homeFile(), bootstrapServers + "\n");
         } catch (IOException e) {
-            throw new PlatformException("cannot write " + homeFile() + ": " + FileFault.reason(homeFile(), e), e);
+            throw new PlatformException("cannot write " + homeFile() + ": " + e, e);
         }
     }
 
@@ -251,7 +245,7 @@ public record RunDirectory(Path root) {
         } catch (NoSuchFileException e) {
             return "";
         } catch (IOException e) {
-            throw new PlatformException("cannot read " + homeFile() + ": " + FileFault.reason(homeFile(), e), e);
+            throw new PlatformException("cannot read " + homeFile() + ": " + e, e);
         }
     }
 
@@ -288,7 +282,7 @@ public record RunDirectory(Path root) {
         } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new PlatformException("cannot read " + file + ": " + FileFault.reason(file, e), e);
+            throw new PlatformException("cannot read " + file + ": " + e, e);
         }
     }
 
@@ -301,7 +295,7 @@ public record RunDirectory(Path root) {
             }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new PlatformException("cannot write " + file + ": " + FileFault.reason(file, e), e);
+            throw new PlatformException("cannot write " + file + ": " + e, e);
         }
     }
 }

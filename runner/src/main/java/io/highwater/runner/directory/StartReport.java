@@ -1,6 +1,5 @@
 package io.highwater.runner.directory;
 
-import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,6 +86,6 @@ public record StartReport(RunDirectory directory) {
     }
 
     private PlatformException unusable(IOException cause) {
-        return new PlatformException("cannot use " + story() + ": " + FileFault.reason(story(), cause), cause);
+        return new PlatformException("cannot use " + story() + ": " + cause, cause);
     }
 }

@@ -2,7 +2,6 @@ package io.highwater.runner.generator;
 
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
-import io.highwater.files.TextFile;
 import io.highwater.runner.PlatformException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +64,7 @@ record ExistingServices(Path root, ServiceCatalog catalog) {
         Path file = root.resolve(path);
         return Files.exists(file)
                 && Pattern.compile(regex, Pattern.MULTILINE)
-                        .matcher(TextFile.read(file))
+                        .matcher(FileChanges.read(file))
                         .find();
     }
 }

@@ -1,8 +1,8 @@
 package io.highwater.runner.generator;
 
-import io.highwater.files.TextFile;
 import io.highwater.runner.PlatformException;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class FileChanges {
 
     private void insert(Path file, Insertion insertion) throws IOException {
         String earlier = contents.get(file);
-        Optional<String> changed = insertion.into(earlier == null ? TextFile.read(file) : earlier);
+        Optional<String> changed = insertion.into(earlier == null ? read(file) : earlier);
         if (changed.isPresent()) {
             contents.put(file, changed.get());
             if (earlier == null) {
@@ -72,6 +72,15 @@ final class FileChanges {
         for (var file : contents.entrySet()) {
             Files.createDirectories(file.getKey().getParent());
             Files.writeString(file.getKey(), file.getValue());
+        }
+    }
+
+    /// Returns the text of a file that people may have edited.
+    static String read(Path file) throws IOException {
+        try {
+            return Files.readString(file).replace("\uFEFF", "");
+        } catch (CharacterCodingException e) {
+            throw new PlatformException("cannot read %s: it is not in UTF-8".formatted(file), e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.highwater.runner.generator;
 
-import io.highwater.files.TextFile;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.topology.Versions;
 import java.io.File;
@@ -31,9 +30,6 @@ record Template(Path folder, Map<String, String> words) {
         // Generated tests lose the tag: only the template's own tests belong to the full test tier.
         words.put("import org.junit.jupiter.api.Tag;\n", "");
         words.put("@Tag(\"full\")\n", "");
-        // Settings with this prefix apply only to generated services. The tutorials of earlier releases run the
-        // template's own files with fewer dependencies.
-        words.put("#generated: ", "");
         return new Template(installation.resolve(name), words);
     }
 
@@ -87,7 +83,7 @@ record Template(Path folder, Map<String, String> words) {
     }
 
     private String read(String file) throws IOException {
-        return TextFile.read(folder.resolve(file)).replace("\r\n", "\n");
+        return FileChanges.read(folder.resolve(file)).replace("\r\n", "\n");
     }
 
     /// Applies all replacements in one pass, because a new name may contain an old one.

@@ -2,7 +2,6 @@ package io.highwater.runner.launch;
 
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
-import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.topology.Ports;
@@ -64,7 +63,7 @@ public record ExternalApplication(RunDirectory directory, String name) {
         try {
             Files.write(variables(), lines);
         } catch (IOException e) {
-            throw new PlatformException("cannot write " + variables() + ": " + FileFault.reason(variables(), e), e);
+            throw new PlatformException("cannot write " + variables() + ": " + e, e);
         }
     }
 

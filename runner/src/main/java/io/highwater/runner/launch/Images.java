@@ -1,7 +1,6 @@
 package io.highwater.runner.launch;
 
 import io.highwater.catalog.ServiceCatalog;
-import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.program.Program;
 import io.highwater.runner.program.Programs;
@@ -35,7 +34,7 @@ public record Images(Installation installation) {
             build(stage, ServiceCatalog.CONSOLE, report, "--target=console");
             delete(stage);
         } catch (IOException e) {
-            throw new PlatformException("cannot write %s: %s".formatted(stage, FileFault.reason(stage, e)), e);
+            throw new PlatformException("cannot write %s: %s".formatted(stage, e), e);
         }
     }
 

@@ -19,7 +19,7 @@ public final class LineParser {
     private static final String TIME = "(?<time>\\d\\d:\\d\\d:\\d\\d\\.\\d{3})";
     private static final Duration HALF_A_DAY = Duration.ofHours(12);
 
-    /// The pattern of `libs/log-format`.
+    /// The pattern of `libs/platform-commons`.
     private static final Pattern SERVICE = pattern(
             TIME + " (?<level>[A-Z ]{5}) .{6} (?<message>[^\\t]*)\\t(?:\\S* \\[\\w*] \\[(?<correlation>[^]]*)])?.*");
 

@@ -1,8 +1,8 @@
 package io.highwater.runner.move;
 
 import io.highwater.catalog.ServiceCatalog;
-import io.highwater.kafka.ClusterProbe;
-import io.highwater.kafka.Complaint;
+import io.highwater.kafka.internal.ClusterProbe;
+import io.highwater.kafka.internal.Complaint;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

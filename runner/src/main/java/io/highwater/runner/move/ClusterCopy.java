@@ -1,6 +1,6 @@
 package io.highwater.runner.move;
 
-import io.highwater.kafka.Complaint;
+import io.highwater.kafka.internal.Complaint;
 import io.highwater.runner.PlatformException;
 import java.util.ArrayList;
 import java.util.List;

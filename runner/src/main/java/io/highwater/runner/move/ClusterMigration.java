@@ -2,7 +2,7 @@ package io.highwater.runner.move;
 
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
-import io.highwater.kafka.AccessSettings;
+import io.highwater.kafka.internal.AccessSettings;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.launch.Installation;

@@ -1,6 +1,5 @@
 package io.highwater.runner.move;
 
-import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
 import java.io.IOException;
@@ -23,8 +22,7 @@ record RelayPositions(RunDirectory directory) {
                 }
             }
         } catch (IOException e) {
-            throw new PlatformException(
-                    "cannot move the relays' positions to %s: %s".formatted(first, FileFault.reason(first, e)), e);
+            throw new PlatformException("cannot move the relays' positions to %s: %s".formatted(first, e), e);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.highwater.runner.platform;
 
 import io.highwater.catalog.ServiceCatalog;
-import io.highwater.kafka.AccessSettings;
-import io.highwater.kafka.ClusterProbe;
+import io.highwater.kafka.internal.AccessSettings;
+import io.highwater.kafka.internal.ClusterProbe;
 import io.highwater.runner.PlatformException;
 import java.util.Map;
 

@@ -1,6 +1,5 @@
 package io.highwater.runner.platform;
 
-import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.topology.Ports;
@@ -17,7 +16,7 @@ public record MovedRelay(RunDirectory directory) {
         try {
             Files.writeString(marker(), "");
         } catch (IOException e) {
-            throw new PlatformException("cannot write " + marker() + ": " + FileFault.reason(marker(), e), e);
+            throw new PlatformException("cannot write " + marker() + ": " + e, e);
         }
     }
 
@@ -36,7 +35,7 @@ public record MovedRelay(RunDirectory directory) {
                 Files.deleteIfExists(marker());
             }
         } catch (IOException e) {
-            throw new PlatformException("cannot remove " + marker() + ": " + FileFault.reason(marker(), e), e);
+            throw new PlatformException("cannot remove " + marker() + ": " + e, e);
         }
     }
 

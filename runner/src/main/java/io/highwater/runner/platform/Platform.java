@@ -1,7 +1,6 @@
 package io.highwater.runner.platform;
 
 import io.highwater.catalog.ServiceCatalog;
-import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.ProcessControlFiles;
 import io.highwater.runner.directory.ProcessExit;
@@ -88,8 +87,7 @@ public final class Platform {
             directory.writeRunner();
             return run(healthTimeout, verbose);
         } catch (IOException e) {
-            throw new PlatformException(
-                    "cannot use " + directory.root() + ": " + FileFault.reason(directory.root(), e), e);
+            throw new PlatformException("cannot use " + directory.root() + ": " + e, e);
         } finally {
             stopped.countDown();
         }

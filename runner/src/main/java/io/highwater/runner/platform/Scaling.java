@@ -1,6 +1,5 @@
 package io.highwater.runner.platform;
 
-import io.highwater.files.FileFault;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.ProcessControlFiles;
 import io.highwater.runner.directory.RunDirectory;
@@ -67,7 +66,7 @@ public record Scaling(RunDirectory directory, Duration timeout, PrintStream out)
             directory.writeLayout(after);
             return before;
         } catch (IOException e) {
-            throw new PlatformException("cannot use " + lock + ": " + FileFault.reason(lock, e), e);
+            throw new PlatformException("cannot use " + lock + ": " + e, e);
         }
     }
 

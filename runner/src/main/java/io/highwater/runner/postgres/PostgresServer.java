@@ -1,6 +1,5 @@
 package io.highwater.runner.postgres;
 
-import io.highwater.files.FileFault;
 import io.highwater.postgres.LocalPostgres;
 import io.highwater.runner.PlatformException;
 import java.io.IOException;
@@ -39,8 +38,7 @@ public final class PostgresServer {
             }
             return command;
         } catch (IOException e) {
-            throw new PlatformException(
-                    "cannot prepare %s: %s".formatted(server.directory(), FileFault.reason(server.directory(), e)), e);
+            throw new PlatformException("cannot prepare %s: %s".formatted(server.directory(), e), e);
         }
     }
 }

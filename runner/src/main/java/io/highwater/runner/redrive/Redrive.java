@@ -1,7 +1,7 @@
 package io.highwater.runner.redrive;
 
-import io.highwater.kafka.AuditTopic;
-import io.highwater.kafka.Scan;
+import io.highwater.kafka.internal.AuditTopic;
+import io.highwater.kafka.internal.Scan;
 import io.highwater.kafka.redrive.DeadLetter;
 import io.highwater.kafka.redrive.DeadLetterTopics;
 import io.highwater.runner.PlatformException;

@@ -2,7 +2,7 @@ package io.highwater.runner.secure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.kafka.AccessSettings;
+import io.highwater.kafka.internal.AccessSettings;
 import io.highwater.runner.topology.Ports;
 import java.util.Base64;
 import java.util.HashMap;

@@ -2,9 +2,7 @@ package io.highwater.runner.secure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.files.FileFault;
-import io.highwater.files.PropertiesFile;
-import io.highwater.files.TextFile;
+import io.highwater.kafka.internal.PropertiesFile;
 import io.highwater.runner.PlatformException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -115,9 +113,9 @@ public record Secrets(Path folder) {
 
     String read(String name) {
         try {
-            return TextFile.read(folder.resolve(name));
+            return Files.readString(folder.resolve(name));
         } catch (IOException e) {
-            throw new PlatformException(String.valueOf(e.getMessage()), e);
+            throw new PlatformException("cannot read %s: %s".formatted(folder.resolve(name), e), e);
         }
     }
 
@@ -126,7 +124,7 @@ public record Secrets(Path folder) {
         try {
             return Files.readAllBytes(file);
         } catch (IOException e) {
-            throw new PlatformException("cannot read " + file + ": " + FileFault.reason(file, e), e);
+            throw new PlatformException("cannot read " + file + ": " + e, e);
         }
     }
 
@@ -166,7 +164,7 @@ public record Secrets(Path folder) {
                     file,
                     StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new PlatformException("cannot write " + file + ": " + FileFault.reason(file, e), e);
+            throw new PlatformException("cannot write " + file + ": " + e, e);
         }
     }
 
@@ -174,8 +172,7 @@ public record Secrets(Path folder) {
         try {
             Files.deleteIfExists(folder.resolve(name));
         } catch (IOException e) {
-            throw new PlatformException(
-                    "cannot remove " + folder.resolve(name) + ": " + FileFault.reason(folder, e), e);
+            throw new PlatformException("cannot remove " + folder.resolve(name) + ": " + e, e);
         }
     }
 

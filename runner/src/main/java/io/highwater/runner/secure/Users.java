@@ -1,7 +1,7 @@
 package io.highwater.runner.secure;
 
 import io.highwater.catalog.ServiceCatalog;
-import io.highwater.kafka.Complaint;
+import io.highwater.kafka.internal.Complaint;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.postgres.ServiceDatabases;
 import java.sql.Connection;

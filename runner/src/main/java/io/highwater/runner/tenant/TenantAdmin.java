@@ -1,6 +1,6 @@
 package io.highwater.runner.tenant;
 
-import io.highwater.kafka.Complaint;
+import io.highwater.kafka.internal.Complaint;
 import io.highwater.runner.PlatformException;
 import java.security.SecureRandom;
 import java.time.Duration;

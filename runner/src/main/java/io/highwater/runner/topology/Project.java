@@ -1,7 +1,5 @@
 package io.highwater.runner.topology;
 
-import io.highwater.files.FileFault;
-import io.highwater.files.TextFile;
 import io.highwater.runner.PlatformException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +23,7 @@ public record Project(Path root) {
 
     /// Matches a one-word `.env` value as Compose does: it may be exported, quoted, and followed by a comment.
     private static final Pattern ASSIGNMENT =
-            Pattern.compile("(?m)^\\h*(?:export\\h+)?(HIGHWATER_\\w+)\\h*=\\h*[\"']?([^\\s\"']+)");
+            Pattern.compile("(?m)^\uFEFF?\\h*(?:export\\h+)?(HIGHWATER_\\w+)\\h*=\\h*[\"']?([^\\s\"']+)");
 
     public static Optional<Project> current() {
         return Optional.ofNullable(System.getenv(VARIABLE))
@@ -42,11 +40,11 @@ public record Project(Path root) {
         Path file = root.resolve(".env");
         try {
             return ASSIGNMENT
-                    .matcher(Files.isRegularFile(file) ? TextFile.read(file) : "")
+                    .matcher(Files.isRegularFile(file) ? Files.readString(file) : "")
                     .results()
                     .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2), (_, later) -> later));
         } catch (IOException e) {
-            throw new PlatformException(String.valueOf(e.getMessage()), e);
+            throw new PlatformException("cannot read %s as UTF-8: %s".formatted(file, e), e);
         }
     }
 
@@ -76,7 +74,7 @@ public record Project(Path root) {
                     .evaluate("/project/" + path, parser.parse(content))
                     .strip();
         } catch (IOException e) {
-            throw new PlatformException("cannot read %s: %s".formatted(pom, FileFault.reason(pom, e)), e);
+            throw new PlatformException("cannot read %s: %s".formatted(pom, e), e);
         } catch (SAXException | ParserConfigurationException | XPathExpressionException e) {
             throw new PlatformException("cannot read %s: %s".formatted(pom, e.getMessage()), e);
         }

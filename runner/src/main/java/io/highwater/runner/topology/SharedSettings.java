@@ -1,9 +1,12 @@
 package io.highwater.runner.topology;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
 import io.highwater.runner.PlatformException;
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
@@ -33,7 +36,7 @@ public record SharedSettings(Map<String, String> byName) {
         var file = new Properties();
         file.putAll(ofCatalog());
         try (var content = Objects.requireNonNull(SharedSettings.class.getResourceAsStream(FILE), FILE)) {
-            file.load(content);
+            file.load(new StringReader(new String(content.readAllBytes(), UTF_8).replace("\uFEFF", "")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,7 +2,7 @@ package io.highwater.runner.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.files.PropertiesFile;
+import io.highwater.kafka.internal.PropertiesFile;
 import io.highwater.runner.DeploymentFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.highwater.testcontainers;
 
-import io.highwater.testing.server.Engine;
+import io.highwater.testing.internal.server.Engine;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

@@ -1,8 +1,8 @@
 package io.highwater.testing;
 
-import io.highwater.testing.server.EmbeddedPostgresServer;
-import io.highwater.testing.server.PostgresContainer;
-import io.highwater.testing.server.Source;
+import io.highwater.testing.internal.server.EmbeddedPostgresServer;
+import io.highwater.testing.internal.server.PostgresContainer;
+import io.highwater.testing.internal.server.Source;
 import java.util.Map;
 
 /// PostgreSQL for tests, from a container or from embedded binaries; [Source] chooses.

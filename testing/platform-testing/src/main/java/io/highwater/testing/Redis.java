@@ -1,8 +1,8 @@
 package io.highwater.testing;
 
-import io.highwater.testing.server.EmbeddedRedisServer;
-import io.highwater.testing.server.RedisContainer;
-import io.highwater.testing.server.Source;
+import io.highwater.testing.internal.server.EmbeddedRedisServer;
+import io.highwater.testing.internal.server.RedisContainer;
+import io.highwater.testing.internal.server.Source;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.highwater.testkit;
 
-import io.highwater.testkit.bridge.StoredRecord;
+import io.highwater.testkit.internal.bridge.StoredRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package io.highwater.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.testkit.bridge.Isolation;
-import io.highwater.testkit.bridge.RunningBroker;
+import io.highwater.testkit.internal.bridge.Isolation;
+import io.highwater.testkit.internal.bridge.RunningBroker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

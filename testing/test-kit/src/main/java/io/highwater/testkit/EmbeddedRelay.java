@@ -1,6 +1,6 @@
 package io.highwater.testkit;
 
-import io.highwater.testkit.bridge.RunningRelay;
+import io.highwater.testkit.internal.bridge.RunningRelay;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;

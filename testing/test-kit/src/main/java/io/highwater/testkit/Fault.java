@@ -1,6 +1,6 @@
 package io.highwater.testkit;
 
-import io.highwater.testkit.bridge.FaultRule;
+import io.highwater.testkit.internal.bridge.FaultRule;
 import java.util.TreeSet;
 
 /// A fault that was injected through [Faults]. Thread-safe.

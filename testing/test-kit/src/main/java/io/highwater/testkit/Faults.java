@@ -1,9 +1,9 @@
 package io.highwater.testkit;
 
-import io.highwater.testkit.bridge.FaultRule;
-import io.highwater.testkit.bridge.FaultRule.Effect;
-import io.highwater.testkit.bridge.FaultRule.Target;
-import io.highwater.testkit.bridge.RunningBroker;
+import io.highwater.testkit.internal.bridge.FaultRule;
+import io.highwater.testkit.internal.bridge.FaultRule.Effect;
+import io.highwater.testkit.internal.bridge.FaultRule.Target;
+import io.highwater.testkit.internal.bridge.RunningBroker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

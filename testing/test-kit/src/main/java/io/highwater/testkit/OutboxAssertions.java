@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.outbox.RecordedMessage;
 import io.highwater.outbox.RecordingOutbox;
-import io.highwater.testkit.bridge.StoredRecord;
+import io.highwater.testkit.internal.bridge.StoredRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

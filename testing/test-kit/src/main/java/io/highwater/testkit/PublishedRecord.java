@@ -2,7 +2,7 @@ package io.highwater.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.testkit.bridge.StoredRecord;
+import io.highwater.testkit.internal.bridge.StoredRecord;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Map;

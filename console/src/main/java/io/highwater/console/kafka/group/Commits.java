@@ -1,6 +1,6 @@
 package io.highwater.console.kafka.group;
 
-import io.highwater.kafka.Scan.Range;
+import io.highwater.kafka.internal.Scan.Range;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

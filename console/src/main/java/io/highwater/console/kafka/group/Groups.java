@@ -5,7 +5,7 @@ import io.highwater.console.kafka.Topics;
 import io.highwater.console.kafka.record.Records;
 import io.highwater.console.reading.ProblemException;
 import io.highwater.console.reading.Slice;
-import io.highwater.kafka.Scan.Range;
+import io.highwater.kafka.internal.Scan.Range;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

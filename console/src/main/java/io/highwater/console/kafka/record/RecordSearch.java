@@ -2,7 +2,7 @@ package io.highwater.console.kafka.record;
 
 import io.highwater.console.kafka.Partition;
 import io.highwater.console.reading.ProblemException;
-import io.highwater.kafka.Scan.Range;
+import io.highwater.kafka.internal.Scan.Range;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import io.highwater.console.kafka.group.Groups;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.reading.Slice;
 import io.highwater.console.web.Formats;
-import io.highwater.kafka.Scan;
+import io.highwater.kafka.internal.Scan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.highwater.kafka.redrive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.kafka.Scan;
+import io.highwater.kafka.internal.Scan;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;

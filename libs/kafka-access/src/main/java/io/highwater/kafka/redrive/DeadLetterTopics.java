@@ -1,6 +1,6 @@
 package io.highwater.kafka.redrive;
 
-import io.highwater.kafka.Scan;
+import io.highwater.kafka.internal.Scan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

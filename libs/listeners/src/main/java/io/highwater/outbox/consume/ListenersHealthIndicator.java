@@ -1,8 +1,9 @@
 package io.highwater.outbox.consume;
 
 import io.highwater.outbox.consume.internal.failure.DependencyOutages;
+import io.highwater.outbox.consume.internal.lifecycle.Subscriptions;
 import io.highwater.outbox.consume.internal.transaction.HandlerTimeout;
-import io.highwater.outbox.outage.OutageLog;
+import io.highwater.outbox.internal.outage.OutageLog;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;

@@ -61,7 +61,7 @@ import org.springframework.util.ClassUtils;
 
 /// Creates the containers of typed listeners: each [Receiver], and each `@KafkaListener` whose methods accept messages
 /// (records with a message type name). A [BatchHandler] handles the records of their polls.
-public final class MessageListenerContainerFactory extends ConcurrentKafkaListenerContainerFactory<byte[], byte[]> {
+final class MessageListenerContainerFactory extends ConcurrentKafkaListenerContainerFactory<byte[], byte[]> {
     /// The name of the bean.
     public static final String NAME = "highwaterListenerContainerFactory";
 
@@ -128,15 +128,16 @@ public final class MessageListenerContainerFactory extends ConcurrentKafkaListen
 
     @Override
     public ConcurrentMessageListenerContainer<byte[], byte[]> createListenerContainer(KafkaListenerEndpoint endpoint) {
-        if (endpoint instanceof MethodKafkaListenerEndpoint<?, ?> methods) {
-            var listener = ListenerDeclaration.of(methods, beans());
-            if (listener.isTyped()) {
-                return createTypedContainer(methods, listener);
-            }
+        if (!(endpoint instanceof MethodKafkaListenerEndpoint<?, ?> methods)) {
+            throw new SetupException(NAME + " takes only the endpoints of listener methods: use a Receiver.");
         }
-        throw new SetupException(("The listener of %s takes no class with @MessageType, so it cannot use %s:"
-                        + " remove its containerFactory, or add a @RecordMapping.")
-                .formatted(endpoint.getTopics(), NAME));
+        var listener = ListenerDeclaration.of(methods, beans());
+        if (!listener.isTyped()) {
+            throw new SetupException(("The listener %s takes no class with @MessageType, so it cannot use %s:"
+                            + " remove its containerFactory, or add a @RecordMapping.")
+                    .formatted(listener, NAME));
+        }
+        return createTypedContainer(methods, listener);
     }
 
     private ConcurrentMessageListenerContainer<byte[], byte[]> createTypedContainer(

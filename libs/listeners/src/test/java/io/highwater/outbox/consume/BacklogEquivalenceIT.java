@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.AfterCommit;
-import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.Outbox;
+import io.highwater.outbox.internal.message.CurrentMessage;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;

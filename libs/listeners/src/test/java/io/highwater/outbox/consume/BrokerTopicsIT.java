@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.highwater.outbox.consume.internal.topic.AclCheck;
 import io.highwater.outbox.consume.internal.topic.RequiredTopics;
 import io.highwater.outbox.consume.internal.topic.TopicProvisioner;
-import io.highwater.outbox.outage.OutageLog;
+import io.highwater.outbox.internal.outage.OutageLog;
 import io.highwater.testing.TestBroker;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

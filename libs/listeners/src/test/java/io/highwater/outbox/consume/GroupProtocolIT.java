@@ -7,6 +7,7 @@ import io.highwater.broker.server.Broker;
 import io.highwater.broker.server.config.BrokerConfig;
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
+import io.highwater.outbox.consume.internal.lifecycle.Subscriptions;
 import io.highwater.testing.TestDatabase;
 import java.nio.file.Path;
 import java.time.Duration;

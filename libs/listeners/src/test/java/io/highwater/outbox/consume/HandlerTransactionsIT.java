@@ -6,8 +6,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.highwater.outbox.AfterCommit;
-import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.Envelope;
+import io.highwater.outbox.internal.message.CurrentMessage;
 import io.highwater.outbox.schema.SetupException;
 import io.highwater.testing.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -12,7 +12,7 @@ import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
 import io.highwater.outbox.consume.internal.client.KafkaClients;
 import io.highwater.outbox.consume.internal.decode.Routes;
 import io.highwater.outbox.consume.internal.failure.RetryPolicy;
-import io.highwater.outbox.outage.OutageLog;
+import io.highwater.outbox.internal.outage.OutageLog;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -10,6 +10,7 @@ import io.highwater.outbox.Inbox;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.TestApplication;
 import io.highwater.outbox.consume.internal.client.KafkaClients;
+import io.highwater.outbox.consume.internal.lifecycle.Subscriptions;
 import io.highwater.outbox.housekeeping.CleanupJob;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;

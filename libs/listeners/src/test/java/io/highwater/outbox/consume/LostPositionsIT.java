@@ -6,7 +6,7 @@ import io.highwater.outbox.consume.internal.position.LostRecordsReporter;
 import io.highwater.outbox.consume.internal.position.PositionTable;
 import io.highwater.outbox.consume.internal.position.PositionTracker;
 import io.highwater.outbox.consume.internal.position.ResetPolicy;
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import java.time.Clock;

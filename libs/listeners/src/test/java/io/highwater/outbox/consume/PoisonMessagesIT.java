@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.outbox.consume.internal.failure.RetainingErrorHandler;
 import io.highwater.outbox.consume.internal.failure.RetryPolicies;
 import io.highwater.outbox.consume.internal.failure.RetryPolicy;
-import io.highwater.outbox.outage.OutageLog;
+import io.highwater.outbox.internal.outage.OutageLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -199,11 +201,13 @@ public record OutboxRow(
 
     private static Instant timestamp(String value) throws MalformedRowException {
         try {
-            var instant = Timestamps.parse(value);
+            var instant = OffsetDateTime.parse(value)
+                    .withOffsetSameInstant(ZoneOffset.UTC)
+                    .toInstant();
             if (instant.toEpochMilli() >= 0) {
                 return instant;
             }
-        } catch (DateTimeException | NumberFormatException | ArithmeticException e) {
+        } catch (DateTimeException | ArithmeticException e) {
             // Rejected below: `infinity`, and years beyond the range of a record timestamp.
         }
         throw new MalformedRowException("created_at is not a usable time: " + abbreviate(value));

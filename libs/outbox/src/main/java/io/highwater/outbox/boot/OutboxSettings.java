@@ -1,6 +1,6 @@
 package io.highwater.outbox.boot;
 
-import io.highwater.outbox.PayloadWriter;
+import io.highwater.outbox.internal.message.PayloadWriter;
 import io.highwater.outbox.schema.SetupException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;

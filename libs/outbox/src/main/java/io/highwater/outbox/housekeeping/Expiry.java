@@ -1,6 +1,6 @@
 package io.highwater.outbox.housekeeping;
 
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

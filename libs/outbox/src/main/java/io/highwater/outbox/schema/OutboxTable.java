@@ -1,5 +1,10 @@
 package io.highwater.outbox.schema;
 
+import io.highwater.outbox.internal.schema.Catalog;
+import io.highwater.outbox.internal.schema.Publication;
+import io.highwater.outbox.internal.schema.Schema;
+import io.highwater.outbox.internal.schema.SetupTransactions;
+import io.highwater.outbox.internal.schema.Tables;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -12,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Checks and sets up the outbox table, including the publication and the privileges that the relay needs.
 public final class OutboxTable {
-    static final String NAME = "outbox_event";
+    public static final String NAME = "outbox_event";
 
     /// The schema of the outbox table, its daily partitions and its publication.
     public static final Schema SCHEMA = new Schema(

@@ -1,4 +1,4 @@
-/// Creates and migrates the libraries' tables, with a history separate from the application's Flyway or Liquibase.
+/// The scripts of the outbox table, and the exception of a start that is refused.
 @NullMarked
 package io.highwater.outbox.schema;
 

@@ -1,7 +1,7 @@
 package io.highwater.outbox.participant;
 
-import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.Envelope;
+import io.highwater.outbox.internal.message.CurrentMessage;
 import java.util.Optional;
 import java.util.UUID;
 

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param keep how long an executed step and its reply are stored; 0 is forever. It must be longer than any saga waits
 ///     for an operator, or a resent command would be executed again
 @ConfigurationProperties("highwater.outbox.saga-steps")
-public record SagaStepSettings(@DefaultValue("365d") Duration keep) {
+record SagaStepSettings(@DefaultValue("365d") Duration keep) {
     public SagaStepSettings {
         Expiry.requireLongerThanInbox("highwater.outbox.saga-steps.keep", keep);
     }

@@ -1,6 +1,5 @@
 package io.highwater.outbox.participant;
 
-import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
@@ -8,9 +7,10 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.internal.json.EnumNames;
 import io.highwater.outbox.internal.json.ExactReader;
-import io.highwater.outbox.schema.Catalog;
-import io.highwater.outbox.schema.Schema;
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.message.CurrentMessage;
+import io.highwater.outbox.internal.schema.Catalog;
+import io.highwater.outbox.internal.schema.Schema;
+import io.highwater.outbox.internal.schema.Tables;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.highwater.contracts.MessageType;
-import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.OutboxMessage;
-import io.highwater.outbox.schema.Schemas;
-import io.highwater.outbox.schema.TableSettings;
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.message.CurrentMessage;
+import io.highwater.outbox.internal.schema.Schemas;
+import io.highwater.outbox.internal.schema.TableSettings;
+import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.testing.TestDatabase;
 import java.time.Clock;
 import java.time.Instant;

@@ -1,9 +1,11 @@
 package io.highwater.saga.store;
 
 import io.highwater.outbox.UuidV7;
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.TimelineEntry;
+import io.highwater.saga.internal.store.ExactDataRows;
+import io.highwater.saga.internal.store.SagaColumns;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package io.highwater.saga.store;
 
 import io.highwater.saga.engine.SagaState;
+import io.highwater.saga.internal.store.ExactData;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;

@@ -1,4 +1,4 @@
-/// Stores sagas and their timelines in PostgreSQL, using JDBC in the caller's transaction.
+/// Reads stored sagas.
 @NullMarked
 package io.highwater.saga.store;
 

@@ -6,7 +6,7 @@ import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.internal.data.DataCodec;
 import io.highwater.saga.internal.data.JsonCopier;
 import io.highwater.saga.internal.data.SagaJson;
-import io.highwater.saga.store.ExactData;
+import io.highwater.saga.internal.store.ExactData;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package io.highwater.saga.web;
 
 import io.highwater.outbox.LogText;
-import io.highwater.outbox.PayloadReader;
+import io.highwater.outbox.internal.message.PayloadReader;
 import io.highwater.saga.Sagas;
 import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Operation;

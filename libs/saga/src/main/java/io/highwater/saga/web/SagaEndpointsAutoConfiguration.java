@@ -1,6 +1,6 @@
 package io.highwater.saga.web;
 
-import io.highwater.outbox.PayloadReader;
+import io.highwater.outbox.internal.message.PayloadReader;
 import io.highwater.outbox.schema.SetupException;
 import io.highwater.saga.SagaAutoConfiguration;
 import io.highwater.saga.SagaSettings;

@@ -1,8 +1,8 @@
 package io.highwater.saga.web;
 
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.UndecodableMessageException;
+import io.highwater.outbox.internal.message.PayloadReader;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.io.StringWriter;

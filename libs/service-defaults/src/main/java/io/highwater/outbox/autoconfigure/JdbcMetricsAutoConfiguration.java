@@ -1,6 +1,7 @@
 package io.highwater.outbox.autoconfigure;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.highwater.outbox.autoconfigure.internal.CountingSockets;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;

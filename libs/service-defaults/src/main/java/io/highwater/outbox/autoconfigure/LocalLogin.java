@@ -1,6 +1,6 @@
 package io.highwater.outbox.autoconfigure;
 
-import io.highwater.files.LocalPasswords;
+import io.highwater.platform.internal.LocalPasswords;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.highwater.outbox.autoconfigure;
 
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
+import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.schema.OutboxTable;
-import io.highwater.outbox.schema.Schemas;
 import java.util.stream.Stream;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;

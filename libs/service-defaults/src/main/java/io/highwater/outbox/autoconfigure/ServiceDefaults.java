@@ -1,7 +1,7 @@
 package io.highwater.outbox.autoconfigure;
 
-import io.highwater.files.LocalPasswords;
-import io.highwater.kafka.AccessSettings;
+import io.highwater.kafka.internal.AccessSettings;
+import io.highwater.platform.internal.LocalPasswords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
@@ -18,7 +18,7 @@ import org.springframework.core.io.support.ResourcePropertySource;
 
 /// Adds the default settings of all services at the lowest precedence, so that a service configures only its own
 /// specifics. Each service must set `highwater.database`.
-public final class ServiceDefaults implements EnvironmentPostProcessor {
+final class ServiceDefaults implements EnvironmentPostProcessor {
     private static final List<String> FILES = List.of("highwater-service.properties", "highwater-log.properties");
     private static final String ACCESS = "highwater.kafka";
 

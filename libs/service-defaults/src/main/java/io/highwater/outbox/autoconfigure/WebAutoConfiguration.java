@@ -1,9 +1,9 @@
 package io.highwater.outbox.autoconfigure;
 
-import io.highwater.outbox.web.ErrorProblems;
-import io.highwater.outbox.web.ProblemReport;
-import io.highwater.outbox.web.Problems;
-import io.highwater.outbox.web.WholeNumbers;
+import io.highwater.outbox.web.internal.ErrorProblems;
+import io.highwater.outbox.web.internal.ProblemReport;
+import io.highwater.outbox.web.internal.Problems;
+import io.highwater.outbox.web.internal.WholeNumbers;
 import org.apache.catalina.valves.ErrorReportValve;
 import org.apache.tomcat.util.buf.EncodedSolidusHandling;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -55,17 +55,17 @@ public final class Violations {
     }
 
     /// Returns whether all errors are constraint violations. Spring's binding errors would mention Java types.
-    static boolean explains(Errors errors) {
+    public static boolean explains(Errors errors) {
         return errors.getAllErrors().stream().allMatch(error -> error.contains(ConstraintViolation.class));
     }
 
-    static RefusedRequestException refusal(Errors errors) {
+    public static RefusedRequestException refusal(Errors errors) {
         var declared = AnnotatedElementUtils.findMergedAnnotation(typeOf(errors), ResponseStatus.class);
         return new RefusedRequestException(declared == null ? HttpStatus.BAD_REQUEST : declared.code(), of(errors));
     }
 
     /// Reports the first invalid parameter, under its name in the controller method.
-    static Optional<RefusedRequestException> refusal(List<ParameterValidationResult> parameters) {
+    public static Optional<RefusedRequestException> refusal(List<ParameterValidationResult> parameters) {
         return parameters.stream()
                 .min(Comparator.comparingInt(
                         result -> result.getMethodParameter().getParameterIndex()))

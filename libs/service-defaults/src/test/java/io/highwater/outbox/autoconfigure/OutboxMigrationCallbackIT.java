@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
+import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.schema.OutboxTable;
-import io.highwater.outbox.schema.Schemas;
 import io.highwater.testing.TestDatabase;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;

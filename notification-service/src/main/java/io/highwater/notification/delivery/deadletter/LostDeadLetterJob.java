@@ -3,7 +3,7 @@ package io.highwater.notification.delivery.deadletter;
 import io.highwater.notification.delivery.DeliveryRepository;
 import io.highwater.notification.delivery.DeliverySettings;
 import io.highwater.notification.mode.DeadLetterWorkerMode;
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import java.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -5,7 +5,7 @@ import io.highwater.notification.delivery.DeliveryRepository;
 import io.highwater.notification.delivery.DeliveryStatus;
 import io.highwater.notification.delivery.DueDeliveries;
 import io.highwater.notification.mode.WorkerMode;
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.stream.Stream;

@@ -10,7 +10,7 @@ import io.highwater.notification.delivery.RetryPolicy;
 import io.highwater.notification.mode.DeadLetterWorkerMode;
 import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.housekeeping.Expiry;
-import io.highwater.outbox.outage.OutageLog;
+import io.highwater.outbox.internal.outage.OutageLog;
 import java.time.Clock;
 import java.util.random.RandomGenerator;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;

@@ -9,7 +9,7 @@ import static org.mockito.Mockito.when;
 import io.highwater.notification.channel.ProviderGateway;
 import io.highwater.notification.delivery.DeliverySettings;
 import io.highwater.notification.delivery.DeliveryStatus;
-import io.highwater.outbox.outage.OutageLog;
+import io.highwater.outbox.internal.outage.OutageLog;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

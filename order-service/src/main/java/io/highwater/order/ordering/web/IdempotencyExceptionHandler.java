@@ -1,8 +1,8 @@
 package io.highwater.order.ordering.web;
 
 import io.highwater.order.idempotency.KeyReusedException;
-import io.highwater.outbox.web.Problems;
 import io.highwater.outbox.web.Violation;
+import io.highwater.outbox.web.internal.Problems;
 import java.util.List;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import io.highwater.order.ordering.Order;
 import io.highwater.order.ordering.OrderRepository;
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;

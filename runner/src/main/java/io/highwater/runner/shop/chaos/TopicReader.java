@@ -2,7 +2,7 @@ package io.highwater.runner.shop.chaos;
 
 import static io.highwater.contracts.Topics.ORDERS_EVENTS;
 
-import io.highwater.kafka.Backlog;
+import io.highwater.kafka.internal.Backlog;
 import io.highwater.runner.PlatformException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

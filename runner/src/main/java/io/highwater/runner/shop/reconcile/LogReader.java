@@ -1,9 +1,9 @@
 package io.highwater.runner.shop.reconcile;
 
 import io.highwater.contracts.Topics;
-import io.highwater.kafka.Backlog;
-import io.highwater.kafka.ClusterProbe;
-import io.highwater.kafka.Scan;
+import io.highwater.kafka.internal.Backlog;
+import io.highwater.kafka.internal.ClusterProbe;
+import io.highwater.kafka.internal.Scan;
 import io.highwater.ledger.LedgerHeaders;
 import io.highwater.ledger.LedgerJson;
 import io.highwater.ledger.LoggedMessage;

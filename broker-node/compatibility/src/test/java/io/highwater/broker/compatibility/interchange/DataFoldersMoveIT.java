@@ -53,7 +53,7 @@ class DataFoldersMoveIT {
 
     /// Starts Apache Kafka six times, which takes about 30 s of CPU time.
     @Test
-    @EnabledIfSystemProperty(named = "folders.all", matches = "true", disabledReason = "needs -Plong")
+    @EnabledIfSystemProperty(named = "folders.all", matches = "true", disabledReason = "needs -Pfull,long")
     void aClusterOfApacheKafkaComesHereAndGoesBack() throws Exception {
         try (var cluster = new MovingCluster(ApacheKafka.prepare(settings()))) {
             var content = new ClusterContent(cluster.bootstrapServers());

@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /// A partition that an Apache Kafka node wrote: its folder, and what clients were told of it there.
 ///
-/// Recorded with the profile `record-kafka`: by every codec and a producer for each, in several segments and leader
+/// Recorded with `-Dkafka.record=true`: by every codec and a producer for each, in several segments and leader
 /// epochs, with transactions that ended either way and one that is still open.
 ///
 /// @param folder of the partition
@@ -51,7 +51,7 @@ record WrittenByApacheKafka(Path folder, PartitionView view) {
             record(recording, temporary);
         }
         if (!Files.exists(recording)) {
-            throw new AssertionError(recording + " is missing: record it with the profile record-kafka");
+            throw new AssertionError(recording + " is missing: record it with -Dkafka.record=true");
         }
         return new WrittenByApacheKafka(
                 recording.resolve(PARTITION.toString()), PartitionView.read(recording.resolve(VIEW)));

@@ -31,7 +31,7 @@ final class Recording implements Reference {
         }
         List<String> answer = tables.get(table).get(asked.name());
         if (answer == null) {
-            throw new AssertionError("%s has no answer to '%s': record it with the profile record-kafka"
+            throw new AssertionError("%s has no answer to '%s': record it with -Dkafka.record=true"
                     .formatted(file(table), asked.name()));
         }
         return answer;

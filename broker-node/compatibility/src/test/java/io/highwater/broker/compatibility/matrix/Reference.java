@@ -7,7 +7,7 @@ import java.util.List;
 
 /// Source of Apache Kafka's answers to the cases.
 interface Reference extends AutoCloseable {
-    /// Returns the recorded answers for a directory of tables, or with the profile `record-kafka` a live cluster
+    /// Returns the recorded answers for a directory of tables, or with `-Dkafka.record=true` a live cluster
     /// whose answers are recorded.
     ///
     /// @param settings settings of the live cluster

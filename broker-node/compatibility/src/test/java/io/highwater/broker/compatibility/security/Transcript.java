@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 
-/// Named outcomes that must equal those of Apache Kafka, which the profile `record-kafka` records.
+/// Named outcomes that must equal those of Apache Kafka, which `-Dkafka.record=true` records.
 final class Transcript {
     static final boolean IS_RECORDING = Boolean.getBoolean("kafka.record");
     static final Path FOLDER = Path.of(System.getProperty("security.directory"));

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 
-/// The cluster under test: Highwater, whose transcripts must equal the recorded ones, or with the profile
-/// `record-kafka` Apache Kafka, whose transcripts are recorded.
+/// The cluster under test: Highwater, whose transcripts must equal the recorded ones, or with
+/// `-Dkafka.record=true` Apache Kafka, whose transcripts are recorded.
 final class Subject implements AutoCloseable {
     static final boolean RECORDS = Boolean.getBoolean("kafka.record");
     private static final Path RECORDINGS = Path.of(

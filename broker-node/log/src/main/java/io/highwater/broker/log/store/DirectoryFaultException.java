@@ -1,9 +1,12 @@
 package io.highwater.broker.log.store;
 
-import io.highwater.files.FileFault;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /// Signals a disk failure: a file in a log directory could not be read, written or fsynced.
 ///
@@ -22,7 +25,14 @@ public class DirectoryFaultException extends RuntimeException {
 
     private static String describe(String action, Path path, long position, IOException cause) {
         var where = position == WHOLE_FILE ? "" : " at position " + position;
-        return "cannot %s %s%s: %s".formatted(action, path, where, FileFault.reason(path, cause));
+        // These exceptions have only the path as their message.
+        var reason = switch (cause) {
+            case AccessDeniedException _ -> "permission denied";
+            case NoSuchFileException _ -> "there is no such file";
+            case FileAlreadyExistsException _, NotDirectoryException _ -> "a file or a link is in the way";
+            default -> Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+        };
+        return "cannot %s %s%s: %s".formatted(action, path, where, reason);
     }
 
     /// Whether access to this one file was denied, which does not indicate a disk failure.

@@ -4,7 +4,6 @@ import io.highwater.broker.settings.Effect;
 import io.highwater.broker.settings.Scope;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
-import io.highwater.files.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

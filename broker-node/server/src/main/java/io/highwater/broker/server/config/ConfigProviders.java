@@ -1,9 +1,8 @@
 package io.highwater.broker.server.config;
 
 import io.highwater.broker.settings.Setting;
-import io.highwater.files.PropertiesFile;
-import io.highwater.files.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -134,7 +133,11 @@ final class ConfigProviders {
         if (!folder.equals(file.getParent())) {
             throw new MissingValueException("%s is not the name of a file in %s".formatted(name, folder));
         }
-        return TextFile.read(file).strip();
+        try {
+            return Files.readString(file).replace("\uFEFF", "").strip();
+        } catch (IOException e) {
+            throw new IOException("cannot read %s as UTF-8: %s".formatted(file, e), e);
+        }
     }
 
     private static String found(@Nullable String value, String reason) throws IOException {

@@ -2,10 +2,8 @@ package io.highwater.broker.server.logging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.files.FileFault;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.logging.FileHandler;
@@ -48,10 +46,7 @@ public final class DenialLog implements AutoCloseable {
             });
             return handler;
         } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "cannot write highwater.authorizer.log.file = %s: %s"
-                            .formatted(path, FileFault.reason(Path.of(path), e)),
-                    e);
+            throw new UncheckedIOException("cannot write highwater.authorizer.log.file = %s: %s".formatted(path, e), e);
         }
     }
 

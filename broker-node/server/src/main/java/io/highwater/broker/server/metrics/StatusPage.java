@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import org.jose4j.json.JsonUtil;
 
 /// A node's HTTP endpoints: `/metrics` in Prometheus format, `/health`, and the probes `/ready` and `/live`. Each
 /// request has its own thread, so that a slow client cannot delay a probe. A client that times out is disconnected.
@@ -99,19 +101,12 @@ public final class StatusPage implements AutoCloseable {
 
     private static void status(Optional<String> trouble, List<String> warnings, PageServer.Response response)
             throws IOException {
-        String body = "{\"status\":\"%s\"%s%s}\n"
-                .formatted(
-                        trouble.isPresent() ? "DOWN" : "UP",
-                        trouble.map(text -> member("reason", text)).orElse(""),
-                        warnings.isEmpty() ? "" : member("warning", String.join("; ", warnings)));
-        response.send(trouble.isPresent() ? "503 Service Unavailable" : OK, JSON, body);
-    }
-
-    private static String member(String name, String text) {
-        return ",\"%s\":\"%s\"".formatted(name, escape(text));
-    }
-
-    private static String escape(String text) {
-        return text.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("\\p{Cntrl}", " ");
+        var status = new LinkedHashMap<String, String>();
+        status.put("status", trouble.isPresent() ? "DOWN" : "UP");
+        trouble.ifPresent(reason -> status.put("reason", reason));
+        if (!warnings.isEmpty()) {
+            status.put("warning", String.join("; ", warnings));
+        }
+        response.send(trouble.isPresent() ? "503 Service Unavailable" : OK, JSON, JsonUtil.toJson(status) + "\n");
     }
 }

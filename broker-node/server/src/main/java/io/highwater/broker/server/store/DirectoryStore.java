@@ -4,7 +4,6 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.highwater.files.FileFault;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -201,9 +200,7 @@ public final class DirectoryStore implements ObjectStore {
     }
 
     private StoreException fault(IOException cause) {
-        return new StoreException(
-                "cannot use %s: %s; check highwater.remote.directory".formatted(root, FileFault.reason(root, cause)),
-                cause);
+        return new StoreException("cannot use %s: %s; check highwater.remote.directory".formatted(root, cause), cause);
     }
 
     @Override

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.broker.settings.Effect;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
-import io.highwater.files.PropertiesFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

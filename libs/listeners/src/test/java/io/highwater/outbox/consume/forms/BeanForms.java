@@ -336,7 +336,7 @@ interface BeanForms {
     @Row(warning = "has no inbox")
     class ConverterBean extends Converted {
         @Bean
-        RecordMessageConverter converter() {
+        static RecordMessageConverter converter() {
             return new StringJacksonJsonMessageConverter();
         }
 

@@ -1,6 +1,6 @@
 package io.highwater.outbox.consume.forms
 
-import io.highwater.outbox.PayloadReader
+import io.highwater.outbox.internal.message.PayloadReader
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.Test

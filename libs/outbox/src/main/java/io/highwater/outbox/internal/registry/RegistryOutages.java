@@ -1,6 +1,6 @@
 package io.highwater.outbox.internal.registry;
 
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.reflect.Method;

@@ -2,7 +2,7 @@ package io.highwater.outbox.internal.row;
 
 import static java.util.stream.Collectors.joining;
 
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.schema.Tables;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package io.highwater.outbox.internal.scheduling;
 import static io.highwater.outbox.internal.scheduling.ScheduledMessageTable.END;
 import static io.highwater.outbox.internal.scheduling.ScheduledMessageTable.eachColumn;
 
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.schema.Tables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

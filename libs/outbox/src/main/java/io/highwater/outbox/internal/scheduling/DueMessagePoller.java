@@ -1,8 +1,8 @@
 package io.highwater.outbox.internal.scheduling;
 
 import io.highwater.outbox.LogText;
-import io.highwater.outbox.outage.Failure;
-import io.highwater.outbox.outage.OutageLog;
+import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.internal.outage.OutageLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import static io.highwater.outbox.internal.scheduling.ScheduledMessageTable.each
 
 import io.highwater.outbox.internal.row.Column;
 import io.highwater.outbox.internal.row.Row;
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.schema.Tables;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;

@@ -3,10 +3,10 @@ package io.highwater.outbox.internal.scheduling;
 import static java.util.stream.Collectors.joining;
 
 import io.highwater.outbox.internal.row.Column;
-import io.highwater.outbox.schema.Catalog;
-import io.highwater.outbox.schema.Schema;
+import io.highwater.outbox.internal.schema.Catalog;
+import io.highwater.outbox.internal.schema.Schema;
+import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.schema.SetupException;
-import io.highwater.outbox.schema.Tables;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,10 +1,10 @@
 package io.highwater.outbox.internal.scheduling;
 
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.internal.schema.Schema;
+import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.internal.testing.SchemaSetup;
-import io.highwater.outbox.schema.Schema;
-import io.highwater.outbox.schema.Tables;
-import io.highwater.outbox.transaction.AutoCommit;
+import io.highwater.outbox.internal.transaction.AutoCommit;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Clock;

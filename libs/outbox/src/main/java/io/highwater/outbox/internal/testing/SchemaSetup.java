@@ -1,6 +1,6 @@
 package io.highwater.outbox.internal.testing;
 
-import io.highwater.outbox.schema.SchemaSettings;
+import io.highwater.outbox.internal.schema.SchemaSettings;
 
 /// Determines how the libraries set up their tables at startup.
 ///

@@ -1,7 +1,7 @@
 package io.highwater.outbox.internal.testing;
 
-import io.highwater.outbox.schema.SchemaSettings;
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.schema.SchemaSettings;
+import io.highwater.outbox.internal.schema.Tables;
 import java.sql.DatabaseMetaData;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import io.highwater.outbox.internal.json.Difference;
 import io.highwater.outbox.internal.json.ExactReader;
 import io.highwater.outbox.internal.json.JsonValues;
 import io.highwater.saga.engine.SagaDefinition;
-import io.highwater.saga.store.ExactData;
+import io.highwater.saga.internal.store.ExactData;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.highwater.saga.internal.data;
 
 import io.highwater.saga.engine.Copier;
-import io.highwater.saga.store.ExactData;
+import io.highwater.saga.internal.store.ExactData;
 import java.util.function.Supplier;
 
 /// Copies values by a JSON round trip, so that a function sees the same value before and after a restart.

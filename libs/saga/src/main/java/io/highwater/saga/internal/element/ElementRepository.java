@@ -1,7 +1,7 @@
 package io.highwater.saga.internal.element;
 
-import io.highwater.outbox.schema.Tables;
-import io.highwater.saga.store.ExactData;
+import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.saga.internal.store.ExactData;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package io.highwater.saga.internal.element;
 
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.ForEach;
 import io.highwater.saga.engine.Saga;

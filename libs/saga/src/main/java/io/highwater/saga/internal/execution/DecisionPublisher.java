@@ -1,15 +1,15 @@
 package io.highwater.saga.internal.execution;
 
 import io.highwater.outbox.AfterCommit;
-import io.highwater.outbox.CommitCheck;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
+import io.highwater.outbox.internal.transaction.CommitCheck;
 import io.highwater.saga.SagaEnded;
 import io.highwater.saga.engine.Decision.Command;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.engine.TimelineEntry.What;
-import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import org.springframework.context.ApplicationEventPublisher;
 

@@ -1,13 +1,13 @@
 package io.highwater.saga.internal.execution;
 
 import io.highwater.outbox.LogText;
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.engine.TimelineEntry.What;
 import io.highwater.saga.internal.registry.StrandedSagaException;
-import io.highwater.saga.store.ParkedInput.Address;
-import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.internal.store.ParkedInput.Address;
+import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Clock;
 import java.util.HashSet;
@@ -27,8 +27,7 @@ import org.springframework.transaction.support.TransactionOperations;
 ///
 /// Thread-safety: any thread.
 public final class RollbackRecorder {
-    /// The logger name is fixed, because applications configure its level.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.DueSagas");
+    private static final Logger LOG = LoggerFactory.getLogger(RollbackRecorder.class);
 
     /// Maximum number of failures held in memory. Further ones are only logged, until they happen again.
     private static final int CAPACITY = 1_000;

@@ -2,19 +2,19 @@ package io.highwater.saga.internal.execution;
 
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.PayloadReader;
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.message.PayloadReader;
+import io.highwater.outbox.internal.outage.Failure;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.SagaEvent;
 import io.highwater.saga.engine.SagaEvent.Replied;
 import io.highwater.saga.internal.registry.MessageTypeRegistry;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
 import io.highwater.saga.internal.registry.StrandedSagaException;
-import io.highwater.saga.store.ParkedInput;
-import io.highwater.saga.store.ParkedInput.Address;
-import io.highwater.saga.store.ParkedInput.Kind;
-import io.highwater.saga.store.ParkedInputs;
-import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.internal.store.ParkedInput;
+import io.highwater.saga.internal.store.ParkedInput.Address;
+import io.highwater.saga.internal.store.ParkedInput.Kind;
+import io.highwater.saga.internal.store.ParkedInputs;
+import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,8 +37,7 @@ public final class SagaInputQueue {
     /// The sequence number of an input that was never parked, which orders it after all parked inputs.
     public static final long LATEST = Long.MAX_VALUE;
 
-    /// The logger name is fixed, because applications configure its level.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.Mailbox");
+    private static final Logger LOG = LoggerFactory.getLogger(SagaInputQueue.class);
 
     private final SagaStore store;
     private final ParkedInputs parked;

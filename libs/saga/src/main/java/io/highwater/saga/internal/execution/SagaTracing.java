@@ -1,8 +1,8 @@
 package io.highwater.saga.internal.execution;
 
-import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.TraceContext;
+import io.highwater.outbox.internal.message.CurrentMessage;
+import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.saga.store.StoredSaga;
 import java.util.Optional;
 import org.slf4j.MDC;

@@ -17,8 +17,7 @@ import org.slf4j.event.Level;
 ///
 /// @param withBusinessKey whether each message ends with the saga's type and business key
 public record TimelineLogger(boolean withBusinessKey) {
-    /// The logger name is fixed, because applications configure its level.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.SagaOutlet");
+    private static final Logger LOG = LoggerFactory.getLogger(TimelineLogger.class);
 
     void log(StoredSaga saga, TimelineEntry entry) {
         var line = LOG.atLevel(level(entry.what()));

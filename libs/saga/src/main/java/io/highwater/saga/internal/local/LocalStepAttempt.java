@@ -17,8 +17,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 ///
 /// Thread-safety: any thread. The lock prevents an abort from affecting later work of the thread or connection.
 final class LocalStepAttempt implements TransactionSynchronization {
-    /// The logger name is fixed, because applications configure its level.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.LocalSteps");
+    private static final Logger LOG = LoggerFactory.getLogger(LocalStepAttempt.class);
 
     private final Thread thread = Thread.currentThread();
     private final long startNs = System.nanoTime();

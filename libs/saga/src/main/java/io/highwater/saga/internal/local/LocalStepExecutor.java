@@ -1,7 +1,7 @@
 package io.highwater.saga.internal.local;
 
-import io.highwater.outbox.CommitCheck;
 import io.highwater.outbox.consume.internal.transaction.Backend;
+import io.highwater.outbox.internal.transaction.CommitCheck;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.Local;
 import io.highwater.saga.engine.TimelineEntry.What;
@@ -10,8 +10,8 @@ import io.highwater.saga.internal.execution.RollbackRecorder;
 import io.highwater.saga.internal.execution.SagaExecutor;
 import io.highwater.saga.internal.execution.SagaInputQueue;
 import io.highwater.saga.internal.execution.SagaTracing;
-import io.highwater.saga.store.ParkedInput.Address;
-import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.internal.store.ParkedInput.Address;
+import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +32,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 ///
 /// Thread-safety: any thread.
 public final class LocalStepExecutor {
-    /// The logger name is fixed, because applications configure its level.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.LocalSteps");
+    private static final Logger LOG = LoggerFactory.getLogger(LocalStepExecutor.class);
     private static final String SPAN = "saga local step";
 
     private final SagaStore store;

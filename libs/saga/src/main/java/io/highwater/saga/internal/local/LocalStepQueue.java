@@ -25,8 +25,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 ///
 /// Thread-safety: any thread.
 public final class LocalStepQueue implements SmartLifecycle {
-    /// The logger name is fixed, because applications configure its level.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.LocalQueue");
+    private static final Logger LOG = LoggerFactory.getLogger(LocalStepQueue.class);
     private static final int CAPACITY_PER_CODE = 10_000;
     private static final int SECONDS_TO_FINISH = 5;
 

@@ -4,9 +4,9 @@ import io.highwater.outbox.LogText;
 import io.highwater.saga.internal.execution.SagaInputQueue;
 import io.highwater.saga.internal.execution.SagaTracing;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
-import io.highwater.saga.store.ParkedInput.Address;
-import io.highwater.saga.store.ParkedInputs;
-import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.internal.store.ParkedInput.Address;
+import io.highwater.saga.internal.store.ParkedInputs;
+import io.highwater.saga.internal.store.SagaStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,8 +18,7 @@ import org.springframework.transaction.support.TransactionOperations;
 ///
 /// Thread-safety: any thread.
 public final class ParkedInputProcessor {
-    /// The logger name is fixed, because applications configure its level.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.Redelivery");
+    private static final Logger LOG = LoggerFactory.getLogger(ParkedInputProcessor.class);
     private static final int MAX_PER_RUN = 1_000;
 
     private final SagaStore store;

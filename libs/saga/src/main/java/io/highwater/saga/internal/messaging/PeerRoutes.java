@@ -2,8 +2,8 @@ package io.highwater.saga.internal.messaging;
 
 import io.highwater.outbox.Envelope;
 import io.highwater.saga.internal.registry.MessageTypeRegistry;
-import io.highwater.saga.store.SharedRoutes;
-import io.highwater.saga.store.SharedRoutes.Route;
+import io.highwater.saga.internal.store.SharedRoutes;
+import io.highwater.saga.internal.store.SharedRoutes.Route;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

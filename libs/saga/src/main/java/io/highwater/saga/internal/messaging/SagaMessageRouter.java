@@ -11,9 +11,9 @@ import io.highwater.saga.engine.SagaEvent.Replied;
 import io.highwater.saga.internal.execution.BusinessKeys;
 import io.highwater.saga.internal.execution.SagaInputQueue;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
-import io.highwater.saga.store.ParkedInput;
-import io.highwater.saga.store.ParkedInput.Address;
-import io.highwater.saga.store.ParkedInput.Kind;
+import io.highwater.saga.internal.store.ParkedInput;
+import io.highwater.saga.internal.store.ParkedInput.Address;
+import io.highwater.saga.internal.store.ParkedInput.Kind;
 import io.highwater.saga.store.StoredSaga;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,8 +36,7 @@ import org.springframework.transaction.support.TransactionOperations;
 ///
 /// Thread-safety: any thread, inside a transaction.
 public final class SagaMessageRouter {
-    /// The logger name is fixed, because applications configure its level.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.SagaReceiver");
+    private static final Logger LOG = LoggerFactory.getLogger(SagaMessageRouter.class);
 
     private final SagaDefinitionRegistry definitions;
     private final Sagas sagas;

@@ -1,7 +1,7 @@
 package io.highwater.saga.internal.registry;
 
 import io.highwater.outbox.schema.SetupException;
-import io.highwater.saga.store.SagaStore;
+import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.store.SagaViews;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +12,7 @@ import org.springframework.jdbc.BadSqlGrammarException;
 
 /// Checks at startup that the sagas that have not ended can continue under this instance's definitions.
 public final class StrandedSagaCheck {
-    /// The logger name is fixed, because applications configure its level.
-    private static final Logger LOG = LoggerFactory.getLogger("io.highwater.saga.StrandedSagas");
+    private static final Logger LOG = LoggerFactory.getLogger(StrandedSagaCheck.class);
 
     private final SagaDefinitionRegistry definitions;
     private final SagaViews views;

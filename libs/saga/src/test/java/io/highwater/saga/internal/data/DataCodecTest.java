@@ -10,7 +10,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.highwater.saga.store.ExactData;
+import io.highwater.saga.internal.store.ExactData;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.highwater.saga.store.ExactData;
+import io.highwater.saga.internal.store.ExactData;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.broker.server.config.ListenerConfig;
 import io.highwater.broker.server.security.tls.Stores;
-import io.highwater.files.TextFile;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.HttpsURLConnection;
@@ -31,7 +31,15 @@ final class IdentityProvider {
     }
 
     String get(String url) throws IOException {
-        return isFile(url) ? TextFile.read(Path.of(URI.create(url.replace(" ", "%20")))) : read(connect(url));
+        if (!isFile(url)) {
+            return read(connect(url));
+        }
+        try {
+            return Files.readString(Path.of(URI.create(url.replace(" ", "%20"))))
+                    .replace("\uFEFF", "");
+        } catch (IOException e) {
+            throw new IOException("cannot read %s as UTF-8: %s".formatted(url, e), e);
+        }
     }
 
     /// Posts a form with HTTP Basic authentication.

@@ -65,13 +65,7 @@ record Jaas(String module, Map<String, String> options) {
     private static List<Jaas> inFile(ListenerConfig config) {
         List<Jaas> modules = inSection(config.name().toLowerCase(Locale.ROOT) + ".KafkaServer", "KafkaServer");
         if (modules.isEmpty() && !file().isEmpty()) {
-            boolean hasMark = !inSection(
-                            "\uFEFFKafkaServer", "\uFEFF" + config.name().toLowerCase(Locale.ROOT) + ".KafkaServer")
-                    .isEmpty();
-            LOG.warn(
-                    "{} has no section KafkaServer{}",
-                    file(),
-                    hasMark ? ": it begins with a byte-order mark; save it without" : "");
+            LOG.warn("{} has no section KafkaServer, or it begins with a byte-order mark", file());
         }
         return modules;
     }

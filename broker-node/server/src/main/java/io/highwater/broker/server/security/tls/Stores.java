@@ -1,13 +1,9 @@
 package io.highwater.broker.server.security.tls;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.highwater.broker.server.config.InvalidConfigurationException;
 import io.highwater.broker.server.config.ListenerConfig;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
-import io.highwater.files.FileFault;
-import io.highwater.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -22,7 +18,6 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// unreadable store throws [InvalidConfigurationException], which names the file but not the password.
 public record Stores(ListenerConfig config) {
     private static final String PEM = "PEM";
-    private static final String JKS_MARK = "\u00fe\u00ed\u00fe\u00ed";
-    private static final String LONG_DER_SEQUENCE = "0\u0082";
     private static final int MAX_BYTES = 4_000_000;
 
     /// Returns the private keys with their certificate chains; empty if no key store is configured.
@@ -126,27 +119,10 @@ public record Stores(ListenerConfig config) {
     private static String pem(String location, Setting<String> typeSetting) throws IOException {
         Path file = file(location);
         try {
-            return TextFile.read(file);
+            return Files.readString(file);
         } catch (IOException e) {
-            String found = typeOf(file).filter(type -> !type.equals(PEM)).orElseThrow(() -> e);
-            throw new IOException(otherType(found, typeSetting), e);
+            throw new IOException("with %s=PEM: %s".formatted(typeSetting.name(), e), e);
         }
-    }
-
-    /// Guesses the store type from the file's content.
-    private static Optional<String> typeOf(Path file) throws IOException {
-        String content = Files.isReadable(file) ? Files.readString(file, ISO_8859_1) : "";
-        if (content.contains("-----BEGIN ")) {
-            return Optional.of(PEM);
-        }
-        if (content.startsWith(JKS_MARK)) {
-            return Optional.of("JKS");
-        }
-        return Optional.of("PKCS12").filter(_ -> content.startsWith(LONG_DER_SEQUENCE));
-    }
-
-    private static String otherType(String found, Setting<String> typeSetting) {
-        return "it looks like %s; set %s=%s".formatted(found, typeSetting.name(), found);
     }
 
     private KeyStore open(String location, Setting<String> typeSetting, String password)
@@ -158,11 +134,7 @@ public record Stores(ListenerConfig config) {
             store.load(in, password.isEmpty() ? null : password.toCharArray());
             return store;
         } catch (IOException e) {
-            throw new IOException(
-                    typeOf(file).equals(Optional.of(PEM))
-                            ? otherType(PEM, typeSetting)
-                            : "as %s: %s".formatted(type, FileFault.reason(file, e)),
-                    e);
+            throw new IOException("with %s=%s (JKS, PKCS12 or PEM): %s".formatted(typeSetting.name(), type, e), e);
         }
     }
 

@@ -6,7 +6,7 @@ import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
 import io.highwater.outbox.consume.internal.failure.Causes;
 import io.highwater.outbox.consume.internal.retry.ConcurrentConsumer;
 import io.highwater.outbox.consume.internal.transaction.HandlerTransaction;
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;

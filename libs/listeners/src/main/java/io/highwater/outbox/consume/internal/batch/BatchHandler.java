@@ -1,7 +1,6 @@
 package io.highwater.outbox.consume.internal.batch;
 
 import io.highwater.outbox.Inbox;
-import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.consume.internal.failure.DependencyOutages;
 import io.highwater.outbox.consume.internal.failure.OutageProbe;
 import io.highwater.outbox.consume.internal.failure.RecordFailure;
@@ -9,7 +8,8 @@ import io.highwater.outbox.consume.internal.failure.RetryPolicies;
 import io.highwater.outbox.consume.internal.retry.RecordKey;
 import io.highwater.outbox.consume.internal.transaction.HandlerTransactionResolver;
 import io.highwater.outbox.consume.internal.transaction.ListenerTransactions;
-import io.highwater.outbox.outage.OutageLog;
+import io.highwater.outbox.internal.message.PayloadReader;
+import io.highwater.outbox.internal.outage.OutageLog;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;

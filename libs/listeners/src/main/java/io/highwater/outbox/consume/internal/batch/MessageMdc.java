@@ -1,7 +1,7 @@
 package io.highwater.outbox.consume.internal.batch;
 
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.RecordFields;
+import io.highwater.outbox.internal.message.RecordFields;
 import java.util.HashMap;
 import java.util.List;
 import org.slf4j.MDC;

@@ -1,6 +1,5 @@
 package io.highwater.outbox.consume.internal.batch;
 
-import io.highwater.outbox.CurrentMessage;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.consume.internal.failure.Causes;
 import io.highwater.outbox.consume.internal.failure.OutageProbe;
@@ -8,6 +7,7 @@ import io.highwater.outbox.consume.internal.failure.RecordFailure;
 import io.highwater.outbox.consume.internal.failure.RetryPolicy;
 import io.highwater.outbox.consume.internal.failure.ServerUnavailableException;
 import io.highwater.outbox.consume.internal.transaction.SharedTransaction;
+import io.highwater.outbox.internal.message.CurrentMessage;
 import io.micrometer.observation.Observation;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.highwater.outbox.consume.internal.client;
 
-import io.highwater.kafka.ConnectTimeouts;
+import io.highwater.kafka.internal.ConnectTimeouts;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.highwater.outbox.consume.internal.decode;
 
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.consume.internal.batch.Delivery;
 import io.highwater.outbox.consume.internal.batch.RecordDecoder;
+import io.highwater.outbox.internal.message.PayloadReader;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -3,11 +3,11 @@ package io.highwater.outbox.consume.internal.decode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.consume.internal.batch.Delivery;
 import io.highwater.outbox.consume.internal.batch.RecordDecoder;
 import io.highwater.outbox.consume.internal.decode.Routes.Route;
+import io.highwater.outbox.internal.message.PayloadReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

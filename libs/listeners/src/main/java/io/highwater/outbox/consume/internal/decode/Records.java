@@ -3,10 +3,10 @@ package io.highwater.outbox.consume.internal.decode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.outbox.Envelope;
-import io.highwater.outbox.EnvelopeReader;
 import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.consume.internal.endpoint.RecordFormat;
 import io.highwater.outbox.consume.internal.failure.DeadLetterRecoverer;
+import io.highwater.outbox.internal.message.EnvelopeReader;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -2,8 +2,8 @@ package io.highwater.outbox.consume.internal.decode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.outbox.PayloadReader;
 import io.highwater.outbox.UndecodableMessageException;
+import io.highwater.outbox.internal.message.PayloadReader;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.Set;

@@ -1,14 +1,12 @@
 package io.highwater.outbox.consume.internal.endpoint;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Subscriber;
-import org.reactivestreams.Subscription;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
+import reactor.core.publisher.Flux;
 
 /// Waits for the asynchronous result of a handler: a future, or any reactive type that Spring supports. A Kotlin
 /// `suspend` function arrives as a `Mono`.
@@ -52,41 +50,10 @@ public final class AsyncResults {
         }
     }
 
-    /// A separate class, so that it is loaded only in applications that have Reactive Streams.
-    private static final class LastValue implements Subscriber<Object> {
-        private final CompletableFuture<@Nullable Object> completion = new CompletableFuture<>();
-        private volatile @Nullable Object last;
-
+    /// A separate class, so that it is loaded only in applications that have Reactor.
+    private static final class LastValue {
         static Future<?> of(ReactiveAdapter adapter, Object source) {
-            var subscriber = new LastValue();
-            adapter.toPublisher(source).subscribe(subscriber);
-            return subscriber.completion;
-        }
-
-        @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // Cancelling a subscription does not fail.
-        public void onSubscribe(Subscription subscription) {
-            completion.whenComplete((value, failure) -> {
-                if (completion.isCancelled()) {
-                    subscription.cancel();
-                }
-            });
-            subscription.request(Long.MAX_VALUE);
-        }
-
-        @Override
-        public void onNext(Object value) {
-            last = value;
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            completion.completeExceptionally(failure);
-        }
-
-        @Override
-        public void onComplete() {
-            completion.complete(last);
+            return Flux.from(adapter.toPublisher(source)).takeLast(1).next().toFuture();
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.highwater.outbox.consume.internal.failure;
 
 import io.highwater.outbox.UndecodableMessageException;
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.highwater.outbox.consume.internal.failure;
 
-import io.highwater.outbox.outage.Failure;
-import io.highwater.outbox.outage.OutageLog;
+import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.internal.outage.OutageLog;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;

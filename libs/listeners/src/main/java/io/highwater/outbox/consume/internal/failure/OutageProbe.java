@@ -1,9 +1,9 @@
 package io.highwater.outbox.consume.internal.failure;
 
-import io.highwater.kafka.ClusterProbe;
+import io.highwater.kafka.internal.ClusterProbe;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.consume.internal.transaction.ListenerTransactions;
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import io.highwater.outbox.schema.SetupException;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.highwater.outbox.consume.internal.failure;
 
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

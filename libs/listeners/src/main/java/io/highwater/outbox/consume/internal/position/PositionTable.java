@@ -1,6 +1,6 @@
 package io.highwater.outbox.consume.internal.position;
 
-import io.highwater.outbox.schema.Tables;
+import io.highwater.outbox.internal.schema.Tables;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.highwater.outbox.consume.internal.position;
 
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.consume.internal.position.PositionTable.Position;
-import io.highwater.outbox.outage.Failure;
+import io.highwater.outbox.internal.outage.Failure;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.highwater.outbox.consume.internal.topic;
 
-import io.highwater.kafka.ClusterProbe;
-import io.highwater.kafka.Complaint;
-import io.highwater.outbox.outage.OutageLog;
+import io.highwater.kafka.internal.ClusterProbe;
+import io.highwater.kafka.internal.Complaint;
+import io.highwater.outbox.internal.outage.OutageLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;

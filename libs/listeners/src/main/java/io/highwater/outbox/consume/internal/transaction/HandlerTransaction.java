@@ -1,7 +1,7 @@
 package io.highwater.outbox.consume.internal.transaction;
 
+import io.highwater.outbox.internal.transaction.TransactionHeartbeat;
 import io.highwater.outbox.schema.SetupException;
-import io.highwater.outbox.transaction.TransactionHeartbeat;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;

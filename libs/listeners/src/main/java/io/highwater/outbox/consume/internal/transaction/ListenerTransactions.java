@@ -1,8 +1,8 @@
 package io.highwater.outbox.consume.internal.transaction;
 
-import io.highwater.outbox.CommitCheck;
+import io.highwater.outbox.internal.transaction.CommitCheck;
+import io.highwater.outbox.internal.transaction.TransactionGuard;
 import io.highwater.outbox.schema.SetupException;
-import io.highwater.outbox.transaction.TransactionGuard;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.Consumer;

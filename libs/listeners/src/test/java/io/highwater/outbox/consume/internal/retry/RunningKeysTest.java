@@ -72,12 +72,13 @@ class RunningKeysTest {
 
         start();
 
-        assertThat(running.getFirst().getFirst().key()).isEqualTo(1);
+        assertThat(running.getFirst().getFirst().key()).isEqualTo(new byte[] {1});
     }
 
     private void fetch() {
         var records = IntStream.range(position, Math.min(position + POLL_RECORDS, log.size()))
-                .mapToObj(offset -> new ConsumerRecord<>("notes", 0, offset, log.get(offset), "text"))
+                .mapToObj(offset -> new ConsumerRecord<>(
+                        "notes", 0, offset, new byte[] {log.get(offset).byteValue()}, "text"))
                 .toList();
         queue.enqueue(PARTITION, records);
         position += records.size();

@@ -1,5 +1,0 @@
-/// Kafka client settings and connection diagnostics, shared by the services, the relay and the runner.
-@NullMarked
-package io.highwater.kafka;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Ensures that a write is committed, with any transaction manager and connection pool.
-@NullMarked
-package io.highwater.outbox.transaction;
-
-import org.jspecify.annotations.NullMarked;

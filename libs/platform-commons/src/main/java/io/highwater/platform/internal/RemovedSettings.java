@@ -1,0 +1,26 @@
+package io.highwater.platform.internal;
+
+import java.util.Map;
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/// Stops the start if a removed setting is given, which would otherwise be ignored.
+final class RemovedSettings implements EnvironmentPostProcessor {
+    private static final Map<String, String> REMEDIES = Map.of(
+            "highwater.jdbc.pipeline", "Set highwater.jdbc.metrics instead.",
+            "highwater.relay.topic-patience", "The relay holds the rows of a missing topic, and sends them later.");
+
+    @Override
+    public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+        REMEDIES.forEach((name, remedy) -> {
+            var value = Binder.get(environment).bind(name, String.class).orElse("");
+            if (!value.isBlank()) { // Docker Compose passes an unset variable as an empty one.
+                throw new InvalidConfigurationPropertyValueException(
+                        name, value, "This setting no longer exists. " + remedy);
+            }
+        });
+    }
+}

@@ -1,0 +1,354 @@
+package io.highwater.saga.internal.store;
+
+import io.highwater.outbox.UuidV7;
+import io.highwater.outbox.internal.schema.Catalog;
+import io.highwater.outbox.internal.schema.Schema;
+import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.saga.engine.TimelineEntry;
+import io.highwater.saga.store.StoredSaga;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Writes sagas, and locks those that it reads until the caller's transaction ends.
+///
+/// Thread-safety: any thread.
+public final class SagaStore {
+    public static final Schema SCHEMA = new Schema(
+            "sagas",
+            "saga_instance",
+            List.of(
+                    "io/highwater/saga/schema/1-sagas.sql",
+                    "io/highwater/saga/schema/2-versions.sql",
+                    "io/highwater/saga/schema/3-inputs.sql",
+                    "io/highwater/saga/schema/4-early-inputs.sql",
+                    "io/highwater/saga/schema/5-elements.sql"),
+            List.of(
+                    new Schema.Mark(1, "saga_instance", "saga_id", "business_key", "state", "wake_at", "failed_turns"),
+                    new Schema.Mark(1, "saga_log", "n", "saga_id", "at", "what", "actor", "step", "detail"),
+                    new Schema.Mark(2, "saga_instance", "version", "outline"),
+                    new Schema.Mark(3, "saga_input", "kind", "payload", "parked_at"),
+                    new Schema.Mark(3, "saga_route", "message_type", "seen_at"),
+                    new Schema.Mark(4, "saga_input", "deferred_until"),
+                    new Schema.Mark(5, "saga_element", "saga_id", "step", "position", "value", "types", "has_reply")));
+
+    private static final String HAS_KEY = "type = :type AND business_key = :key";
+
+    /// SQL that resumes the deferred inputs of a new saga, so that the next scan delivers them.
+    private static final String RESUME_INPUTS =
+            ", resumed AS (UPDATE saga_input i SET deferred_until = NULL FROM s WHERE " + ParkedInputs.IS_FOR_SAGA
+                    + ")";
+
+    private final JdbcClient jdbc;
+    private final Tables tables;
+    private final ExactDataRows exactRows;
+
+    public SagaStore(DataSource database, Tables tables) {
+        this.tables = tables;
+        this.jdbc = JdbcClient.create(database);
+        this.exactRows = new ExactDataRows(jdbc, tables);
+    }
+
+    /// Inserts a saga unless one with its type and business key exists. Waits for a concurrent insert of that key.
+    ///
+    /// @return whether the saga was inserted
+    public boolean add(StoredSaga saga) {
+        var row = columnsOf(saga)
+                .addValue("type", saga.type())
+                .addValue("version", saga.version())
+                .addValue("outline", saga.outline())
+                .addValue("key", saga.businessKey())
+                .addValue("data", SagaColumns.json(saga.data()))
+                .addValue("traceparent", saga.traceparent());
+        return jdbc.sql(tables.in("""
+            WITH s AS (
+                INSERT INTO saga_instance (saga_id, type, version, outline, business_key, data, state, status, step,
+                    wake_at, traceparent, started_at, updated_at)
+                VALUES (:id, :type, :version, :outline, :key, :data::jsonb, :state::jsonb, :status, :step,
+                    :wakeAt::timestamptz, :traceparent, :now, :now)
+                ON CONFLICT (type, business_key) DO NOTHING RETURNING saga_id, type, business_key)%s
+            SELECT EXISTS (SELECT FROM s)\
+            """.formatted(RESUME_INPUTS)))
+                .paramSource(row)
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// Locks and returns a saga. The data of a saga with a `ForEach` step is not loaded; see [#withData].
+    public Optional<StoredSaga> lock(UUID sagaId) {
+        return locking("saga_id = :id")
+                .param("id", sagaId)
+                .query(SagaStore::lockedSaga)
+                .optional();
+    }
+
+    public Optional<StoredSaga> lock(String type, String businessKey) {
+        var params = Map.of("type", type, "key", businessKey);
+        var exists = tables.in("SELECT EXISTS (SELECT FROM saga_instance WHERE %s)".formatted(HAS_KEY));
+        Optional<StoredSaga> saga;
+        // A statement that waited for the lock while the key passed to a new saga finds neither row, so retry.
+        do {
+            saga = locking(HAS_KEY).params(params).query(SagaStore::lockedSaga).optional();
+        } while (saga.isEmpty()
+                && jdbc.sql(exists).params(params).query(Boolean.class).single());
+        return saga;
+    }
+
+    /// Loads the data of a saga that the caller has locked, if the locking query omitted it.
+    public StoredSaga withData(StoredSaga saga) {
+        if (!saga.data().isEmpty()) {
+            return saga;
+        }
+        var data = jdbc.sql(tables.in("SELECT data FROM saga_instance WHERE saga_id = ?"))
+                .param(saga.id())
+                .query(String.class)
+                .single();
+        var exact = saga.exactData();
+        return exactRows.restore(saga.with(data, exact == null ? null : exact.checkedAgainst(data), saga.replies()));
+    }
+
+    /// Moves the exact data out of the state of a locked saga that awaits elements, to keep the state small.
+    public StoredSaga setExactDataAside(StoredSaga saga) {
+        return exactRows.setAside(saga);
+    }
+
+    /// Frees the business key of an ended saga, which the caller has locked, and deletes the inputs parked under
+    /// that key. The saga id is appended to the row's key, because the key is unique for each type.
+    public void releaseKey(StoredSaga ended) {
+        jdbc.sql(tables.in("DELETE FROM saga_input WHERE saga_type = ? AND business_key = ?"))
+                .params(ended.type(), ended.businessKey())
+                .update();
+        jdbc.sql(tables.in("UPDATE saga_instance SET business_key = business_key || ' ' || saga_id WHERE saga_id = ?"))
+                .param(ended.id())
+                .update();
+    }
+
+    /// Returns the id of the earlier saga with the same business key that this command belongs to, if any.
+    public Optional<UUID> predecessorWith(UUID commandId, StoredSaga saga) {
+        return jdbc
+                .sql(tables.in(SagaColumns.SELECT_SAGA + "WHERE type = :type AND " + SagaColumns.HAD_KEY))
+                .param("type", saga.type())
+                .param("key", saga.businessKey())
+                .query(SagaColumns::saga)
+                .list()
+                .stream()
+                .filter(earlier -> earlier.state().hasCommand(earlier.id(), commandId))
+                .map(StoredSaga::id)
+                .findFirst();
+    }
+
+    /// Tries to lock a saga without waiting.
+    ///
+    /// @return the saga as last committed if another transaction holds its lock; otherwise empty
+    public Optional<StoredSaga> lockedByOther(ParkedInput.Address address) {
+        var condition = address.sagaId() == null ? HAS_KEY : "saga_id = :id";
+        return jdbc.sql(tables.in(SagaColumns.SELECT_SAGA + """
+            WHERE %1$s AND NOT EXISTS (SELECT FROM saga_instance WHERE %1$s FOR NO KEY UPDATE SKIP LOCKED)\
+            """.formatted(condition)))
+                .param("id", address.sagaId())
+                .param("type", address.type())
+                .param("key", address.businessKey())
+                .query(SagaColumns::saga)
+                .optional();
+    }
+
+    /// Waits up to `limit` to lock a saga. In either case the caller's transaction continues, with its
+    /// `lock_timeout` unchanged.
+    public void awaitLock(UUID sagaId, Duration limit) {
+        jdbc.sql(tables.in("""
+            DO $wait$ DECLARE usual text := current_setting('lock_timeout'); BEGIN
+                SET LOCAL lock_timeout = %s;
+                PERFORM FROM saga_instance WHERE saga_id = '%s' FOR NO KEY UPDATE;
+                PERFORM set_config('lock_timeout', usual, true);
+            EXCEPTION WHEN lock_not_available THEN NULL;
+            END $wait$\
+            """.formatted(limit.toMillis(), sagaId))).update();
+    }
+
+    /// Whether no saga is due and no input is parked.
+    public boolean isIdle(Instant now) {
+        // The minimum is read from the index, whereas EXISTS may be planned as a scan of all sagas.
+        return jdbc.sql(tables.in("""
+                    SELECT coalesce((SELECT min(wake_at) FROM saga_instance) > ?, true)
+                        AND NOT EXISTS (SELECT FROM saga_input)\
+                    """))
+                .param(SagaColumns.time(now))
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// Returns the earliest due time of each version that has due sagas.
+    public Map<Version, Instant> dueSince(Instant now) {
+        var due = new HashMap<Version, Instant>();
+        jdbc.sql(tables.in("SELECT type, version, min(wake_at) FROM saga_instance WHERE wake_at <= ? GROUP BY 1, 2"))
+                .param(SagaColumns.time(now))
+                .query(row -> {
+                    due.put(new Version(row.getString("type"), row.getInt("version")), SagaColumns.instant(row, "min"));
+                });
+        return due;
+    }
+
+    /// Locks the saga of these versions that has been due the longest, skipping locked sagas, and returns its id.
+    public Optional<UUID> lockNextDue(Instant now, Set<Version> versions) {
+        return jdbc.sql(tables.in("""
+            SELECT saga_id FROM saga_instance WHERE wake_at <= :now
+                AND array_position(:versions::text[], type || ' version ' || version) IS NOT NULL
+            ORDER BY wake_at LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED\
+            """))
+                .param("now", SagaColumns.time(now))
+                .param("versions", Version.names(versions))
+                .query(UUID.class)
+                .optional();
+    }
+
+    /// Stores the next state, data and replies of a saga that the caller has locked.
+    public void move(StoredSaga before, StoredSaga after) {
+        var data = after.data().equals(before.data()) ? null : SagaColumns.json(after.data());
+        jdbc.sql(tables.in("""
+            UPDATE saga_instance SET state = :state::jsonb, status = :status, step = :step, reason = left(:reason, 64),
+                wake_at = :wakeAt::timestamptz, failed_turns = 0, updated_at = :now, data = coalesce(:data::jsonb, data)
+            WHERE saga_id = :id\
+            """))
+                .paramSource(columnsOf(after).addValue("data", data, Types.VARCHAR))
+                .update();
+    }
+
+    /// Appends entries to a saga's timeline.
+    public void note(UUID sagaId, List<TimelineEntry> entries) {
+        if (entries.isEmpty()) {
+            return;
+        }
+        jdbc.sql(tables.in("""
+            INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
+            SELECT :id, at::timestamptz, what, actor, step, detail
+            FROM unnest(:times, :whats, :actors, :steps, :details) AS entry (at, what, actor, step, detail)\
+            """))
+                .param("id", sagaId)
+                .param("times", column(entries, entry -> entry.at().toString()))
+                .param("whats", column(entries, entry -> entry.what().name()))
+                .param("actors", column(entries, TimelineEntry::actor))
+                .param("steps", column(entries, TimelineEntry::step))
+                .param("details", column(entries, entry -> SagaColumns.text(entry.detail())))
+                .update();
+    }
+
+    /// Appends a timeline entry, unless the latest consecutive entries of its kind include the same detail. Does
+    /// nothing if the saga does not exist. Needs no lock.
+    public void noteOnce(UUID sagaId, TimelineEntry entry) {
+        jdbc.sql(tables.in("""
+            INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
+            SELECT saga_id, :at, :what, :actor, :step, :detail FROM saga_instance WHERE saga_id = :id
+                AND NOT EXISTS (SELECT FROM saga_log WHERE saga_id = :id AND detail = :detail
+                    AND n > ALL (SELECT n FROM saga_log WHERE saga_id = :id AND what <> :what))\
+            """))
+                .param("id", sagaId)
+                .param("at", SagaColumns.time(entry.at()))
+                .param("what", entry.what().name())
+                .param("actor", entry.actor())
+                .param("step", entry.step())
+                .param("detail", SagaColumns.text(entry.detail()))
+                .update();
+    }
+
+    /// Marks a locked saga's row as having a parked input. A transaction that waits for the lock sees the updated
+    /// row, but its snapshot lacks the input.
+    public void markParked(UUID sagaId) {
+        jdbc.sql(tables.in("UPDATE saga_instance SET failed_turns = greatest(failed_turns, 1) WHERE saga_id = ?"))
+                .param(sagaId)
+                .update();
+    }
+
+    /// Postpones a due saga whose transaction failed, with a back-off that doubles from 1 second to 5 minutes.
+    public void postpone(UUID sagaId, Instant now) {
+        jdbc.sql(tables.in("""
+            UPDATE saga_instance SET failed_turns = failed_turns + 1,
+                wake_at = :now + least(1 << least(failed_turns, 16), 300) * interval '1 second'
+            WHERE saga_id = :id AND wake_at IS NOT NULL\
+            """))
+                .param("id", sagaId)
+                .param("now", SagaColumns.time(now))
+                .update();
+    }
+
+    /// Returns the given sagas that were [postponed][#postpone] at least `times` times since they last advanced.
+    public Set<UUID> postponedAmong(Set<UUID> sagaIds, int times) {
+        return Set.copyOf(jdbc.sql(tables.in(
+                        "SELECT saga_id FROM saga_instance WHERE saga_id = ANY (:ids) AND failed_turns >= :times"))
+                .param("ids", sagaIds.toArray(UUID[]::new))
+                .param("times", times)
+                .query((row, number) -> row.getObject(1, UUID.class))
+                .list());
+    }
+
+    /// Hides a due saga, which the caller has locked, from scans until this time or its next state change.
+    public void wakeAt(UUID sagaId, Instant time) {
+        jdbc.sql(tables.in("UPDATE saga_instance SET wake_at = ? WHERE saga_id = ?"))
+                .params(SagaColumns.time(time), sagaId)
+                .update();
+    }
+
+    /// Deletes a saga that the caller has locked, with its timeline.
+    public void delete(UUID sagaId) {
+        jdbc.sql(tables.in("DELETE FROM saga_instance WHERE saga_id = ?"))
+                .param(sagaId)
+                .update();
+    }
+
+    /// Deletes the oldest sagas that ended before this time, with their timelines.
+    ///
+    /// @return the number of deleted sagas; less than `limit` if none is left
+    public int deleteEndedBefore(Instant before, int limit) {
+        new Catalog(jdbc, tables).requireOwn(SCHEMA);
+        // Ids begin with a timestamp, so the index scan ends at the first id to keep.
+        return jdbc.sql(tables.in("""
+            DELETE FROM saga_instance WHERE saga_id = ANY (ARRAY(
+                SELECT saga_id FROM saga_instance
+                WHERE saga_id < :firstKept AND updated_at < :before AND status IN ('COMPLETED', 'REJECTED')
+                ORDER BY saga_id LIMIT :limit FOR UPDATE SKIP LOCKED))\
+            """))
+                .param("firstKept", UuidV7.firstAt(before))
+                .param("before", SagaColumns.time(before))
+                .param("limit", limit)
+                .update();
+    }
+
+    private JdbcClient.StatementSpec locking(String condition) {
+        var hasParked = "failed_turns > 0 OR EXISTS (SELECT FROM saga_input i WHERE " + ParkedInputs.IS_FOR_SAGA + ")";
+        return jdbc.sql(tables.in("SELECT %s, %s AS has_parked FROM saga_instance s WHERE %s FOR NO KEY UPDATE"
+                .formatted(SagaColumns.SAGA_WITHOUT_LISTS, hasParked, condition)));
+    }
+
+    private static StoredSaga lockedSaga(ResultSet row, int number) throws SQLException {
+        return SagaColumns.saga(row, row.getBoolean("has_parked"));
+    }
+
+    private static MapSqlParameterSource columnsOf(StoredSaga saga) {
+        var state = saga.state();
+        var awaited = state.awaitingByUrgency();
+        return new MapSqlParameterSource()
+                .addValue("id", saga.id())
+                .addValue("state", StateJson.write(saga))
+                .addValue("status", state.status().name())
+                .addValue("step", awaited.isEmpty() ? "" : awaited.getFirst().step())
+                .addValue("reason", SagaColumns.text(state.failure().reason()))
+                // Bound as text: for an untyped null, Spring would query the database for the parameter's type.
+                .addValue("wakeAt", state.wakeUp().map(Instant::toString).orElse(null), Types.VARCHAR)
+                .addValue("now", SagaColumns.time(saga.updatedAt()));
+    }
+
+    private static String[] column(List<TimelineEntry> entries, Function<TimelineEntry, String> value) {
+        return entries.stream().map(value).toArray(String[]::new);
+    }
+}

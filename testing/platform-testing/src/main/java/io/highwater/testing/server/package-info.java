@@ -1,6 +1,0 @@
-/// Container and embedded implementations of the test servers. [Source] chooses between them, and [Engine] checks
-/// Docker.
-@NullMarked
-package io.highwater.testing.server;
-
-import org.jspecify.annotations.NullMarked;
