@@ -70,7 +70,6 @@
       <artifactId>spring-test</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Provides message classes for the tests. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>

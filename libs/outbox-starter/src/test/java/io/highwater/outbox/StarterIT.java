@@ -2,6 +2,7 @@ package io.highwater.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.contracts.MessageType;
@@ -13,16 +14,28 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.SerializationException;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.BatchInterceptor;
+import org.springframework.kafka.listener.CommonErrorHandler;
+import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.kafka.transaction.KafkaTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.Assert;
 
@@ -77,6 +90,52 @@ class StarterIT {
         await().atMost(TIMEOUT).untilAsserted(() -> {
             assertThat(listening.dead).containsExactly("no good");
             assertThat(listening.plain).containsExactly("no good", "no good", "good");
+        });
+    }
+
+    @Test
+    void aBatchWhoseInterceptorFailsIsDeliveredAgain() {
+        kafka.send("batched", 0, null, "first".getBytes(UTF_8)).join();
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(listening.batched).containsExactly("first"));
+    }
+
+    @Test
+    void aBatchWhoseInterceptorFailsBeforeAKafkaTransactionIsDeliveredAgain(
+            @Autowired KafkaListenerEndpointRegistry containers) {
+        var producers =
+                new DefaultKafkaProducerFactory<>(kafka.getProducerFactory().getConfigurationProperties());
+        producers.setTransactionIdPrefix("untyped-");
+        var container = containers.getListenerContainer("transacted");
+        container.getContainerProperties().setKafkaAwareTransactionManager(new KafkaTransactionManager<>(producers));
+        kafka.send("transacted", 0, null, "first".getBytes(UTF_8)).join();
+
+        container.start();
+
+        try {
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(listening.transacted).containsExactly("first"));
+        } finally {
+            container.stop();
+            producers.destroy();
+        }
+    }
+
+    @Test
+    void severalErrorHandlersAreRefused() {
+        var application = new SpringApplicationBuilder(TestApplication.class, TwoErrorHandlers.class);
+
+        assertThatThrownBy(application::run).rootCause().hasMessageContaining("several CommonErrorHandler beans");
+    }
+
+    @Test
+    void aTableThatLacksAScriptIsRefused(@Autowired @Qualifier("highwaterTablesCheck") InitializingBean check) {
+        transactions.executeWithoutResult(transaction -> {
+            jdbc.sql("DROP TABLE inbox_position").update();
+
+            assertThatThrownBy(check::afterPropertiesSet).hasMessageContaining("3-inbox-positions.sql");
+            transaction.setRollbackOnly();
         });
     }
 
@@ -160,8 +219,22 @@ class StarterIT {
     @MessageType("Question.v1")
     record Question() {}
 
+    static class TwoErrorHandlers {
+        @Bean
+        CommonErrorHandler one() {
+            return new DefaultErrorHandler();
+        }
+
+        @Bean
+        CommonErrorHandler other() {
+            return new DefaultErrorHandler();
+        }
+    }
+
     @TestConfiguration
     static class Listening {
+        final List<String> transacted = new CopyOnWriteArrayList<>();
+        final List<String> batched = new CopyOnWriteArrayList<>();
         final List<String> handled = new CopyOnWriteArrayList<>();
         final List<String> plain = new CopyOnWriteArrayList<>();
         final List<String> dead = new CopyOnWriteArrayList<>();
@@ -181,6 +254,28 @@ class StarterIT {
         void plain(String value) {
             plain.add(value);
             Assert.state(value.equals("good"), "not for us");
+        }
+
+        /// Fails once for each listener, with an exception type that a failed commit also throws.
+        @Bean
+        static BatchInterceptor<Object, Object> failingOnce() {
+            var failed = ConcurrentHashMap.<String>newKeySet();
+            return (records, consumer) -> {
+                if (failed.add(consumer.groupMetadata().groupId())) {
+                    throw new SerializationException("not yet");
+                }
+                return records;
+            };
+        }
+
+        @KafkaListener(groupId = "batched", topics = "batched", batch = "true")
+        void batched(List<byte[]> values) {
+            values.forEach(value -> batched.add(new String(value, UTF_8)));
+        }
+
+        @KafkaListener(id = "transacted", topics = "transacted", batch = "true", autoStartup = "false")
+        void transacted(List<byte[]> values) {
+            values.forEach(value -> transacted.add(new String(value, UTF_8)));
         }
 
         @KafkaListener(groupId = "dead", topics = "plain-dlt")

@@ -1,7 +1,8 @@
 package io.highwater.catalog;
 
+import java.io.FileInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -54,10 +55,12 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
 
     /// @throws ServiceCatalogException if the file is unreadable or invalid
     public static ServiceCatalog read(Path file) {
-        try (var content = Files.newInputStream(file)) {
+        try (var content = new FileInputStream(file.toFile())) {
             return new CatalogParser(file.toString()).parse(new UnicodeReader(content).readAllAsString());
+        } catch (CharacterCodingException e) {
+            throw new ServiceCatalogException("cannot read %s: it is not in UTF-8".formatted(file));
         } catch (IOException e) {
-            throw new ServiceCatalogException("cannot read %s as UTF-8: %s".formatted(file, e));
+            throw new ServiceCatalogException("cannot read " + e.getMessage());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.highwater.catalog;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,6 +54,13 @@ class ServiceCatalogTest {
         assertThat(ServiceCatalog.read(file).get("loan-service"))
                 .extracting(ServiceDefinition::label, ServiceDefinition::reads, ServiceDefinition::writes)
                 .containsExactly("loan", List.of("returns"), List.of());
+    }
+
+    @Test
+    void aFileInLatin1IsRefusedByName() throws IOException {
+        Path file = Files.writeString(folder.resolve("services.yml"), "# für alle\n" + PLATFORM, ISO_8859_1);
+
+        assertThatThrownBy(() -> ServiceCatalog.read(file)).hasMessage("cannot read %s: it is not in UTF-8", file);
     }
 
     @ParameterizedTest

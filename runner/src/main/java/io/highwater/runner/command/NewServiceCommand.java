@@ -8,7 +8,6 @@ import io.highwater.runner.generator.ServiceName;
 import io.highwater.runner.topology.Project;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -55,7 +54,6 @@ final class NewServiceCommand extends PlatformCommand {
             }
             return 0;
         } catch (IOException e) {
-            Path place = Objects.requireNonNullElse(folder, project.orElse(installation));
             throw new PlatformException("cannot write %s: %s".formatted(name, e), e);
         }
     }

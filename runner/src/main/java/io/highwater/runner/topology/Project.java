@@ -2,6 +2,7 @@ package io.highwater.runner.topology;
 
 import io.highwater.runner.PlatformException;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -43,8 +44,10 @@ public record Project(Path root) {
                     .matcher(Files.isRegularFile(file) ? Files.readString(file) : "")
                     .results()
                     .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2), (_, later) -> later));
+        } catch (CharacterCodingException e) {
+            throw new PlatformException("cannot read %s: it is not in UTF-8".formatted(file), e);
         } catch (IOException e) {
-            throw new PlatformException("cannot read %s as UTF-8: %s".formatted(file, e), e);
+            throw new PlatformException("cannot read %s: %s".formatted(file, e), e);
         }
     }
 

@@ -6,9 +6,11 @@ import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
 import io.highwater.runner.PlatformException;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.nio.charset.CharacterCodingException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +38,10 @@ public record SharedSettings(Map<String, String> byName) {
         var file = new Properties();
         file.putAll(ofCatalog());
         try (var content = Objects.requireNonNull(SharedSettings.class.getResourceAsStream(FILE), FILE)) {
-            file.load(new StringReader(new String(content.readAllBytes(), UTF_8).replace("\uFEFF", "")));
+            var text = new InputStreamReader(content, UTF_8.newDecoder()).readAllAsString();
+            file.load(new StringReader(text.replace("\uFEFF", "")));
+        } catch (CharacterCodingException e) {
+            throw new PlatformException("cannot read Highwater's .env: it is not in UTF-8", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

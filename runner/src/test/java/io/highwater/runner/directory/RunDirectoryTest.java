@@ -75,7 +75,7 @@ class RunDirectoryTest {
         Path file = Files.createFile(root.resolve("data"));
 
         assertThatThrownBy(() -> new RunDirectory(file).folder("logs"))
-                .hasMessageContaining(file + " is a file, not a folder")
+                .hasMessageContaining(file.toString())
                 .hasMessageContaining("--data DIR");
     }
 }

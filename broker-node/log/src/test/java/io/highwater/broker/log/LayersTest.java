@@ -23,7 +23,6 @@ class LayersTest {
                     LOG + "..",
                     "io.highwater.broker.protocol..",
                     "io.highwater.broker.settings..",
-                    "io.highwater.files..",
                     "io.netty.buffer..",
                     "io.netty.util..",
                     "java..",

@@ -175,7 +175,7 @@ class SecuredStartIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         SSL | ssl.key.password=hush | needs ssl.keystore.location
-        SSL | ssl.keystore.location=/no/such.jks | NoSuchFileException
+        SSL | ssl.keystore.location=/no/such.jks | /no/such.jks (
         SSL | ssl.keystore.key=hush | there is no certificate in PEM
         SSL | ssl.principal.mapping.rules=RULE:a | neither DEFAULT nor RULE
         SASL_PLAINTEXT | sasl.enabled.mechanisms=MD5 | there is no mechanism MD5

@@ -56,17 +56,17 @@ class UnusableStartIT {
                         "a file where the folder should be",
                         folder -> Files.createFile(folder.resolve("data")),
                         data,
-                        List.of("@/data", "is a file, not a folder", "log.dirs")),
+                        List.of("@/data", "is in the way", "log.dirs")),
                 new Case(
                         "a file above the folder",
                         folder -> Files.createFile(folder.resolve("data")),
                         List.of("log.dirs=@/data/kafka/logs"),
-                        List.of("@/data/kafka/logs", "@/data is a file, not a folder", "log.dirs")),
+                        List.of("@/data/kafka/logs", "log.dirs")),
                 new Case(
                         "a link to nowhere",
                         folder -> Files.createSymbolicLink(folder.resolve("data"), Path.of("/no/such/disk")),
                         data,
-                        List.of("@/data", "is a link to /no/such/disk, which is not there", "log.dirs")),
+                        List.of("@/data", "is in the way", "log.dirs")),
                 new Case(
                         "a folder where the lock should be",
                         folder -> Files.createDirectories(folder.resolve("data/.lock")),
@@ -106,12 +106,12 @@ class UnusableStartIT {
                             Files.createFile(folder.resolve("data/__cluster_metadata-0"));
                         },
                         data,
-                        List.of("@/data/__cluster_metadata-0", "is a file, not a folder")),
+                        List.of("@/data/__cluster_metadata-0", "is in the way")),
                 new Case(
                         "a file for the metadata log",
                         folder -> Files.createFile(folder.resolve("metadata")),
                         List.of("log.dirs=@/data", "metadata.log.dir=@/metadata"),
-                        List.of("@/metadata", "is a file, not a folder", "metadata.log.dir")),
+                        List.of("@/metadata", "is in the way", "metadata.log.dir")),
                 new Case(
                         "a host that nobody knows",
                         _ -> {},

@@ -1,6 +1,6 @@
 package io.highwater.outbox.web;
 
-import org.springframework.http.ETag;
+import java.util.Arrays;
 import org.springframework.http.HttpStatus;
 
 /// Supports conditional updates (RFC 9110, 13.1): a client that sends the ETag it has read as `If-Match` does not
@@ -19,8 +19,9 @@ public final class EntityTags {
     /// @param version the unquoted value passed to `ResponseEntity.eTag`; [#ABSENT] if there is no resource yet
     public static boolean allow(String ifMatch, String version) {
         return ifMatch.isEmpty()
-                || ETag.parse(ifMatch).stream()
-                        .anyMatch(tag -> tag.isWildcard() ? !version.isEmpty() : tag.equals(new ETag(version, false)));
+                || Arrays.stream(ifMatch.split(","))
+                        .map(String::strip)
+                        .anyMatch(tag -> tag.equals("*") ? !version.isEmpty() : tag.equals('"' + version + '"'));
     }
 
     /// Returns the `412` exception for a request that [#allow] rejected.

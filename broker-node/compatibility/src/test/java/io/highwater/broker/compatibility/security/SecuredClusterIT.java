@@ -208,7 +208,7 @@ class SecuredClusterIT {
                 .hasMessageContaining("an intermediate certificate may be missing");
         assertThatThrownBy(() -> setStore(authority.issue("other", "other", 1)))
                 .hasMessageContaining("ssl.allow.dn.changes");
-        assertThatThrownBy(() -> setStore(authority.file("absent"))).hasMessageContaining("NoSuchFileException");
+        assertThatThrownBy(() -> setStore(authority.file("absent"))).hasMessageContaining("absent (");
         setStore(authority.issue("third", "broker", 1));
         await().atMost(PATIENCE).until(() -> shows(nodes.get(1), "third"));
     }

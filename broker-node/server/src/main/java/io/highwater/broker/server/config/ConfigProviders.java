@@ -136,7 +136,7 @@ final class ConfigProviders {
         try {
             return Files.readString(file).replace("\uFEFF", "").strip();
         } catch (IOException e) {
-            throw new IOException("cannot read %s as UTF-8: %s".formatted(file, e), e);
+            throw new IOException("cannot read %s: %s".formatted(file, e), e);
         }
     }
 

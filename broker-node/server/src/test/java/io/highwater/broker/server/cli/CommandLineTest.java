@@ -56,7 +56,7 @@ class CommandLineTest {
     void aFileThatIsNotThereIsNamed() throws InterruptedException {
         assertThat(main.run("no-such.properties")).isEqualTo(1);
 
-        assertThat(text(err)).contains("no-such.properties", "no such file");
+        assertThat(text(err)).contains("cannot read", "no-such.properties (");
     }
 
     @Test
@@ -86,7 +86,7 @@ class CommandLineTest {
         assertThat(main(Map.of("HIGHWATER_DATA", volume.toString())).run("--environment"))
                 .isEqualTo(1);
 
-        assertThat(text(err)).contains(volume + ": it is a file, not a folder");
+        assertThat(text(err)).contains(volume + ": a file or a link is in the way");
     }
 
     private CommandLine main(Map<String, String> environment) {

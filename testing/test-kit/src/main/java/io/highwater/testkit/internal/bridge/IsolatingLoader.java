@@ -7,8 +7,8 @@ import java.util.List;
 
 /// A class loader for the JDK, the packed libraries, the package `isolated` and this package, but no project classes.
 final class IsolatingLoader extends URLClassLoader {
-    private static final String ISOLATED = "io.highwater.testkit.isolated.";
-    private static final String SHARED = "io.highwater.testkit.bridge.";
+    private static final String ISOLATED = "io.highwater.testkit.internal.isolated.";
+    private static final String SHARED = "io.highwater.testkit.internal.bridge.";
     private static final ClassLoader PROJECT = IsolatingLoader.class.getClassLoader();
 
     static {

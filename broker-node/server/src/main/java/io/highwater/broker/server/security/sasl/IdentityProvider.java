@@ -38,7 +38,7 @@ final class IdentityProvider {
             return Files.readString(Path.of(URI.create(url.replace(" ", "%20"))))
                     .replace("\uFEFF", "");
         } catch (IOException e) {
-            throw new IOException("cannot read %s as UTF-8: %s".formatted(url, e), e);
+            throw new IOException("cannot read %s: %s".formatted(url, e), e);
         }
     }
 

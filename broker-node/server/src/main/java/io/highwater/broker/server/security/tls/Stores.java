@@ -4,6 +4,7 @@ import io.highwater.broker.server.config.InvalidConfigurationException;
 import io.highwater.broker.server.config.ListenerConfig;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -130,11 +131,12 @@ public record Stores(ListenerConfig config) {
         String type = config.get(typeSetting);
         var store = KeyStore.getInstance(type);
         Path file = file(location);
-        try (var in = Files.newInputStream(file)) {
+        try (var in = new FileInputStream(file.toFile())) {
             store.load(in, password.isEmpty() ? null : password.toCharArray());
             return store;
         } catch (IOException e) {
-            throw new IOException("with %s=%s (JKS, PKCS12 or PEM): %s".formatted(typeSetting.name(), type, e), e);
+            throw new IOException(
+                    "with %s=%s (JKS, PKCS12 or PEM): %s".formatted(typeSetting.name(), type, e.getMessage()), e);
         }
     }
 

@@ -330,7 +330,7 @@ public abstract class DelegatingConsumer<K, V> implements Consumer<K, V> {
     }
 
     @Override
-    @Deprecated
+    @SuppressWarnings("deprecation") // The interface still requires it.
     public void close(Duration timeout) {
         beforeClose();
         run(() -> delegate.close(timeout));

@@ -35,7 +35,7 @@ public record DeliveryFailures(
     /// Creates spring-kafka's own error handler with the application's retry policy. Its retries block the consumer.
     public DefaultErrorHandler untypedErrorHandler(KafkaOperations<?, ?> deadLetters) {
         var policy = policies.defaults();
-        var handler = new DefaultErrorHandler(recoverer(deadLetters), policy.backOff(null));
+        var handler = new RewindingErrorHandler(recoverer(deadLetters), policy.backOff(null));
         handler.setBackOffFunction((record, thrown) -> policy.backOff(thrown));
         return withLog(handler, reason -> LOG.warn("An untyped listener waits for a server: {}", reason));
     }

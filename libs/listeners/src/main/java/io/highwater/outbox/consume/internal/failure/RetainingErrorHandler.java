@@ -1,10 +1,7 @@
 package io.highwater.outbox.consume.internal.failure;
 
-import io.highwater.outbox.consume.internal.client.DelegatingConsumer;
 import io.highwater.outbox.consume.internal.client.TypedConsumerFactory;
-import io.highwater.outbox.consume.internal.position.OffsetResettingConsumer;
 import io.highwater.outbox.consume.internal.retry.RetryingConsumer;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +17,6 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.CommonContainerStoppingErrorHandler;
 import org.springframework.kafka.listener.ConsumerAwareRecordRecoverer;
-import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.listener.SeekUtils;
 import org.springframework.util.backoff.BackOff;
@@ -30,10 +26,7 @@ import org.springframework.util.backoff.BackOff;
 /// Spring. No offset is committed beyond a record that is neither handled nor recovered.
 ///
 /// Thread-safety: each consumer's own thread, and its workers.
-public final class RetainingErrorHandler extends DefaultErrorHandler {
-    /// Timeout for offset queries. It is short, so that a container can stop while the broker is down.
-    private static final Duration LOOK_UP_TIMEOUT = Duration.ofSeconds(2);
-
+public final class RetainingErrorHandler extends RewindingErrorHandler {
     /// The failed container's policy. Spring does not pass the container to the back-off function.
     private static final ThreadLocal<RetryPolicy> POLICY = new ThreadLocal<>();
 
@@ -42,7 +35,7 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
     private BiFunction<ConsumerRecord<?, ?>, Exception, @Nullable BackOff> backOffs = (record, thrown) -> null;
 
     public RetainingErrorHandler(ConsumerAwareRecordRecoverer recoverer, RetryPolicies policies) {
-        super(recoverer);
+        super(recoverer, SeekUtils.DEFAULT_BACK_OFF);
         this.recoverer = recoverer;
         this.policies = policies;
         setBackOffFunction((record, thrown) -> policy().backOff(thrown));
@@ -138,9 +131,6 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
         }
     }
 
-    /// Rewinds to the committed offsets if the container may have dropped a poll. It does so if the commit between
-    /// poll and listener, which follows a rebalance, is aborted, or if an interceptor fails before a Kafka
-    /// transaction. Other failed commits look the same, and cause records to be read twice.
     @Override
     public void handleOtherException(
             Exception thrown, Consumer<?, ?> consumer, MessageListenerContainer container, boolean batchListener) {
@@ -152,11 +142,13 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
             new CommonContainerStoppingErrorHandler().handleOtherException(thrown, consumer, container, batchListener);
             return;
         }
-        var rewound = !(thrown instanceof TimeoutException || thrown instanceof WakeupException);
-        while (!rewound && container.isRunning()) {
-            rewound = seekToCommitted(consumer);
-        }
         super.handleOtherException(thrown, consumer, container, batchListener);
+    }
+
+    /// Only an aborted commit drops a poll here. Other failed commits look the same, and are harmless with an inbox.
+    @Override
+    boolean mayHaveDroppedPoll(Exception thrown) {
+        return thrown instanceof TimeoutException || thrown instanceof WakeupException;
     }
 
     /// Creates a handler with the superclass's exception classification and back-off, which it does not expose.
@@ -170,38 +162,12 @@ public final class RetainingErrorHandler extends DefaultErrorHandler {
     }
 
     /// Whether only the offset commit failed. Spring would redeliver the handled batch, and finally dead-letter all
-    /// its records. A listener's exception arrives wrapped, and a commit's does not. That of a typed container's
-    /// `BatchInterceptor` is not wrapped either, but then the queue still has the batch.
+    /// its records. A listener's exception arrives wrapped, and a commit's does not. That of a
+    /// `BatchInterceptor` is
+    /// not wrapped either, but then the queue still has the batch.
     private static boolean isFromCommit(Exception thrown, ConsumerRecords<?, ?> batch, Consumer<?, ?> consumer) {
         return thrown instanceof KafkaException
                 && !(consumer instanceof RetryingConsumer retrying
                         && retrying.retryQueue().hasDelivered(batch.partitions()));
-    }
-
-    /// Seeks to the committed offsets. Returns false if the broker does not respond, or partitions were lost.
-    private static boolean seekToCommitted(Consumer<?, ?> consumer) {
-        try {
-            var committed = consumer.committed(consumer.assignment(), LOOK_UP_TIMEOUT);
-            for (var partition : consumer.assignment()) {
-                var offset = committed.get(partition);
-                if (offset == null) {
-                    seekToFirstPolled(consumer, partition);
-                } else {
-                    consumer.seek(partition, offset);
-                }
-            }
-            return true;
-        } catch (TimeoutException | WakeupException | IllegalStateException e) {
-            return false;
-        }
-    }
-
-    /// Seeks to the first polled record. If polls are not tracked, only the beginning of the log loses no record.
-    private static void seekToFirstPolled(Consumer<?, ?> consumer, TopicPartition partition) {
-        DelegatingConsumer.unwrap(consumer, OffsetResettingConsumer.class)
-                .ifPresentOrElse(
-                        resetting ->
-                                resetting.firstPolled(partition).ifPresent(first -> consumer.seek(partition, first)),
-                        () -> consumer.seekToBeginning(List.of(partition)));
     }
 }
