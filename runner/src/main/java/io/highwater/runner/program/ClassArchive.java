@@ -38,7 +38,7 @@ public final class ClassArchive {
         this.folder = folder;
         this.name = name;
         var facts = new ArrayList<>(List.of(java.toString(), Runtime.version().toString(), Files.readString(options)));
-        for (Path library : trainer.libraries()) {
+        for (Path library : trainer.archivedLibraries()) {
             facts.add(library + " " + Files.getLastModifiedTime(library));
         }
         this.version = name + "." + Fingerprint.of(facts.stream());
@@ -126,7 +126,7 @@ public final class ClassArchive {
         manifest.getMainAttributes()
                 .put(
                         Attributes.Name.CLASS_PATH,
-                        trainer.libraries().stream()
+                        trainer.archivedLibraries().stream()
                                 .map(library -> folder.relativize(library).toString())
                                 .collect(Collectors.joining(" ")));
         return manifest;

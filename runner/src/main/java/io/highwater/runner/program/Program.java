@@ -101,8 +101,15 @@ public record Program(Path jar, String mainClass, List<Path> libraries, List<Pat
         return library.replaceFirst("-\\d+\\..*", "");
     }
 
-    /// Whether this program has every library of the other, and so can use its [ClassArchive].
+    /// Returns the libraries of its [ClassArchive]. The ledgers are left out, so that services without them share it.
+    List<Path> archivedLibraries() {
+        return libraries.stream()
+                .filter(library -> !withoutVersion(nameOf(library)).equals("ledgers"))
+                .toList();
+    }
+
+    /// Whether this program has every archived library of the other, and so can use its [ClassArchive].
     public boolean includes(Program other) {
-        return libraries.containsAll(other.libraries);
+        return libraries.containsAll(other.archivedLibraries());
     }
 }

@@ -115,8 +115,8 @@ class SecurityFilesIT {
         Path file = directory.resolve("node.pem");
         Files.writeString(file, key("node") + certificate("RSA-PSS") + certificate("node"));
         assertRefused(directory, withStore(file.toString(), "PEM"), "the order is the node's own certificate");
-        assertRefused(directory, withStore(file.toString(), "JKS"), "set ssl.keystore.type=PEM");
-        assertRefused(directory, withStore(store("node"), "PEM"), "set ssl.keystore.type=PKCS12");
+        assertRefused(directory, withStore(file.toString(), "JKS"), "ssl.keystore.type=JKS (JKS, PKCS12 or PEM)");
+        assertRefused(directory, withStore(store("node"), "PEM"), "check ssl.keystore.type");
         Files.writeString(file, pem("ENCRYPTED PRIVATE KEY", new byte[40]) + certificate("node"));
         assertRefused(directory, withStore(file.toString(), "PEM"), "openssl pkcs8 -topk8 -v2 aes256");
     }

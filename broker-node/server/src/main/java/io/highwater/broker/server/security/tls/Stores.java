@@ -1,11 +1,15 @@
 package io.highwater.broker.server.security.tls;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.highwater.broker.server.config.InvalidConfigurationException;
 import io.highwater.broker.server.config.ListenerConfig;
 import io.highwater.broker.settings.Setting;
 import io.highwater.broker.settings.Settings;
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -118,11 +122,10 @@ public record Stores(ListenerConfig config) {
     }
 
     private static String pem(String location, Setting<String> typeSetting) throws IOException {
-        Path file = file(location);
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new IOException("with %s=PEM: %s".formatted(typeSetting.name(), e), e);
+        try (var in = new FileInputStream(file(location).toFile())) {
+            return new InputStreamReader(in, UTF_8.newDecoder()).readAllAsString();
+        } catch (CharacterCodingException e) {
+            throw new IOException("it is no PEM text in UTF-8; check %s".formatted(typeSetting.name()), e);
         }
     }
 
