@@ -158,6 +158,7 @@ public final class Inbox {
 
     private boolean storesSources() {
         if (sourceColumn.get() == SourceColumn.UNKNOWN) {
+            catalog.requireOwn(SCHEMA); // With the mode none, the start has not checked the table.
             if (catalog.hasPlainColumn(SCHEMA.table(), "source", "character varying(256)")) {
                 sourceColumn.set(SourceColumn.OF_THE_LIBRARY);
             } else if (sourceColumn.compareAndSet(SourceColumn.UNKNOWN, SourceColumn.OF_THE_APPLICATION)) {

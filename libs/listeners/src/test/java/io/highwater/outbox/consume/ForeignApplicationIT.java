@@ -1,6 +1,7 @@
 package io.highwater.outbox.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.contracts.Externalized;
 import io.highwater.contracts.MessageType;
@@ -130,6 +131,13 @@ class ForeignApplicationIT {
         assertThat(jdbc.queryForList("SELECT coalesce(source::text, '7') FROM inbox_message", String.class))
                 .containsExactly("7", "7");
         assertThat(log).containsOnlyOnce("only ids tell messages apart");
+    }
+
+    @Test
+    void anUnrelatedTableOfTheSameNameIsNotWrittenTo() {
+        jdbc.execute("CREATE TABLE inbox_message (subject text)");
+
+        assertThatThrownBy(() -> inbox.acceptAll("desk", List.of(NORTH))).hasMessageContaining("is not the one of");
     }
 
     @Test
