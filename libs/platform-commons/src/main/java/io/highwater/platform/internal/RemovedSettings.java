@@ -19,7 +19,7 @@ final class RemovedSettings implements EnvironmentPostProcessor {
             var value = Binder.get(environment).bind(name, String.class).orElse("");
             if (!value.isBlank()) { // Docker Compose passes an unset variable as an empty one.
                 throw new InvalidConfigurationPropertyValueException(
-                        name, value, "This setting no longer exists. " + remedy);
+                        name, value, "This version has no such setting. " + remedy);
             }
         });
     }

@@ -36,7 +36,7 @@ public final class SagaColumns {
         return saga(row, false);
     }
 
-    public static StoredSaga saga(ResultSet row, boolean hasParked) throws SQLException {
+    static StoredSaga saga(ResultSet row, boolean hasParked) throws SQLException {
         var state = StateJson.read(row.getString("state"));
         var data = row.getString("data");
         var exact = state.exactData() == null ? null : state.exactData().toExactData();

@@ -162,9 +162,8 @@ public final class RetainingErrorHandler extends RewindingErrorHandler {
     }
 
     /// Whether only the offset commit failed. Spring would redeliver the handled batch, and finally dead-letter all
-    /// its records. A listener's exception arrives wrapped, and a commit's does not. That of a
-    /// `BatchInterceptor` is
-    /// not wrapped either, but then the queue still has the batch.
+    /// its records. A listener's exception arrives wrapped, and a commit's does not. That of an interceptor is not
+    /// wrapped either, but then the queue still has the batch.
     private static boolean isFromCommit(Exception thrown, ConsumerRecords<?, ?> batch, Consumer<?, ?> consumer) {
         return thrown instanceof KafkaException
                 && !(consumer instanceof RetryingConsumer retrying
