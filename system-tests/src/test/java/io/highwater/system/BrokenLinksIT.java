@@ -132,8 +132,13 @@ class BrokenLinksIT {
         var creation = denied("*", AclOperation.CREATE, ResourceType.TOPIC, PAYMENT_COMMANDS);
         admin.deleteTopics(List.of(PAYMENT_COMMANDS)).all().get();
 
-        anOrderWaitsFor(
-                creation, new Named(".*payment_commands.*", "topic", "RelayWaitsForTopic", "topic payment_commands"));
+        var named = new Named(".*payment_commands.*", "topic", "RelayWaitsForTopic", "topic payment_commands");
+        try (creation) {
+            // The relay counts its quarantine only every few seconds, and that report must name the topic too.
+            shop.place(CUSTOMER, "book", 1);
+            patiently().until(() -> witnesses.health().stream().anyMatch(line -> line.contains(" quarantine ")));
+            anOrderWaitsFor(creation, named);
+        }
     }
 
     @Test

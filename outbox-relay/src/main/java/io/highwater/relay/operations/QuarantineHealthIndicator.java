@@ -5,8 +5,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/// Reports `WAITING` while quarantined rows need an operator. This does not affect the overall status, because a
-/// restart would not help and all other rows are still sent.
+/// Reports `WAITING` while quarantined rows need an operator or a topic. This does not affect the overall status,
+/// because a restart would not help and all other rows are still sent.
 @Component
 public class QuarantineHealthIndicator implements HealthIndicator {
     private final QuarantineService quarantine;
@@ -26,10 +26,14 @@ public class QuarantineHealthIndicator implements HealthIndicator {
         }
         var health = count.getAsLong() == 0
                 ? Health.up()
-                : Health.status("WAITING")
-                        .withDetail(
-                                "waitingFor",
-                                "an operator's decisions, or the topics of held rows: GET /actuator/quarantine");
+                : Health.status("WAITING").withDetail("waitingFor", awaited() + ": GET /actuator/quarantine");
         return health.withDetail("open", count.getAsLong()).build();
+    }
+
+    private String awaited() {
+        var topics = quarantine.awaitedTopics();
+        return topics.isEmpty()
+                ? "an operator's decisions"
+                : "the topics %s, or an operator's decisions".formatted(topics);
     }
 }

@@ -100,6 +100,16 @@ final class OpenRows {
         return listed.size() + onlyCounted;
     }
 
+    /// Returns the sorted topics for which the rows in memory are held.
+    List<String> awaitedTopics() {
+        return listed.values().stream()
+                .filter(entry -> entry.heldAs().isPresent())
+                .map(entry -> entry.row().topic())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     List<QuarantinedRow> oldest(int limit) {
         return listed.values().stream().limit(limit).map(Entry::row).toList();
     }

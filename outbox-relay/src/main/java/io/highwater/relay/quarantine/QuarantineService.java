@@ -36,6 +36,7 @@ public class QuarantineService implements SmartLifecycle {
 
     private @Nullable QuarantineTopics topics;
     private volatile OptionalLong count = OptionalLong.empty();
+    private volatile List<String> awaitedTopics = List.of();
     private volatile @Nullable String unreadable;
     private volatile @Nullable Thread watcher;
 
@@ -69,6 +70,11 @@ public class QuarantineService implements SmartLifecycle {
     /// every `highwater.relay.lag-interval`. Does not block.
     public OptionalLong count() {
         return count;
+    }
+
+    /// Returns the topics for which rows were held at the last successful poll. Does not block.
+    public List<String> awaitedTopics() {
+        return awaitedTopics;
     }
 
     /// Returns the last poll's error as one sentence, or empty if it succeeded. Does not block.
@@ -184,6 +190,7 @@ public class QuarantineService implements SmartLifecycle {
             isRead = true;
             unreadable = null;
             var answer = request.answer(topics, open);
+            awaitedTopics = open.awaitedTopics();
             count = OptionalLong.of(open.count());
             return answer;
         } catch (InterruptException stopped) {

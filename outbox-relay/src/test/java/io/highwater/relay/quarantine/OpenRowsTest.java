@@ -33,6 +33,7 @@ class OpenRowsTest {
         reread.add(new Receipt("orders", "late", 4));
 
         assertThat(reread.oldest(9)).extracting(QuarantinedRow::id).containsExactly("r5");
+        assertThat(reread.awaitedTopics()).containsExactly("late");
         assertThat(reread.needsRereading()).isFalse();
     }
 
@@ -47,6 +48,7 @@ class OpenRowsTest {
         open.add(row("a", 4));
 
         assertThat(open.count()).isOne();
+        assertThat(open.awaitedTopics()).isEmpty();
     }
 
     @Test
