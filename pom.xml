@@ -139,8 +139,8 @@
     <!-- Tests that have findings and are not checked. Take a file off when you mend it; add none. No white space. -->
     <errorprone.unchecked.tests><!--
       -->boot/ComposeConnectionIT|boot/ServiceConnectionIT|cleanup/OffsetMapTest|command/CopyIT|<!--
-      -->compatibility/Command|compatibility/KillIT|compatibility/ZeroCopyIT|consume/BatchesIT|<!--
-      -->consume/RetainingErrorHandlerTest|partition/PartitionChangeOracleTest|coordinator/LogReplayTest|<!--
+      -->compatibility/Command|compatibility/KillIT|compatibility/ZeroCopyIT|listeners/BatchesIT|<!--
+      -->partition/PartitionChangeOracleTest|coordinator/LogReplayTest|<!--
       -->engine/SimulatedWorld|failover/FailOverIT|failover/RollingUpgrade|faults/RealProcesses|fcm/FcmProviderIT|<!--
       -->group/GroupAdminTest|housekeeping/OutboxDaysIT|interchange/ClusterContent|interchange/WrittenByApacheKafka|<!--
       -->log/CompactionSimulationTest|log/KafkaToolsIT|log/LogCrashSimulationTest|matrix/Recording|<!--

@@ -62,6 +62,11 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-webflux</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>jakarta.persistence</groupId>
       <artifactId>jakarta.persistence-api</artifactId>
       <optional>true</optional>
@@ -69,6 +74,11 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.resilience4j</groupId>
+      <artifactId>resilience4j-circuitbreaker</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -142,7 +152,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <kotlin.forms>io.highwater.outbox.consume.forms.KotlinForms</kotlin.forms>
+                <kotlin.forms>io.highwater.listeners.forms.KotlinForms</kotlin.forms>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.outbox.consume.internal.lifecycle.Subscriptions;
+import io.highwater.listeners.internal.lifecycle.Subscriptions;
 import io.highwater.saga.DueSagas;
 import io.highwater.testing.TestBroker;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.contracts.orders.OrderLine;
 import io.highwater.contracts.orders.OrderPlaced;
+import io.highwater.listeners.Delivery;
 import io.highwater.outbox.MessageTypes;
-import io.highwater.outbox.consume.Delivery;
 import io.highwater.saga.DueSagas;
 import io.highwater.testing.TestDatabase;
 import java.io.IOException;
@@ -65,7 +65,6 @@ final class SagaService implements AutoCloseable {
                         "--spring.datasource.url=" + TestDatabase.jdbcUrl(database),
                         "--highwater.bootstrap-servers=" + bootstrapServers,
                         "--highwater.saga.scan-interval=1h",
-                        "--highwater.listener.max-batch-time=1h",
                         "--highwater.saga.order.deadline=10m",
                         "--highwater.saga.order.undecided.first=10s",
                         "--highwater.saga.order.undecided.attempts=2",

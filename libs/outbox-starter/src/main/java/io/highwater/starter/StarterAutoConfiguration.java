@@ -1,7 +1,7 @@
 package io.highwater.starter;
 
-import io.highwater.outbox.consume.ListenersAutoConfiguration;
-import io.highwater.outbox.consume.internal.failure.DeliveryFailures;
+import io.highwater.listeners.ListenersAutoConfiguration;
+import io.highwater.listeners.internal.retry.DeliveryFailures;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.testing.SchemaSetup;

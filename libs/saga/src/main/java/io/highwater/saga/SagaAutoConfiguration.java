@@ -1,10 +1,10 @@
 package io.highwater.saga;
 
+import io.highwater.listeners.ListenersAutoConfiguration;
+import io.highwater.listeners.internal.lifecycle.Subscriptions;
+import io.highwater.listeners.internal.position.GroupProgress;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.Outbox;
-import io.highwater.outbox.consume.ListenersAutoConfiguration;
-import io.highwater.outbox.consume.internal.lifecycle.Subscriptions;
-import io.highwater.outbox.consume.internal.position.GroupProgress;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.internal.message.PayloadReader;
 import io.highwater.outbox.internal.message.TraceContext;

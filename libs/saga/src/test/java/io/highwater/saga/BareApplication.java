@@ -3,10 +3,10 @@ package io.highwater.saga;
 import static io.highwater.saga.engine.TripSaga.TIMING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.listeners.ListenersAutoConfiguration;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
-import io.highwater.outbox.consume.ListenersAutoConfiguration;
 import io.highwater.outbox.schema.SetupException;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.TripSaga;

@@ -3,7 +3,8 @@ package io.highwater.outbox.consume;
 import java.util.List;
 
 /// Asks for batches: the handlers of this bean, a typed listener or a [Receiver], share one transaction for the
-/// messages of a poll. If one fails, all are rolled back, and each is called again in a transaction of its own. JPA's
+/// messages that are waiting. If one fails, all are rolled back, and each is called again in a
+/// transaction of its own. JPA's
 /// persistence context is flushed and cleared before and after each handler.
 ///
 /// A batch accumulates locks in message order, so two batches can deadlock unless [#prepare] acquires the locks first,

@@ -11,6 +11,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 final class RemovedSettings implements EnvironmentPostProcessor {
     private static final Map<String, String> REMEDIES = Map.of(
             "highwater.jdbc.pipeline", "Set highwater.jdbc.metrics instead.",
+            "highwater.listener.max-batch-time", "Partitions and retries take turns after each transaction.",
             "highwater.relay.topic-patience", "The relay holds the rows of a missing topic, and sends them later.");
 
     @Override

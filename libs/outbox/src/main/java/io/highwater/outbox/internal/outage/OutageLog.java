@@ -39,7 +39,12 @@ public final class OutageLog {
 
     /// Returns the dependency and the latest reason for its outage, or empty while it is available.
     public synchronized Optional<String> waitingFor() {
-        return down ? Optional.of("%s: %s".formatted(what, reason)) : Optional.empty();
+        return down ? Optional.of(describe(reason)) : Optional.empty();
+    }
+
+    /// Returns the dependency with a reason for its outage.
+    public String describe(String why) {
+        return "%s: %s".formatted(what, why);
     }
 
     public synchronized void up() {

@@ -1,7 +1,7 @@
 package io.highwater.saga.internal.deadline;
 
-import io.highwater.outbox.consume.internal.lifecycle.Subscriptions;
-import io.highwater.outbox.consume.internal.position.GroupProgress;
+import io.highwater.listeners.internal.lifecycle.Subscriptions;
+import io.highwater.listeners.internal.position.GroupProgress;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;

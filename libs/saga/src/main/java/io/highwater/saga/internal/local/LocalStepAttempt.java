@@ -1,6 +1,6 @@
 package io.highwater.saga.internal.local;
 
-import io.highwater.outbox.consume.internal.transaction.Backend;
+import io.highwater.listeners.internal.transaction.Backend;
 import io.highwater.saga.internal.execution.LocalStepKey;
 import io.highwater.saga.internal.execution.SagaInputQueue;
 import io.highwater.saga.store.StoredSaga;

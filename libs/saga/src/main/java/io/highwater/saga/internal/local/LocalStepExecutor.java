@@ -1,6 +1,6 @@
 package io.highwater.saga.internal.local;
 
-import io.highwater.outbox.consume.internal.transaction.Backend;
+import io.highwater.listeners.internal.transaction.Backend;
 import io.highwater.outbox.internal.transaction.CommitCheck;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.Local;

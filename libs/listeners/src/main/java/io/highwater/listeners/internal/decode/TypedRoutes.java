@@ -1,0 +1,118 @@
+package io.highwater.listeners.internal.decode;
+
+import io.highwater.contracts.MessageType;
+import io.highwater.listeners.internal.decode.Routes.Route;
+import io.highwater.listeners.internal.endpoint.ListenerDeclaration;
+import io.highwater.listeners.internal.endpoint.ListenerMethod;
+import io.highwater.listeners.internal.endpoint.MessageClasses;
+import io.highwater.outbox.Envelope;
+import io.highwater.outbox.MessageTypes;
+import io.highwater.outbox.consume.EveryDelivery;
+import io.highwater.outbox.consume.Receiver;
+import io.highwater.outbox.schema.SetupException;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.kafka.support.KafkaNull;
+
+/// The routes of a typed listener, one for each parameter class that has a message type name. A sealed interface stands
+/// for all its messages.
+public final class TypedRoutes implements Routes {
+    private final Map<String, Route> byType;
+    private final Set<String> names;
+    private final @Nullable Route others;
+    private final @Nullable Route tombstones;
+
+    /// @param others the route for unknown types; null to skip them
+    private TypedRoutes(Map<String, Route> byType, @Nullable Route others, @Nullable Route tombstones) {
+        this.tombstones = tombstones;
+        this.others = others;
+        this.byType = Map.copyOf(byType);
+        this.names = byType.keySet().stream().map(MessageTypes::nameOf).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public static TypedRoutes of(ListenerDeclaration listener) {
+        var routes = new HashMap<String, Route>();
+        Route others = null;
+        var tombstones = listener.methodForNull()
+                .map(method -> new Route(KafkaNull.class, KafkaNull.class, isOnce(method), true));
+        for (var method : listener.methods()) {
+            var once = isOnce(method);
+            add(method.messageClasses(), once, tombstones.isPresent(), routes);
+            if (method.isDefault() && !method.mentionsMessages()) {
+                others = new Route(method.payloadClass(), once);
+            }
+        }
+        return new TypedRoutes(routes, others, tombstones.orElse(null));
+    }
+
+    public static TypedRoutes of(Receiver receiver) {
+        var routes = new HashMap<String, Route>();
+        add(receiver.messages(), isOnce(receiver), false, routes);
+        return new TypedRoutes(
+                routes, receiver.messages().contains(Envelope.class) ? new Route(Envelope.class, false) : null, null);
+    }
+
+    public static boolean isOnce(ListenerMethod method) {
+        return isOnce(method.implementation()) && isOnce(method.beanType());
+    }
+
+    public static boolean isOnce(Receiver receiver) {
+        return isOnce(AopUtils.getTargetClass(receiver));
+    }
+
+    private static boolean isOnce(AnnotatedElement listener) {
+        return !AnnotatedElementUtils.hasAnnotation(listener, EveryDelivery.class);
+    }
+
+    private static void add(Collection<Class<?>> classes, boolean once, boolean takesNull, Map<String, Route> routes) {
+        classes.stream().flatMap(MessageClasses::of).forEach(message -> {
+            var name = MessageTypes.of(message).orElseThrow();
+            if (Modifier.isAbstract(message.getModifiers()) && !message.isAnnotationPresent(MessageType.class)) {
+                throw new SetupException(
+                        "A listener takes %s, whose events are not known: seal it.".formatted(message.getName()));
+            }
+            var other = routes.put(name, new Route(message, message, once, takesNull));
+            if (other != null && !other.type().equals(message)) {
+                throw new SetupException("A listener reads %s both as %s and as %s: give each its own @MessageType."
+                        .formatted(name, other.type().getName(), message.getName()));
+            }
+        });
+    }
+
+    @Override
+    public Set<String> types(String topic) {
+        return byType.keySet();
+    }
+
+    @Override
+    public Optional<Route> others() {
+        return Optional.ofNullable(others);
+    }
+
+    @Override
+    public Optional<Route> tombstones() {
+        return Optional.ofNullable(tombstones);
+    }
+
+    @Override
+    public Optional<Route> find(String topic, String type) {
+        var route = byType.get(type);
+        if (route != null) {
+            return Optional.of(route);
+        }
+        // A receiver that accepts envelopes handles unknown versions itself.
+        if (names.contains(MessageTypes.nameOf(type)) && (others == null || others.type() != Envelope.class)) {
+            throw Routes.unknownVersion(type);
+        }
+        return others();
+    }
+}

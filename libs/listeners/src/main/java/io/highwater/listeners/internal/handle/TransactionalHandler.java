@@ -1,0 +1,244 @@
+package io.highwater.listeners.internal.handle;
+
+import io.highwater.listeners.internal.decode.Delivery;
+import io.highwater.listeners.internal.decode.RecordDecoder;
+import io.highwater.listeners.internal.retry.Causes;
+import io.highwater.listeners.internal.retry.OtherServers;
+import io.highwater.listeners.internal.retry.RecordFailure;
+import io.highwater.listeners.internal.retry.RecordFailure.Kind;
+import io.highwater.listeners.internal.retry.RetryPolicy;
+import io.highwater.listeners.internal.retry.ServerUnavailableException;
+import io.highwater.listeners.internal.transaction.SharedTransaction;
+import io.highwater.outbox.Inbox;
+import io.highwater.outbox.internal.message.CurrentMessage;
+import io.micrometer.observation.Observation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.springframework.kafka.support.micrometer.KafkaListenerObservation;
+import org.springframework.kafka.support.micrometer.KafkaListenerObservation.DefaultKafkaListenerObservationConvention;
+import org.springframework.kafka.support.micrometer.KafkaRecordReceiverContext;
+
+/// Handles a record in one transaction, which covers its inbox row, its handler and its outbox appends. A listener that
+/// asks for batches gets one such transaction for several records.
+///
+/// Thread-safety: any thread.
+///
+/// @param group the consumer group, under whose name the inbox stores the handled messages
+public record TransactionalHandler(
+        String group,
+        RecordDecoder decoder,
+        HandlerContext context,
+        RetryPolicy policy,
+        Optional<Consumer<List<Object>>> preparation) {
+    /// Whether the listener asks for batches, by taking a list or by preparing them.
+    public boolean takesBatches(Invoker invoker) {
+        return invoker.listHandler().isPresent() || (preparation.isPresent() && invoker.allowsBatches());
+    }
+
+    /// @param records one record, unless the listener [#takesBatches]
+    /// @return whether a handler was called
+    /// @throws RecordFailure if the records have not taken effect
+    public boolean handle(List<ConsumerRecord<byte[], byte[]>> records, Invoker invoker) {
+        var wasCalled = new AtomicBoolean();
+        try {
+            decoder.assignIds(records);
+            invoker.intercept(records, intercepted -> {
+                var unknown = new ArrayList<ConsumerRecord<byte[], byte[]>>();
+                var deliveries = decode(intercepted, unknown::add);
+                wasCalled.set(
+                        records.size() == 1
+                                ? executeWithErrorHandler(deliveries, invoker)
+                                : execute(deliveries, invoker));
+                unknown.forEach(record -> context.skipped().unknownType(group, record));
+            });
+            return wasCalled.get();
+        } catch (RecordFailure e) {
+            throw e;
+        } catch (ServerUnavailableException e) {
+            throw new RecordFailure(Kind.OUTAGE, e);
+        } catch (RuntimeException e) { // A filter or an interceptor can fail for the same reasons as a handler.
+            throw explain(e);
+        } catch (StackOverflowError | AssertionError e) { // Unlike other errors, a single message can cause these.
+            throw new RecordFailure(Kind.DEFECT, e);
+        }
+    }
+
+    private List<Delivery> decode(
+            List<ConsumerRecord<byte[], byte[]>> records, Consumer<ConsumerRecord<byte[], byte[]>> onUnknownType) {
+        try {
+            var deliveries = new ArrayList<Delivery>();
+            for (var record : records) {
+                decoder.decode(record).ifPresentOrElse(deliveries::add, () -> onUnknownType.accept(record));
+            }
+            return deliveries;
+        } catch (ServerUnavailableException e) {
+            throw new RecordFailure(Kind.OUTAGE, e);
+        } catch (RuntimeException | StackOverflowError e) {
+            throw new RecordFailure(Kind.DEFECT, e);
+        }
+    }
+
+    private boolean executeWithErrorHandler(List<Delivery> deliveries, Invoker invoker) {
+        try {
+            return execute(deliveries, invoker);
+        } catch (RecordFailure e) {
+            var errorHandler = invoker.errorHandlerFor(Objects.requireNonNull(e.getCause()))
+                    .filter(any -> e.kind() != Kind.OWN_OUTAGE);
+            execute(deliveries, errorHandler.orElseThrow(() -> e));
+            return false;
+        }
+    }
+
+    /// Returns whether any of the deliveries was new.
+    private boolean execute(List<Delivery> deliveries, Invoker invoker) {
+        if (deliveries.isEmpty()) {
+            return false;
+        }
+        var first = deliveries.getFirst();
+        var transaction = invoker.transactionOf(first).orElseGet(context.transactions()::byDefault);
+        var subject =
+                deliveries.size() == 1 ? subjectOf(first) : "the batch at " + RecordFailure.position(first.record());
+        var duplicates = new ArrayList<Delivery>();
+        var reachedHandlers = new AtomicBoolean();
+        try {
+            inScopeOf(
+                    deliveries,
+                    invoker,
+                    () -> context.transactions().execute(transaction, group, subject, status -> {
+                        var open = withoutDuplicates(deliveries, duplicates::add);
+                        reachedHandlers.set(true);
+                        context.transactions().beginHandler(subject);
+                        callHandlers(open, deliveries.size() > 1, invoker);
+                    }));
+        } catch (RuntimeException e) {
+            throw reachedHandlers.get() ? explain(e) : failureOf(e, OutageProbe.isUnavailability(e));
+        }
+        context.outages().up();
+        duplicates.forEach(delivery -> context.skipped().duplicate(group, delivery.record()));
+        return duplicates.size() < deliveries.size();
+    }
+
+    /// Classifies an exception of the application's code. It probes the servers, so it must not be in a transaction.
+    public RecordFailure explain(RuntimeException thrown) {
+        return failureOf(thrown, context.probe().explains(group, thrown));
+    }
+
+    private RecordFailure failureOf(RuntimeException thrown, boolean isOwnOutage) {
+        if (isOwnOutage) {
+            return new RecordFailure(Kind.OWN_OUTAGE, thrown);
+        }
+        context.outages().up();
+        if (policy.isOutage(thrown)) {
+            return new RecordFailure(Kind.OUTAGE, thrown);
+        }
+        var isLikely = context.waitsForOtherServers() && policy.isRetryable(thrown) && OtherServers.seemDown(thrown);
+        return new RecordFailure(isLikely ? Kind.LIKELY_OUTAGE : Kind.DEFECT, thrown);
+    }
+
+    /// Inserts the inbox rows, and returns the deliveries that are new.
+    private List<Delivery> withoutDuplicates(List<Delivery> deliveries, Consumer<Delivery> onDuplicate) {
+        var identities = deliveries.stream()
+                .filter(Delivery::once)
+                .map(delivery -> Inbox.Identity.of(delivery.envelope()))
+                .toList();
+        var unknown = context.inbox().acceptAll(group, identities);
+        var open = new ArrayList<Delivery>();
+        for (var delivery : deliveries) {
+            if (!delivery.once() || unknown.remove(Inbox.Identity.of(delivery.envelope()))) {
+                open.add(delivery);
+            } else {
+                onDuplicate.accept(delivery);
+            }
+        }
+        return open;
+    }
+
+    private void callHandlers(List<Delivery> deliveries, boolean isBatch, Invoker invoker) {
+        if (deliveries.isEmpty()) {
+            return;
+        }
+        if (deliveries.size() > 1) {
+            preparation.ifPresent(
+                    it -> it.accept(deliveries.stream().map(Delivery::payload).toList()));
+        }
+        var listHandler = invoker.listHandler();
+        if (listHandler.isPresent()) {
+            listHandler.get().accept(deliveries);
+        } else if (isBatch) {
+            var transaction = SharedTransaction.begin();
+            deliveries.forEach(delivery -> callInBatch(delivery, invoker, transaction));
+        } else {
+            invoker.invoke(deliveries.getFirst());
+        }
+    }
+
+    private void callInBatch(Delivery delivery, Invoker invoker, SharedTransaction transaction) {
+        var subject = subjectOf(delivery);
+        var observation = observationOf(delivery, invoker);
+        Executor callbackScope = callback -> {
+            context.transactions().restartTimeout(subject);
+            observation.scoped(() -> withCurrent(delivery, callback));
+        };
+        context.transactions().beginHandler(subject);
+        observe(
+                observation,
+                () -> withCurrent(delivery, () -> {
+                    invoker.invoke(delivery);
+                    transaction.endHandler(subject + " in the group " + group, callbackScope);
+                }));
+    }
+
+    /// Runs a transaction in the trace of its message, and with that as the current one, which the callbacks around
+    /// the commit need too. In a prepared batch, each handler gets its own scope instead.
+    private void inScopeOf(List<Delivery> deliveries, Invoker invoker, Runnable transaction) {
+        var first = deliveries.getFirst();
+        if (invoker.listHandler().isPresent()) {
+            observe(observationOf(first, invoker), () -> CurrentMessage.duringList(transaction));
+        } else if (deliveries.size() == 1) {
+            observe(observationOf(first, invoker), () -> withCurrent(first, transaction));
+        } else {
+            transaction.run();
+        }
+    }
+
+    private void withCurrent(Delivery delivery, Runnable work) {
+        context.logKeys()
+                .during(
+                        delivery.envelope(),
+                        delivery.payload(),
+                        () -> CurrentMessage.during(delivery.envelope(), work));
+    }
+
+    /// Creates an observation that continues the trace in the record's headers.
+    private Observation observationOf(Delivery delivery, Invoker invoker) {
+        return KafkaListenerObservation.LISTENER_OBSERVATION.observation(
+                invoker.observationConvention(),
+                DefaultKafkaListenerObservationConvention.INSTANCE,
+                () -> new KafkaRecordReceiverContext(delivery.unwrapped(), group, group, group, () -> null),
+                context.observations());
+    }
+
+    /// Runs `work` in the observation, whose error is the handler's own exception instead of the adapter's wrapper.
+    private static void observe(Observation observation, Runnable work) {
+        var scope = observation.start().openScope();
+        try {
+            work.run();
+        } catch (RuntimeException | Error e) {
+            observation.error(Causes.causeOf(e));
+            throw e;
+        } finally {
+            scope.close();
+            observation.stop();
+        }
+    }
+
+    private static String subjectOf(Delivery delivery) {
+        return "the message at " + RecordFailure.position(delivery.record());
+    }
+}

@@ -1,0 +1,60 @@
+package io.highwater.listeners.internal.poll;
+
+import io.highwater.listeners.internal.handle.Invoker;
+import io.highwater.listeners.internal.handle.TransactionalHandler;
+import io.highwater.listeners.internal.queue.TurnHandler;
+import io.highwater.listeners.internal.retry.RecordFailure;
+import io.highwater.listeners.internal.retry.ServerUnavailableException;
+import java.util.List;
+import java.util.stream.StreamSupport;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.kafka.support.KafkaUtils;
+
+/// The application's code for one [TypedContainer], with the transactions around it.
+///
+/// @param concurrentKeys the number of workers of each consumer
+public record TypedListener(TransactionalHandler handler, Invoker.Factory invokers, int concurrentKeys) {
+    private static final Logger LOG = LoggerFactory.getLogger(TypedListener.class);
+
+    /// Assigns the ids of a poll with one request to the cluster, where the workers would need one for each record.
+    void assignIds(ConsumerRecords<byte[], byte[]> fetched) {
+        try {
+            handler.decoder()
+                    .assignIds(
+                            StreamSupport.stream(fetched.spliterator(), false).toList());
+        } catch (ServerUnavailableException e) {
+            LOG.debug("the ids of a poll are left to the workers", e);
+        }
+    }
+
+    boolean takesBatches(Consumer<?, ?> consumer) {
+        return handler.takesBatches(invokers.create(consumer, 1));
+    }
+
+    /// Returns the work for a consumer's workers. Must be called on that consumer's thread.
+    TurnHandler openFor(Consumer<?, ?> consumer) {
+        var group = KafkaUtils.getConsumerGroupId();
+        var setup = invokers.workerSetup();
+        return new TurnHandler() {
+            @Override
+            public void enterThread() {
+                KafkaUtils.setConsumerGroupId(group);
+                setup.run();
+            }
+
+            @Override
+            public boolean handle(List<ConsumerRecord<byte[], byte[]>> records, int attempt) {
+                return handler.handle(records, invokers.create(consumer, attempt));
+            }
+
+            @Override
+            public RecordFailure explain(RuntimeException thrown) {
+                return handler.explain(thrown);
+            }
+        };
+    }
+}

@@ -1,0 +1,7 @@
+package io.highwater.listeners.internal.position;
+
+/// A reset of a listener's position in one partition.
+///
+/// @param offset the offset at which the listener continues
+/// @param logEnd the log's end offset, or the offset at which it was truncated
+record OffsetReset(GroupPartition place, long offset, long logEnd) {}

@@ -1,0 +1,409 @@
+package io.highwater.listeners.internal.queue;
+
+import io.highwater.listeners.internal.retry.Attempts;
+import io.highwater.listeners.internal.retry.RecordFailure;
+import io.highwater.listeners.internal.retry.RetryPolicy;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/// The records that one consumer has fetched and not finished. The queue decides whose turn it is, which partitions are
+/// full, and how far offsets may be committed. It has no thread, no clock and no I/O.
+///
+/// A key's records run one at a time, in order. Of a partition, the record that arrived first runs first, so one worker
+/// keeps the partition's order. A failed record waits with its key for as long as its [Attempts] say. In an outage it
+/// also reserves a worker, so that one worker still keeps the order.
+///
+/// Times are nanoseconds of a monotonic clock that is never negative.
+///
+/// Thread-safety: none.
+public final class KeyQueue {
+    private final Limits limits;
+    private final RetryPolicy policy;
+    private final Map<TopicPartition, PartitionQueue> partitions = new LinkedHashMap<>();
+
+    /// The failed records that are not running, by due time: those that reserve a worker, and the others.
+    private final NavigableSet<QueuedRecord> reserving = byDueTime();
+
+    private final NavigableSet<QueuedRecord> retries = byDueTime();
+
+    /// The records whose last call has met an outage.
+    private final Map<QueuedRecord, RecordFailure> outages = new LinkedHashMap<>();
+
+    /// The keys of the running turns. They outlast a revocation, as the partition may be reassigned at once.
+    private final Set<RecordKey> running = new HashSet<>();
+
+    private final FairShare shares = new FairShare();
+    private final FairShare.Account retryTime = new FairShare.Account();
+    private int turns;
+    private long arrivals;
+    private boolean isTrialDue;
+    private boolean isStopping;
+
+    /// @param workers the number of turns at once
+    /// @param batchSize the number of records in a turn
+    /// @param bytes the heap size of the records at which partitions become [#full]
+    public record Limits(int workers, int batchSize, long bytes) {}
+
+    /// The consequence of a failed turn.
+    enum Verdict {
+        /// The records come again, and have used up no attempt.
+        UNCOUNTED,
+        RETRY,
+        /// The turn goes on until the caller has tried to publish the dead letter.
+        DEAD_LETTER
+    }
+
+    public KeyQueue(Limits limits, RetryPolicy policy) {
+        this.limits = limits;
+        this.policy = policy;
+    }
+
+    private static NavigableSet<QueuedRecord> byDueTime() {
+        return new TreeSet<>(
+                Comparator.<QueuedRecord>comparingLong(head -> head.dueNs).thenComparingLong(head -> head.sequence));
+    }
+
+    public void add(Iterable<ConsumerRecord<byte[], byte[]>> fetched) {
+        for (var record : fetched) {
+            var queued = new QueuedRecord(record, arrivals++);
+            if (partitionOrNew(queued.key.partition()).add(queued)) {
+                offer(queued);
+            }
+        }
+    }
+
+    /// Sets the partitions that share the memory limit, and those of them whose records must not start.
+    public void assign(Set<TopicPartition> assignment, Set<TopicPartition> paused) {
+        if (!assignment.containsAll(partitions.keySet())) {
+            revoke(partitions.keySet().stream()
+                    .filter(partition -> !assignment.contains(partition))
+                    .toList());
+        }
+        assignment.forEach(partition -> partitionOrNew(partition).isPaused = paused.contains(partition));
+    }
+
+    /// Starts no more records of these partitions, until the next [#assign].
+    public void pause(Collection<TopicPartition> paused) {
+        paused.forEach(partition -> partitionOrNew(partition).isPaused = true);
+    }
+
+    /// Drops the records of these partitions. Their next owner fetches them again.
+    public void revoke(Collection<TopicPartition> revoked) {
+        revoked.forEach(partitions::remove);
+        Stream.of(reserving, retries, outages.keySet()).forEach(heads -> heads.removeIf(head -> !contains(head)));
+    }
+
+    /// Starts no more records, except the rest of a failed batch: a filter has seen those, and might discard them as
+    /// repetitions after a restart.
+    public void stop() {
+        isStopping = true;
+    }
+
+    boolean isStopping() {
+        return isStopping;
+    }
+
+    /// Starts the next turn, if a worker is free and a record is due.
+    Optional<Turn> next(long nowNs) {
+        if (turns >= limits.workers()) {
+            return Optional.empty();
+        }
+        if (isStopping) {
+            return firstReady()
+                    .filter(head -> head.isOfFailedBatch && hasFreeWorker())
+                    .map(head -> start(List.of(head), false, nowNs));
+        }
+        var mayTry = isTrialDue;
+        isTrialDue = false;
+        var reserved = due(reserving, nowNs).findFirst();
+        if (reserved.isPresent()) {
+            return reserved.map(head -> start(List.of(head), false, nowNs));
+        }
+        if (hasFreeWorker()) {
+            return Stream.concat(due(retries, nowNs).limit(1), firstReady().stream())
+                    .min(byFairness())
+                    .map(head -> start(batchOf(head), false, nowNs));
+        }
+        return mayTry ? leastTried(nowNs).map(head -> start(List.of(head), true, nowNs)) : Optional.empty();
+    }
+
+    private boolean hasFreeWorker() {
+        return takenWorkers() < limits.workers();
+    }
+
+    private long takenWorkers() {
+        return turns + unpaused(reserving).count();
+    }
+
+    private Optional<QueuedRecord> firstReady() {
+        return unpausedPartitions()
+                .filter(partition -> !partition.ready.isEmpty())
+                .map(partition -> partition.ready.first())
+                .min(byFairness());
+    }
+
+    private Comparator<QueuedRecord> byFairness() {
+        return Comparator.<QueuedRecord>comparingLong(head -> shares.usedNs(accountOf(head)))
+                .thenComparingLong(head -> head.sequence);
+    }
+
+    private FairShare.Account accountOf(QueuedRecord head) {
+        return head.attempts == null ? partitionOf(head).time : retryTime;
+    }
+
+    /// Chooses the record for a trial. Each gets one in turn, because several may fail for reasons of their own.
+    private Optional<QueuedRecord> leastTried(long nowNs) {
+        return Stream.concat(unpausedPartitions().flatMap(partition -> partition.ready.stream()), due(retries, nowNs))
+                .min(Comparator.<QueuedRecord>comparingInt(head -> head.trials)
+                        .thenComparingLong(head -> head.sequence));
+    }
+
+    /// Returns the records that share the turn of this one. With several workers they have one key, or the first
+    /// worker would leave nothing for the others.
+    private List<QueuedRecord> batchOf(QueuedRecord head) {
+        if (limits.batchSize() == 1 || head.attempts != null || head.isOfFailedBatch) {
+            return List.of(head);
+        }
+        var own = partitionOf(head);
+        var batch = limits.workers() > 1
+                ? own.batchOf(head.key)
+                : Stream.concat(Stream.of(own), unpausedPartitions().filter(other -> !other.equals(own)))
+                        .flatMap(PartitionQueue::batchOfAllKeys);
+        return batch.limit(limits.batchSize()).toList();
+    }
+
+    private Turn start(List<QueuedRecord> records, boolean isTrial, long nowNs) {
+        var turn = new Turn(records, accountOf(records.getFirst()), isTrial, nowNs);
+        for (var queued : records) {
+            placeOf(queued).remove(queued);
+            running.add(queued.key);
+        }
+        shares.begin(turn.account());
+        turns++;
+        return turn;
+    }
+
+    /// Ends a turn whose records have taken effect, were skipped, or are a dead letter.
+    ///
+    /// @param hasSucceeded whether a handler has run to its end, which shows that its servers are up
+    void finished(Turn turn, boolean hasSucceeded, long nowNs) {
+        for (var queued : turn.queued()) {
+            outages.remove(queued);
+            Optional.ofNullable(partitions.get(queued.key.partition())).ifPresent(it -> it.remove(queued));
+        }
+        if (hasSucceeded) {
+            overtake(turn, nowNs);
+        } else if (turn.isTrial()) {
+            isTrialDue = true;
+        }
+        end(turn, nowNs);
+    }
+
+    /// Frees the workers of the records whose outage has not affected this turn.
+    private void overtake(Turn turn, long nowNs) {
+        for (var head : List.copyOf(reserving)) {
+            if (Objects.requireNonNull(head.attempts).overtake(turn.startNs(), nowNs)) {
+                reserving.remove(head);
+                head.reservesWorker = false;
+                retries.add(head);
+            }
+        }
+    }
+
+    /// Decides what follows a failure, and ends the turn unless that is a dead letter.
+    Verdict failed(Turn turn, RecordFailure failure, long nowNs) {
+        var verdict = Verdict.UNCOUNTED;
+        if (turn.queued().size() > 1 && failure.kind() != RecordFailure.Kind.OWN_OUTAGE) {
+            turn.queued().forEach(queued -> queued.isOfFailedBatch = true); // Any of them may be at fault.
+        } else if (contains(turn.first())) {
+            verdict = judge(turn, failure, nowNs);
+        }
+        if (verdict != Verdict.DEAD_LETTER) {
+            end(turn, nowNs);
+        }
+        return verdict;
+    }
+
+    private Verdict judge(Turn turn, RecordFailure failure, long nowNs) {
+        var head = turn.first();
+        outages.remove(head);
+        var isAlone = outages.isEmpty();
+        if (failure.isOutage()) {
+            outages.put(head, failure);
+            if (turn.isTrial()) { // The record returns to its place, so the trial has not changed the order.
+                head.trials++;
+                return Verdict.UNCOUNTED;
+            }
+        }
+        var attempts = Objects.requireNonNullElseGet(head.attempts, () -> new Attempts(policy, limits.workers() > 1));
+        head.attempts = attempts;
+        var usedBefore = attempts.used();
+        var wait = attempts.failed(failure, isAlone, nowNs);
+        if (wait.isEmpty()) {
+            return Verdict.DEAD_LETTER;
+        }
+        head.dueNs = nowNs + wait.get().delay().toNanos();
+        head.reservesWorker = wait.get().reservesWorker();
+        // A trial follows the failure at once. If the server came back in between, the trial would change the order.
+        isTrialDue |= attempts.wantsTrial(nowNs);
+        return attempts.used() > usedBefore ? Verdict.RETRY : Verdict.UNCOUNTED;
+    }
+
+    /// Ends a turn whose dead letter was not accepted. The record is tried again after the delay.
+    void postpone(Turn turn, Duration delay, long nowNs) {
+        turn.first().dueNs = nowNs + delay.toNanos();
+        turn.first().reservesWorker = false;
+        end(turn, nowNs);
+    }
+
+    private void end(Turn turn, long nowNs) {
+        turns--;
+        shares.charge(turn.account(), nowNs - turn.startNs());
+        for (var queued : turn.queued()) {
+            if (running.remove(queued.key)) {
+                Optional.ofNullable(partitions.get(queued.key.partition()))
+                        .flatMap(partition -> partition.headOf(queued.key))
+                        .ifPresent(this::offer);
+            }
+        }
+    }
+
+    private void offer(QueuedRecord head) {
+        if (!running.contains(head.key)) {
+            placeOf(head).add(head);
+        }
+    }
+
+    /// Returns the set in which the first record of a key waits for its turn.
+    private Set<QueuedRecord> placeOf(QueuedRecord head) {
+        if (head.attempts == null) {
+            return partitionOf(head).ready;
+        }
+        return head.reservesWorker ? reserving : retries;
+    }
+
+    /// Returns the time from which [#next] has a turn, or `Long.MAX_VALUE` if that takes another event.
+    long nextDueNs() {
+        if (turns >= limits.workers() || isStopping) {
+            return Long.MAX_VALUE;
+        }
+        if (!hasFreeWorker()) {
+            return firstDueNs(reserving);
+        }
+        return firstReady().isPresent() ? 0 : Math.min(firstDueNs(reserving), firstDueNs(retries));
+    }
+
+    private long firstDueNs(Set<QueuedRecord> heads) {
+        return unpaused(heads).mapToLong(head -> head.dueNs).findFirst().orElse(Long.MAX_VALUE);
+    }
+
+    /// Whether a record that arrived now would have to wait for a worker.
+    boolean isSaturated(long nowNs) {
+        return takenWorkers() + (nextDueNs() <= nowNs ? 1 : 0) >= limits.workers();
+    }
+
+    /// Returns the offset up to which all fetched records of the partition are finished.
+    ///
+    /// @param position the next offset that the consumer will fetch
+    public long finishedOffset(TopicPartition partition, long position) {
+        var queue = partitions.get(partition);
+        return queue == null ? position : Math.min(position, queue.firstOffset().orElse(position));
+    }
+
+    /// Returns the partitions that have used their equal share, once the memory limit is reached. The others can
+    /// still fill theirs, so the queue holds less than twice the limit, plus one poll per partition.
+    public List<TopicPartition> full() {
+        if (partitions.values().stream().mapToLong(PartitionQueue::bytes).sum() < limits.bytes()) {
+            return List.of();
+        }
+        return partitions.entrySet().stream()
+                .filter(each -> each.getValue().bytes() * partitions.size() >= limits.bytes())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /// Returns the [#full] partitions whose records mostly wait because of failures, and not for a worker.
+    public List<TopicPartition> fullOfFailures() {
+        return full().stream()
+                .filter(partition -> 2 * partitionOrNew(partition).failingCount()
+                        >= partitionOrNew(partition).size())
+                .toList();
+    }
+
+    /// Returns the failure of the record that has last met an outage, while that record is unfinished.
+    public Optional<RecordFailure> outage() {
+        return outages.values().stream().reduce((earlier, later) -> later);
+    }
+
+    /// Whether an outage keeps a worker from other records.
+    public boolean isHeldUp() {
+        return outages.keySet().stream().anyMatch(head -> head.reservesWorker);
+    }
+
+    /// Whether a turn is running, or a partition that is not paused has unfinished records.
+    public boolean hasWork() {
+        return turns > 0 || unpausedPartitions().anyMatch(partition -> partition.size() > 0);
+    }
+
+    public int runningTurns() {
+        return turns;
+    }
+
+    boolean isRunningAny(Collection<TopicPartition> among) {
+        return running.stream().anyMatch(key -> among.contains(key.partition()));
+    }
+
+    /// Counts the unfinished records of a topic.
+    public int size(String topic) {
+        return partitionsOf(topic).mapToInt(PartitionQueue::size).sum();
+    }
+
+    /// Counts the records of a topic that have used up an attempt, or wait behind such a record.
+    public int failingCount(String topic) {
+        return partitionsOf(topic).mapToInt(PartitionQueue::failingCount).sum();
+    }
+
+    private Stream<PartitionQueue> partitionsOf(String topic) {
+        return partitions.entrySet().stream()
+                .filter(each -> each.getKey().topic().equals(topic))
+                .map(Map.Entry::getValue);
+    }
+
+    private Stream<QueuedRecord> due(Set<QueuedRecord> heads, long nowNs) {
+        return unpaused(heads).takeWhile(head -> head.dueNs <= nowNs);
+    }
+
+    private Stream<QueuedRecord> unpaused(Set<QueuedRecord> heads) {
+        return heads.stream().filter(head -> !partitionOf(head).isPaused);
+    }
+
+    private Stream<PartitionQueue> unpausedPartitions() {
+        return partitions.values().stream().filter(partition -> !partition.isPaused);
+    }
+
+    private boolean contains(QueuedRecord queued) {
+        var partition = partitions.get(queued.key.partition());
+        return partition != null && partition.contains(queued);
+    }
+
+    private PartitionQueue partitionOf(QueuedRecord queued) {
+        return Objects.requireNonNull(partitions.get(queued.key.partition()));
+    }
+
+    private PartitionQueue partitionOrNew(TopicPartition partition) {
+        return partitions.computeIfAbsent(partition, any -> new PartitionQueue());
+    }
+}

@@ -1,0 +1,23 @@
+package io.highwater.listeners.internal.queue;
+
+import java.util.List;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/// The records that one worker handles in one transaction. No other turn has their keys until it ends.
+///
+/// @param account the source that is charged with the turn's time
+/// @param isTrial whether the record runs ahead of its turn, to show if an outage concerns other records too
+record Turn(List<QueuedRecord> queued, FairShare.Account account, boolean isTrial, long startNs) {
+    List<ConsumerRecord<byte[], byte[]>> records() {
+        return queued.stream().map(each -> each.record).toList();
+    }
+
+    QueuedRecord first() {
+        return queued.getFirst();
+    }
+
+    /// Returns the number of the first record's attempt, starting at 1.
+    int attempt() {
+        return first().usedAttempts() + 1;
+    }
+}

@@ -1,0 +1,42 @@
+package io.highwater.listeners.internal.retry;
+
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/// The reason why the records of a transaction have not taken effect.
+@SuppressWarnings("serial")
+public final class RecordFailure extends RuntimeException {
+    private final Kind kind;
+
+    /// What a failure says about the message, and about the servers that it needs.
+    public enum Kind {
+        /// A probe has shown that the listener's database or broker is down.
+        OWN_OUTAGE,
+
+        /// Another server is down, as the application's `outage-exceptions` or a schema registry's client say.
+        OUTAGE,
+
+        /// The exception is typical of a server that is down, but one message can also cause it.
+        LIKELY_OUTAGE,
+
+        /// The servers are up, so the failure uses up an attempt.
+        DEFECT
+    }
+
+    public RecordFailure(Kind kind, Throwable cause) {
+        super(String.valueOf(cause.getMessage()), cause);
+        this.kind = kind;
+    }
+
+    /// Formats a record's position as `topic-partition@offset`.
+    public static String position(ConsumerRecord<?, ?> message) {
+        return message.topic() + "-" + message.partition() + "@" + message.offset();
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public boolean isOutage() {
+        return kind != Kind.DEFECT;
+    }
+}

@@ -1,5 +1,0 @@
-/// The Kafka clients of the listeners, and their settings.
-@NullMarked
-package io.highwater.outbox.consume.internal.client;
-
-import org.jspecify.annotations.NullMarked;

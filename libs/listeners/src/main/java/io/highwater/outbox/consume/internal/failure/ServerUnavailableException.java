@@ -1,9 +1,0 @@
-package io.highwater.outbox.consume.internal.failure;
-
-/// Signals that a record cannot be decoded yet, because a required server does not respond.
-@SuppressWarnings("serial")
-public final class ServerUnavailableException extends RuntimeException {
-    public ServerUnavailableException(String message, Throwable cause) {
-        super(message, cause);
-    }
-}

@@ -1,7 +1,0 @@
-package io.highwater.outbox.consume.internal.position;
-
-/// A reset of a listener's position in one partition.
-///
-/// @param offset the offset at which the listener continues
-/// @param logEnd the log's end offset, or the offset at which it was truncated
-record OffsetReset(GroupPartition place, long offset, long logEnd) {}

@@ -1,5 +1,0 @@
-/// Detects stalled partitions and lost positions, and reports the records that a listener has missed.
-@NullMarked
-package io.highwater.outbox.consume.internal.position;
-
-import org.jspecify.annotations.NullMarked;
