@@ -2,8 +2,6 @@ highwater:
   database: notifications
   outbox:
     read-back: true
-  listener:
-    handler-timeout: 5m
   jdbc:
     metrics: true
   rest:

@@ -48,6 +48,7 @@ import io.micrometer.observation.ObservationRegistry;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.springframework.beans.factory.ObjectProvider;
@@ -78,6 +79,7 @@ import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.ProducerFactory;
+import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.transaction.KafkaAwareTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.interceptor.MethodRollbackEvent;
@@ -301,14 +303,17 @@ public final class ListenersAutoConfiguration {
             if (settings.containerBeans() && factory.hasTypedMethods()) {
                 new ContainerBeansCheck(shared, environment).run();
             }
-            new SharedGroupCheck(factory, factories.stream())
-                    .refuse(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()));
+            Supplier<Stream<MessageListenerContainer>> annotated =
+                    () -> registries.stream().flatMap(registry -> registry.getListenerContainers().stream());
+            var groups = new SharedGroupCheck(factory, factories.stream(), annotated);
+            factory.typedContainers().forEach(groups::check);
+            factory.setLateCheck(groups::checkLate);
             new OverridesCheck(settings.retryPolicies(), environment).run(factory.typedContainers());
             var pool = new CompositeDataSourcePoolMetadataProvider(
                             pools.orderedStream().toList())
                     .getDataSourcePoolMetadata(dataSource);
             new ConcurrentKeysCheck(settings, factory.typedContainers(), Optional.ofNullable(pool))
-                    .run(registries.stream().flatMap(registry -> registry.getListenerContainers().stream()));
+                    .run(annotated.get());
             if (!factory.typedContainers().isEmpty() && schema.usesDatabase()) {
                 context.transactions().checkManager();
                 context.resolver().checkManagers(context.transactions());

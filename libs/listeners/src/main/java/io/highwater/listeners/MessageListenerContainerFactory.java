@@ -26,6 +26,7 @@ import io.highwater.outbox.consume.annotation.RecordMapping;
 import io.highwater.outbox.internal.message.PayloadReader;
 import io.highwater.outbox.schema.SetupException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -61,6 +63,7 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
     private final ListenerSettings settings;
     private final List<TypedContainer> typed = new CopyOnWriteArrayList<>();
     private Duration idleEventInterval = Duration.ofSeconds(2);
+    private volatile Consumer<TypedContainer> lateCheck = container -> {};
     private @Nullable ConfigurableApplicationContext application;
 
     MessageListenerContainerFactory(
@@ -82,6 +85,11 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
 
     void setIdleEventInterval(Duration interval) {
         idleEventInterval = interval;
+    }
+
+    /// Sets the check for the listeners of beans that are created from now on.
+    void setLateCheck(Consumer<TypedContainer> check) {
+        lateCheck = check;
     }
 
     /// Whether any typed listener is a `@KafkaListener`, and not a [Receiver].
@@ -136,9 +144,14 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
                 new ListenerHooks(declaration, decoder, container, hookContext));
         container.setupMessageListener(adapter);
         container.setConcurrency(Objects.requireNonNullElse(endpoint.getConcurrency(), settings.concurrency()));
-        setListener(container, groupOf(endpoint), decoder, adapter, endpoint.getBean());
+        var code = Arrays.asList(
+                endpoint.getBean(),
+                declaration.methods().stream().map(ListenerMethod::method).toList(),
+                declaration.filter());
+        setListener(container, groupOf(endpoint), decoder, adapter, endpoint.getBean(), code);
         super.customizeContainer(container, endpoint);
         check.checkGroup(container, container.startsWithTopics());
+        lateCheck.accept(container);
         return register(container);
     }
 
@@ -203,12 +216,17 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
         // The consumer has queued the records for its workers by the time that the container passes them on.
         container.setupMessageListener((BatchMessageListener<byte[], byte[]>) records -> {});
         container.setConcurrency(settings.concurrency());
-        setListener(container, receiver.group(), decoder, (consumer, attempt) -> invoker, receiver);
+        setListener(container, receiver.group(), decoder, (consumer, attempt) -> invoker, receiver, receiver);
         return register(container);
     }
 
     private void setListener(
-            TypedContainer container, String group, RecordDecoder decoder, Invoker.Factory invokers, Object bean) {
+            TypedContainer container,
+            String group,
+            RecordDecoder decoder,
+            Invoker.Factory invokers,
+            Object bean,
+            Object code) {
         var handler = new TransactionalHandler(
                 group,
                 decoder,
@@ -216,7 +234,7 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
                 settings.retryPolicies().of(container),
                 bean instanceof PreparesBatches prepares ? Optional.of(prepares::prepare) : Optional.empty());
         container.setListener(
-                new TypedListener(handler, invokers, settings.concurrentKeysOf(container)), idleEventInterval);
+                new TypedListener(handler, invokers, code, settings.concurrentKeysOf(container)), idleEventInterval);
     }
 
     private String groupOf(KafkaListenerEndpoint endpoint) {

@@ -4,10 +4,11 @@ import io.highwater.listeners.internal.poll.TypedContainer;
 import io.highwater.outbox.schema.SetupException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.TopicPartition;
@@ -25,13 +26,17 @@ import org.springframework.util.StringUtils;
 final class SharedGroupCheck {
     private static final Logger LOG = LoggerFactory.getLogger(SharedGroupCheck.class);
 
-    private final List<TypedContainer> typed;
+    private final Supplier<Stream<MessageListenerContainer>> containers;
     private final boolean hasSeveralClusters;
 
     /// @param factories the application's container factories
+    /// @param annotated supplies the containers of all `@KafkaListener` annotations, typed or not
     SharedGroupCheck(
-            MessageListenerContainerFactory factory, Stream<AbstractKafkaListenerContainerFactory<?, ?, ?>> factories) {
-        this.typed = factory.typedContainers();
+            MessageListenerContainerFactory factory,
+            Stream<AbstractKafkaListenerContainerFactory<?, ?, ?>> factories,
+            Supplier<Stream<MessageListenerContainer>> annotated) {
+        this.containers = () -> Stream.concat(factory.typedContainers().stream(), annotated.get())
+                .distinct();
         this.hasSeveralClusters = Stream.concat(factories, Stream.of(factory))
                         .flatMap(SharedGroupCheck::clusterOf)
                         .distinct()
@@ -39,18 +44,25 @@ final class SharedGroupCheck {
                 > 1;
     }
 
-    /// @param others the containers of all `@KafkaListener` annotations, typed or not
-    /// @throws SetupException if a typed listener is certain to miss messages
-    void refuse(Stream<MessageListenerContainer> others) {
-        var all = new LinkedHashSet<MessageListenerContainer>(typed);
-        others.forEach(all::add);
-        for (var one : typed) {
-            all.stream()
-                    .filter(other -> !other.equals(one) && Objects.equals(one.getGroupId(), other.getGroupId()))
-                    // Typed listeners without a group share an inbox, but take nothing from an untyped one.
-                    .filter(other -> one.getGroupId() != null || other instanceof TypedContainer)
-                    .forEach(other -> refuse(one, other));
-        }
+    /// @throws SetupException if the listener is certain to miss messages
+    void check(TypedContainer one) {
+        othersInGroup(one).forEach(other -> refuse(one, other));
+    }
+
+    /// Checks a listener that is created after the start, which the others do not know yet.
+    void checkLate(TypedContainer late) {
+        check(late);
+        othersInGroup(late).filter(TypedContainer.class::isInstance).forEach(one -> refuse((TypedContainer) one, late));
+    }
+
+    private Stream<MessageListenerContainer> othersInGroup(TypedContainer one) {
+        return containers
+                .get()
+                .filter(other -> Objects.equals(one.getGroupId(), other.getGroupId()))
+                // Typed listeners without a group share an inbox, but take nothing from an untyped one.
+                .filter(other -> other instanceof TypedContainer typed
+                        ? !typed.listener().code().equals(one.listener().code())
+                        : one.getGroupId() != null);
     }
 
     private void refuse(TypedContainer one, MessageListenerContainer other) {
@@ -70,16 +82,18 @@ final class SharedGroupCheck {
         }
     }
 
-    /// Describes, by group, the partitions whose records are held back because two listeners read them.
+    /// Describes, by group, the listeners that read a topic together, and so hold its records back.
     static Map<String, String> contested(List<TypedContainer> containers) {
         var reasons = new LinkedHashMap<String, String>();
         for (var container : containers) {
             var partitions = container.contestedOf(container.getAssignedPartitions());
-            if (!partitions.isEmpty()) {
-                reasons.put(
-                        String.valueOf(container.getGroupId()),
-                        "two listeners of the group read %s: give each its own group".formatted(partitions));
-            }
+            container
+                    .conflict()
+                    .filter(any -> container.isRunning())
+                    .or(() -> Optional.of("Two listeners of the group read %s: give each its own group."
+                                    .formatted(partitions))
+                            .filter(any -> !partitions.isEmpty()))
+                    .ifPresent(reason -> reasons.put(String.valueOf(container.getGroupId()), reason));
         }
         return reasons;
     }

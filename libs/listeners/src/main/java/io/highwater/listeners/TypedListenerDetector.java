@@ -71,7 +71,8 @@ final class TypedListenerDetector implements KafkaListenerAnnotationBeanPostProc
     private Stream<Class<?>> beanTypesOf(Method method) {
         var declaring = method.getDeclaringClass();
         var names = Stream.of(beans.getBeanNamesForType(declaring, true, false));
-        return Stream.concat(
-                Stream.of(declaring), names.flatMap(name -> Stream.ofNullable(beans.getType(name, false))));
+        var types = names.<Class<?>>flatMap(name -> Stream.ofNullable(beans.getType(name, false)))
+                .toList();
+        return types.isEmpty() ? Stream.of(declaring) : types.stream();
     }
 }

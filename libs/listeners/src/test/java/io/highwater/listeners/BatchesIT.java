@@ -410,6 +410,23 @@ class BatchesIT {
     }
 
     @Test
+    void aCallbackThatHangsAfterTheCommitFailsNoMessage() {
+        var end = new Semaphore(0);
+        var reported = meters.counter("highwater.consumer.dead.letters", "topic", topic);
+        send(0, 2, 1);
+        limitedMember(() -> AfterCommit.run(end::acquireUninterruptibly)).start();
+        await().atMost(PATIENCE).until(end::hasQueuedThreads);
+
+        nowNs.addAndGet(Duration.ofMinutes(5).toNanos());
+        timeout.abortOverdue();
+        nowNs.addAndGet(Duration.ofSeconds(5).toNanos());
+
+        await().atMost(PATIENCE).until(() -> end.getQueueLength() == 2);
+        end.release(2);
+        assertThat(reported.count()).isZero();
+    }
+
+    @Test
     void aMessageWaitsWhileASecondDatabaseIsDown() {
         var second = new DriverManagerDataSource(TestDatabase.jdbcUrl("absent"), "orders", "orders");
         var calls = new AtomicInteger();

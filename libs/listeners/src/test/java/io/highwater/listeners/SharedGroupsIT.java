@@ -1,6 +1,7 @@
 package io.highwater.listeners;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -25,6 +26,21 @@ class SharedGroupsIT extends ConfiguredListenerFixture {
         }
     }
 
+    record Late() {
+        @KafkaListener(id = "late", groupId = "${name}", topics = "${name}")
+        void on(Note note) {}
+    }
+
+    @Test
+    void aListenerThatIsCreatedLaterIsRefusedBesideARunningOne() {
+        application(_ -> {}).run(context -> {
+            desk(context).start();
+
+            assertThatThrownBy(() -> context.getAutowireCapableBeanFactory().createBean(Late.class))
+                    .hasStackTraceContaining("Two listeners of the group");
+        });
+    }
+
     @Test
     void aTopicThatTwoPatternsMatchIsHeldBackAndNamedUntilOneStops() {
         withoutListeners()
@@ -32,7 +48,7 @@ class SharedGroupsIT extends ConfiguredListenerFixture {
                 .withBean(Wildcards.class, () -> new Wildcards(handled))
                 .run(context -> {
                     var health = context.getBean(ListenersHealthIndicator.class);
-                    awaitThat(() -> health.health().toString().contains("two listeners of the group read"));
+                    awaitThat(() -> health.health().toString().contains("Two listeners of the group read"));
                     send(0, "ann");
                     send(1, "bob");
                     await().during(Duration.ofMillis(500)).until(handled::isEmpty);

@@ -3,6 +3,8 @@ package io.highwater.listeners;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.highwater.outbox.AfterCommit;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -10,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.kafka.listener.RecordInterceptor;
@@ -64,6 +68,34 @@ class SlowHandlersIT extends ConfiguredListenerFixture {
 
             assertThatThrownBy(desk(context)::start).hasMessageContaining("remove the transaction manager");
         });
+    }
+
+    @Test
+    void anAdviceChainOnTheContainerIsRefused() {
+        application(_ -> {}).run(context -> {
+            desk(context).getContainerProperties().setAdviceChain((MethodInterceptor) MethodInvocation::proceed);
+
+            assertThatThrownBy(desk(context)::start).hasMessageContaining("use a RecordInterceptor");
+        });
+    }
+
+    @Test
+    void aCallbackThatThrowsACheckedExceptionEndsNoWorker() {
+        send(0, "ann", "bob");
+
+        application(_ -> AfterCommit.run(() -> throwUndeclared(new IOException("no mail"))))
+                .run(context -> {
+                    desk(context).start();
+                    awaitThat(() -> committed() == 2);
+                });
+
+        assertThat(calls).containsExactly("ann", "bob");
+    }
+
+    /// Throws a checked exception without declaring it, as Kotlin and Lombok do.
+    @SuppressWarnings("unchecked")
+    private static <E extends Exception> void throwUndeclared(Exception failure) throws E {
+        throw (E) failure;
     }
 
     @Test

@@ -2,7 +2,7 @@
 ///
 /// Each record is decoded, and then one transaction covers the inbox check, the handler and its outbox appends. Offsets
 /// are committed after the transaction. An undecodable record goes to `<topic>-dlt` immediately. A record whose handler
-/// fails goes there after a few retries, while other keys continue. During an outage, records wait indefinitely, in
+/// fails goes there after its retries, while other keys continue. During an outage, records wait indefinitely, in
 /// order.
 @NullMarked
 package io.highwater.outbox.consume;

@@ -3,6 +3,7 @@ package io.highwater.listeners.forms;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -397,6 +398,28 @@ interface AttributeForms {
                 seeks.get().seekToBeginning(name, 0);
                 hasSought.set(true);
             }
+        }
+    }
+
+    class RepeatedInOneGroup extends Form {
+        @KafkaListener(topics = TOPIC, properties = "heartbeat.interval.ms=100")
+        @KafkaListener(id = "standby", groupId = TOPIC, topics = TOPIC, properties = "heartbeat.interval.ms=100")
+        void on(Visit visit) {
+            handle(visit);
+        }
+    }
+
+    class ErrorHandlerInAnOutage extends Form {
+        @KafkaListener(topics = TOPIC, errorHandler = "#{__listener.errorHandler()}")
+        void on(Visit visit) throws ConnectException {
+            if (isFirstCall()) {
+                throw new ConnectException();
+            }
+            write(visit.patient());
+        }
+
+        public KafkaListenerErrorHandler errorHandler() {
+            return (_, _) -> "discarded";
         }
     }
 

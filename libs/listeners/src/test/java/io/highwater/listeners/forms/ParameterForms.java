@@ -2,6 +2,7 @@ package io.highwater.listeners.forms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
 import java.time.Duration;
 import java.util.List;
@@ -215,6 +216,14 @@ interface ParameterForms {
             if (!isFirst) {
                 acknowledgment.acknowledge();
             }
+        }
+    }
+
+    class AcknowledgedAfterTheCommit extends Form {
+        @KafkaListener(topics = TOPIC)
+        void on(Visit visit, Acknowledgment acknowledgment) {
+            handle(visit);
+            AfterCommit.run(acknowledgment::acknowledge);
         }
     }
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.messaging.MessagingException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
 
 /// One call of a listener method. It implements `Acknowledgment`, so that spring-kafka's adapter passes it on to the
@@ -31,6 +32,7 @@ final class Invocation implements Acknowledgment {
     /// The exception of an earlier call. If present, the error handler gets it, and the method is not called.
     final @Nullable Exception earlierFailure;
 
+    private final int callbacksBefore;
     private @Nullable Exception failure;
     private @Nullable Exception committedFailure;
     private @Nullable Duration nackSleep;
@@ -39,6 +41,7 @@ final class Invocation implements Acknowledgment {
 
     Invocation(Signature signature, List<Delivery> deliveries, int attempt, @Nullable Exception earlierFailure) {
         this.attempt = attempt;
+        this.callbacksBefore = signature.takesAcknowledgment() ? callbacks() : 0;
         this.signature = signature;
         this.deliveries = deliveries;
         this.earlierFailure = earlierFailure;
@@ -117,12 +120,18 @@ final class Invocation implements Acknowledgment {
         }
     }
 
-    /// Whether the method has returned normally, and has not said what becomes of its message.
+    /// Whether the method has returned normally, and has not said what becomes of its message. If it has registered
+    /// a callback, that may acknowledge after the commit, so the commit cannot wait for it.
     private boolean lacksAcknowledgment() {
         return signature.takesAcknowledgment()
                 && !acknowledged
+                && callbacks() == callbacksBefore
                 && Stream.of(nackSleep, failure, earlierFailure, committedFailure)
                         .allMatch(Objects::isNull);
+    }
+
+    private static int callbacks() {
+        return TransactionSynchronizationManager.getSynchronizations().size();
     }
 
     /// A failure that has not yet been passed to the listener's error handler.

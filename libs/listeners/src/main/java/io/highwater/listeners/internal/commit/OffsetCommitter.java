@@ -7,10 +7,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.function.ToLongBiFunction;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -40,7 +40,7 @@ public final class OffsetCommitter {
 
     private final Consumer<?, ?> consumer;
     private final String group;
-    private final ToLongBiFunction<TopicPartition, Long> finishedOffset;
+    private final BiFunction<TopicPartition, Long, OffsetAndMetadata> finishedOffset;
     private final Supplier<Map<TopicPartition, Long>> resets;
 
     /// Under the consumer protocol, revoked partitions briefly keep positions beyond their dropped records.
@@ -58,7 +58,7 @@ public final class OffsetCommitter {
     public OffsetCommitter(
             Consumer<?, ?> consumer,
             String group,
-            ToLongBiFunction<TopicPartition, Long> finishedOffset,
+            BiFunction<TopicPartition, Long, OffsetAndMetadata> finishedOffset,
             Supplier<Map<TopicPartition, Long>> resets) {
         this.consumer = consumer;
         this.group = group;
@@ -130,20 +130,20 @@ public final class OffsetCommitter {
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
         for (var partition : consumer.assignment()) {
             if (!group.isEmpty() && !revoked.contains(partition)) {
-                offsetOf(partition).ifPresent(offset -> offsets.put(partition, new OffsetAndMetadata(offset)));
+                offsetOf(partition).ifPresent(offset -> offsets.put(partition, offset));
             }
         }
         return offsets;
     }
 
-    private OptionalLong offsetOf(TopicPartition partition) {
+    private Optional<OffsetAndMetadata> offsetOf(TopicPartition partition) {
         if (replaced.containsKey(partition)) {
-            return OptionalLong.of(replaced.get(partition));
+            return Optional.of(new OffsetAndMetadata(replaced.get(partition)));
         }
         try {
-            return OptionalLong.of(finishedOffset.applyAsLong(partition, consumer.position(partition, Duration.ZERO)));
+            return Optional.of(finishedOffset.apply(partition, consumer.position(partition, Duration.ZERO)));
         } catch (TimeoutException | IllegalStateException e) { // still being looked up, or just lost
-            return OptionalLong.empty();
+            return Optional.empty();
         }
     }
 }

@@ -64,7 +64,8 @@ public record TransactionalHandler(
             throw new RecordFailure(Kind.OUTAGE, e);
         } catch (RuntimeException e) { // A filter or an interceptor can fail for the same reasons as a handler.
             throw explain(e);
-        } catch (StackOverflowError | AssertionError e) { // Unlike other errors, a single message can cause these.
+        } catch (Exception | StackOverflowError | AssertionError e) {
+            // A single message can cause these errors, and a callback in Kotlin can throw a checked exception.
             throw new RecordFailure(Kind.DEFECT, e);
         }
     }
@@ -88,8 +89,9 @@ public record TransactionalHandler(
         try {
             return execute(deliveries, invoker);
         } catch (RecordFailure e) {
+            // An error handler that only logs would discard every message of an outage.
             var errorHandler = invoker.errorHandlerFor(Objects.requireNonNull(e.getCause()))
-                    .filter(any -> e.kind() != Kind.OWN_OUTAGE);
+                    .filter(any -> !e.isOutage());
             execute(deliveries, errorHandler.orElseThrow(() -> e));
             return false;
         }

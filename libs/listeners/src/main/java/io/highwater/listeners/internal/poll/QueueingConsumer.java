@@ -101,12 +101,17 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
     private ConsumerRecords<byte[], byte[]> fetch(Duration timeout) {
         return call(() -> {
             commitIfDue();
-            var fetched = pollUnlessFull(timeout);
-            wasPollFull = fetched.count() >= maxPollRecords;
-            if (!fetched.isEmpty()) {
-                enqueue(fetched);
+            try {
+                var fetched = pollUnlessFull(timeout);
+                wasPollFull = fetched.count() >= maxPollRecords;
+                if (!fetched.isEmpty()) {
+                    enqueue(fetched);
+                }
+                return fetched;
+            } catch (Error e) { // The positions may have passed records that are not queued, so none is committed.
+                drop(delegate.assignment());
+                throw e;
             }
-            return fetched;
         });
     }
 

@@ -6,18 +6,21 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.kafka.core.ConsumerFactory;
@@ -37,6 +40,7 @@ public final class TypedContainer extends ConcurrentMessageListenerContainer<byt
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
 
     private @Nullable TypedListener listener;
+    private @Nullable Object messageListener;
     private final List<Rival> rivals = new CopyOnWriteArrayList<>();
 
     /// Another listener of the same group, which must not read a topic while this one does.
@@ -71,6 +75,7 @@ public final class TypedContainer extends ConcurrentMessageListenerContainer<byt
     public void setListener(TypedListener listener, Duration idleEventInterval) {
         this.listener = listener;
         var properties = getContainerProperties();
+        messageListener = properties.getMessageListener();
         properties.setPollTimeout(POLL_TIMEOUT.toMillis());
         properties.setIdleEventInterval(idleEventInterval.toMillis());
         properties.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(getGroupId() + "-"));
@@ -87,6 +92,14 @@ public final class TypedContainer extends ConcurrentMessageListenerContainer<byt
                         .anyMatch(rival ->
                                 rival.container().isRunning() && rival.reads().test(partition)))
                 .toList();
+    }
+
+    /// Describes why this container must not run beside another that is running.
+    public Optional<String> conflict() {
+        return rivals.stream()
+                .filter(rival -> rival.container().isRunning())
+                .flatMap(rival -> Stream.ofNullable(rival.conflict()))
+                .findFirst();
     }
 
     /// Returns false, because the registry would start the container before its topics exist.
@@ -140,13 +153,19 @@ public final class TypedContainer extends ConcurrentMessageListenerContainer<byt
                 };
     }
 
-    /// @throws SetupException if the application has set something that takes a record as done when it is polled
+    /// @throws SetupException if the application has set something that expects a record to be handled in its poll
     @SuppressWarnings("removal") // The container still uses getTransactionManager().
     public void checkCustomization() {
         var properties = getContainerProperties();
         if (super.getCommonErrorHandler() != null) {
             throw new SetupException(("The typed listener %s has its own retries and dead letters: remove the"
                             + " CommonErrorHandler from its container, and use highwater.listener.* or an errorHandler.")
+                    .formatted(getListenerId()));
+        }
+        if (AopUtils.isAopProxy(properties.getMessageListener())
+                || !Objects.equals(messageListener, properties.getMessageListener())) {
+            throw new SetupException(("The typed listener %s runs on workers, which its container's advice chain or"
+                            + " message listener does not reach: use a RecordInterceptor.")
                     .formatted(getListenerId()));
         }
         if (properties.getKafkaAwareTransactionManager() != null || properties.getTransactionManager() != null) {
@@ -159,11 +178,9 @@ public final class TypedContainer extends ConcurrentMessageListenerContainer<byt
     @Override
     protected void doStart() {
         checkCustomization();
-        for (var rival : rivals) {
-            if (rival.conflict() != null && rival.container().isRunning()) {
-                throw new SetupException(rival.conflict());
-            }
-        }
+        conflict().ifPresent(reason -> {
+            throw new SetupException(reason);
+        });
         var properties = getContainerProperties();
         var overrides = new Properties();
         overrides.putAll(properties.getKafkaConsumerProperties());

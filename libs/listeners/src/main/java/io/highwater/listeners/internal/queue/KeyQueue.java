@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /// The records that one consumer has fetched and not finished. The queue decides whose turn it is, which partitions are
@@ -124,6 +125,7 @@ public final class KeyQueue {
         if (isStopping) {
             return firstReady()
                     .filter(head -> head.isOfFailedBatch && hasFreeWorker())
+                    .findFirst()
                     .map(head -> start(List.of(head), false, nowNs));
         }
         var mayTry = isTrialDue;
@@ -133,7 +135,7 @@ public final class KeyQueue {
             return reserved.map(head -> start(List.of(head), false, nowNs));
         }
         if (hasFreeWorker()) {
-            return Stream.concat(due(retries, nowNs).limit(1), firstReady().stream())
+            return Stream.concat(due(retries, nowNs).limit(1), firstReady())
                     .min(byFairness())
                     .map(head -> start(batchOf(head), false, nowNs));
         }
@@ -148,11 +150,11 @@ public final class KeyQueue {
         return turns + unpaused(reserving).count();
     }
 
-    private Optional<QueuedRecord> firstReady() {
+    /// Returns the first ready record of each partition.
+    private Stream<QueuedRecord> firstReady() {
         return unpausedPartitions()
                 .filter(partition -> !partition.ready.isEmpty())
-                .map(partition -> partition.ready.first())
-                .min(byFairness());
+                .map(partition -> partition.ready.first());
     }
 
     private Comparator<QueuedRecord> byFairness() {
@@ -257,8 +259,10 @@ public final class KeyQueue {
         }
         head.dueNs = nowNs + wait.get().delay().toNanos();
         head.reservesWorker = wait.get().reservesWorker();
+        var isPartial =
+                outages.keySet().stream().anyMatch(other -> other.attempts != null && other.attempts.isOvertaken());
         // A trial follows the failure at once. If the server came back in between, the trial would change the order.
-        isTrialDue |= attempts.wantsTrial(nowNs);
+        isTrialDue |= attempts.wantsTrial(isPartial, nowNs);
         return attempts.used() > usedBefore ? Verdict.RETRY : Verdict.UNCOUNTED;
     }
 
@@ -303,7 +307,7 @@ public final class KeyQueue {
         if (!hasFreeWorker()) {
             return firstDueNs(reserving);
         }
-        return firstReady().isPresent() ? 0 : Math.min(firstDueNs(reserving), firstDueNs(retries));
+        return firstReady().findAny().isPresent() ? 0 : Math.min(firstDueNs(reserving), firstDueNs(retries));
     }
 
     private long firstDueNs(Set<QueuedRecord> heads) {
@@ -315,22 +319,31 @@ public final class KeyQueue {
         return takenWorkers() + (nextDueNs() <= nowNs ? 1 : 0) >= limits.workers();
     }
 
-    /// Returns the offset up to which all fetched records of the partition are finished.
+    /// Returns the offset up to which all fetched records of the partition are finished. That of an unfinished record
+    /// has its leader epoch, by which the next owner detects a truncation. A position has none, because it can stay
+    /// for long, and an epoch of a deleted topic would stall the consumer of a new one.
     ///
     /// @param position the next offset that the consumer will fetch
-    public long finishedOffset(TopicPartition partition, long position) {
-        var queue = partitions.get(partition);
-        return queue == null ? position : Math.min(position, queue.firstOffset().orElse(position));
+    public OffsetAndMetadata finishedOffset(TopicPartition partition, long position) {
+        return Optional.ofNullable(partitions.get(partition))
+                .flatMap(PartitionQueue::lowest)
+                .filter(record -> record.offset() < position)
+                .map(record -> new OffsetAndMetadata(record.offset(), record.leaderEpoch(), ""))
+                .orElseGet(() -> new OffsetAndMetadata(position));
     }
 
-    /// Returns the partitions that have used their equal share, once the memory limit is reached. The others can
-    /// still fill theirs, so the queue holds less than twice the limit, plus one poll per partition.
+    /// Returns the partitions that must not be fetched: at the memory limit, those that have used their equal share,
+    /// and at twice the limit all. The latter does not apply if no record is ready, because failed records would
+    /// then stop every partition.
     public List<TopicPartition> full() {
-        if (partitions.values().stream().mapToLong(PartitionQueue::bytes).sum() < limits.bytes()) {
+        var bytes =
+                partitions.values().stream().mapToLong(PartitionQueue::bytes).sum();
+        if (bytes < limits.bytes()) {
             return List.of();
         }
+        var areAllFull = bytes / 2 >= limits.bytes() && firstReady().findAny().isPresent();
         return partitions.entrySet().stream()
-                .filter(each -> each.getValue().bytes() * partitions.size() >= limits.bytes())
+                .filter(each -> areAllFull || each.getValue().bytes() * partitions.size() >= limits.bytes())
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -339,7 +352,7 @@ public final class KeyQueue {
     public List<TopicPartition> fullOfFailures() {
         return full().stream()
                 .filter(partition -> 2 * partitionOrNew(partition).failingCount()
-                        >= partitionOrNew(partition).size())
+                        > partitionOrNew(partition).size())
                 .toList();
     }
 

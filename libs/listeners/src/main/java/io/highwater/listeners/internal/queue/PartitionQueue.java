@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// The unfinished records of one partition, in the order of their arrival and by key.
 ///
@@ -66,8 +66,8 @@ final class PartitionQueue {
                 .takeWhile(queued -> !queued.isOfFailedBatch);
     }
 
-    OptionalLong firstOffset() {
-        return records.stream().mapToLong(queued -> queued.record.offset()).min();
+    Optional<ConsumerRecord<byte[], byte[]>> lowest() {
+        return records.stream().map(queued -> queued.record).min(Comparator.comparingLong(ConsumerRecord::offset));
     }
 
     int size() {

@@ -96,7 +96,7 @@ public final class Workers {
                 var turn = next.get();
                 run(turn, () -> handler.handle(turn.records(), turn.attempt()));
             }
-        } catch (RuntimeException | Error e) { // A handler's exceptions do not arrive here, but its errors do.
+        } catch (Throwable e) { // A handler's exceptions do not arrive here, but its errors do.
             LOG.error("a worker has failed, and its listener stops: {}", LogText.of(e));
             error = e instanceof Error fatal ? fatal : new AssertionError("a worker has failed", e);
         } finally {
@@ -184,17 +184,21 @@ public final class Workers {
         });
     }
 
-    /// Replaces each worker whose handler has ignored its timeout. The turn counts as failed, so its key goes on.
+    /// Replaces each worker whose handler has ignored its timeout. The new worker ends the turn, so its key goes on.
     public void replaceStuck(TurnHandler handler) {
         update(unused -> Map.copyOf(turns)
-                .forEach((stuck, turn) -> timeout.abandonIfStuck(stuck).ifPresent(timedOut -> {
+                .forEach((stuck, turn) -> timeout.abandonIfStuck(stuck).ifPresent(call -> {
                     turns.remove(stuck);
                     threads.remove(stuck);
-                    BooleanSupplier failing = () -> {
-                        throw handler.explain(timedOut);
-                    };
-                    turns.put(start(handler, () -> run(turn, failing)), turn);
+                    turns.put(start(handler, () -> run(turn, () -> outcomeOf(call, handler))), turn);
                 })));
+    }
+
+    private static boolean outcomeOf(HandlerTimeout.AbandonedCall call, TurnHandler handler) {
+        if (!call.hasCommitted()) {
+            throw handler.explain(call.failure());
+        }
+        return false;
     }
 
     /// Rethrows the `Error` that has ended a worker, so that it stops the container.

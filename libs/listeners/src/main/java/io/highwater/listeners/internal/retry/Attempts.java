@@ -50,6 +50,7 @@ public final class Attempts {
         private final long sinceNs;
         private final boolean isOwn;
         private int failures;
+        private long aloneSinceNs;
         private OptionalLong overtakenNs = OptionalLong.empty();
 
         Outage(long sinceNs, boolean isOwn) {
@@ -99,23 +100,32 @@ public final class Attempts {
             outage = new Outage(nowNs, isOwn);
         }
         outage.failures++;
-        var patience = isAlone ? PATIENCE_ALONE : PATIENCE_AMONG_OTHERS;
+        var overtakenNs = outage.overtakenNs.orElse(nowNs);
+        outage.aloneSinceNs = isAlone && isOvertaken() ? Math.max(outage.aloneSinceNs, overtakenNs) : nowNs;
         var isOfTheMessage = kind == RecordFailure.Kind.LIKELY_OUTAGE
                 && outage.failures >= policy.attempts()
-                && nowNs - outage.overtakenNs.orElse(nowNs) >= patience.toNanos();
-        return isOfTheMessage ? Optional.empty() : waitFor(outage.backOff, outage.overtakenNs.isEmpty());
+                && (nowNs - outage.aloneSinceNs >= PATIENCE_ALONE.toNanos()
+                        || nowNs - overtakenNs >= PATIENCE_AMONG_OTHERS.toNanos());
+        return isOfTheMessage ? Optional.empty() : waitFor(outage.backOff, !isOvertaken());
     }
 
     private static Optional<Wait> waitFor(BackOffExecution delays, boolean reservesWorker) {
         return Optional.of(new Wait(Duration.ofMillis(delays.nextBackOff()), reservesWorker));
     }
 
+    /// Whether another record has succeeded during this one's outage.
+    public boolean isOvertaken() {
+        return outage != null && outage.overtakenNs.isPresent();
+    }
+
     /// Whether another record should be tried, because this one may be the only one that fails.
-    public boolean wantsTrial(long nowNs) {
+    ///
+    /// @param isPartial whether an earlier trial has shown that only some records meet an outage
+    public boolean wantsTrial(boolean isPartial, long nowNs) {
         return outage != null
                 && !outage.isOwn
-                && outage.overtakenNs.isEmpty()
-                && nowNs - outage.sinceNs >= BEFORE_TRIALS.toNanos();
+                && !isOvertaken()
+                && (isPartial || nowNs - outage.sinceNs >= BEFORE_TRIALS.toNanos());
     }
 
     /// Notes that another record has succeeded, and returns whether this one must give up its worker.

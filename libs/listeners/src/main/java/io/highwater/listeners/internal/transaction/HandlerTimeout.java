@@ -35,6 +35,9 @@ public final class HandlerTimeout {
     private final Map<Thread, Run> runs = new ConcurrentHashMap<>();
     private final Map<Thread, Run> abandoned = new ConcurrentHashMap<>();
 
+    /// @param hasCommitted whether the message has taken effect, so that only a callback after the commit is stuck
+    public record AbandonedCall(HandlerTimeoutException failure, boolean hasCommitted) {}
+
     public HandlerTimeout(Duration limit, LongSupplier nowNs) {
         this.limit = limit;
         this.nowNs = nowNs;
@@ -83,8 +86,8 @@ public final class HandlerTimeout {
         runs.values().forEach(Run::abortIfOverdue);
     }
 
-    /// Gives up a thread whose call has ignored its abort. Returns the call's failure if it does so.
-    public Optional<HandlerTimeoutException> abandonIfStuck(Thread thread) {
+    /// Gives up a thread whose call has ignored its abort.
+    public Optional<AbandonedCall> abandonIfStuck(Thread thread) {
         return Optional.ofNullable(runs.get(thread)).flatMap(Run::abandonIfStuck);
     }
 
@@ -124,6 +127,7 @@ public final class HandlerTimeout {
         private @Nullable Backend backend;
         private @Nullable Connection pooled;
         private @Nullable HandlerTimeoutException timedOut;
+        private boolean hasCommitted;
         private boolean closed;
 
         private Run(String group, String subject) {
@@ -143,6 +147,10 @@ public final class HandlerTimeout {
         synchronized void uses(@Nullable Connection connection, @Nullable Backend itsBackend) {
             pooled = connection;
             backend = itsBackend;
+        }
+
+        synchronized void committed() {
+            hasCommitted = true;
         }
 
         /// Throws the timeout after an abort. Any other exception is then only a consequence of the abort.
@@ -194,12 +202,12 @@ public final class HandlerTimeout {
             abortedNs = OptionalLong.of(abortedNs.orElseGet(nowNs));
         }
 
-        private Optional<HandlerTimeoutException> abandonIfStuck() {
+        private Optional<AbandonedCall> abandonIfStuck() {
             var now = nowNs.getAsLong();
             return now - abortedNs.orElse(now) < GRACE.toNanos() ? Optional.empty() : abandon();
         }
 
-        private synchronized Optional<HandlerTimeoutException> abandon() {
+        private synchronized Optional<AbandonedCall> abandon() {
             if (closed) {
                 return Optional.empty();
             }
@@ -214,7 +222,7 @@ public final class HandlerTimeout {
             } catch (SQLException expected) {
                 LOG.debug("the pool has seen that the connection of an abandoned handler is closed");
             }
-            return Optional.ofNullable(timedOut);
+            return Optional.of(new AbandonedCall(Objects.requireNonNull(timedOut), hasCommitted));
         }
     }
 }

@@ -103,7 +103,7 @@ public final class ListenerTransactions {
                     }
                 });
             });
-        } catch (RuntimeException | StackOverflowError | AssertionError e) {
+        } catch (Exception | StackOverflowError | AssertionError e) { // Kotlin throws checked exceptions undeclared.
             if (completion.committed) {
                 logFailedCallback(subject + " in the group " + group, e);
                 return;
@@ -168,6 +168,7 @@ public final class ListenerTransactions {
 
         @Override
         public void afterCommit() {
+            run.committed();
             run.restart(subject);
         }
 

@@ -147,7 +147,8 @@ class KeyQueueSimulationTest {
     }
 
     private void commit(int partition) {
-        committed[partition] = (int) queue.finishedOffset(PARTITIONS.get(partition), positions[partition]);
+        committed[partition] = (int) queue.finishedOffset(PARTITIONS.get(partition), positions[partition])
+                .offset();
         assertThat(finished.get(partition).nextClearBit(0)).isGreaterThanOrEqualTo(committed[partition]);
     }
 

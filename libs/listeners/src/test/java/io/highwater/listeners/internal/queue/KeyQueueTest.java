@@ -58,11 +58,11 @@ class KeyQueueTest {
 
         run(Duration.ofSeconds(55), failing(defect, "a1"));
         assertThat(handled).containsExactly("b1");
-        assertThat(queue.finishedOffset(FIRST, 3)).isZero();
+        assertThat(queue.finishedOffset(FIRST, 3).offset()).isZero();
 
         run(Duration.ofSeconds(5), failing(defect, "a1"));
         assertThat(deadLetters).containsExactly("a1");
-        assertThat(queue.finishedOffset(FIRST, 3)).isEqualTo(3);
+        assertThat(queue.finishedOffset(FIRST, 3).offset()).isEqualTo(3);
     }
 
     @ParameterizedTest
@@ -96,13 +96,34 @@ class KeyQueueTest {
         Function<String, RecordFailure> someFail = value -> value.startsWith("x") ? null : unavailable;
 
         run(Duration.ofSeconds(15), someFail);
-        assertThat(handled).contains("x1");
+        assertThat(handled).as("only the first failing key holds up the others").containsExactly("x1", "x2");
         run(Duration.ofMinutes(59), someFail);
-        assertThat(handled).containsExactly("x1", "x2");
         assertThat(deadLetters).isEmpty();
         run(Duration.ofMinutes(2), someFail);
 
         assertThat(deadLetters).contains("a1");
+    }
+
+    @Test
+    void theLastMessageOfALongOutageStillHasAMinute() {
+        add(FIRST, "a1", "b1", "x1");
+        run(Duration.ofMinutes(30), value -> value.startsWith("x") ? null : unavailable);
+
+        run(Duration.ofSeconds(30), failing(unavailable, "a1"));
+        run(Duration.ofSeconds(10), _ -> null);
+
+        assertThat(handled).containsExactly("x1", "b1", "a1");
+    }
+
+    @Test
+    void aBacklogBeyondTwiceTheBufferStopsAllPartitions() {
+        queue.assign(Set.of(FIRST, SECOND), Set.of());
+
+        add(FIRST, Collections.nCopies(2_000, "a").toArray(String[]::new));
+        assertThat(queue.full()).hasSize(2);
+        run(Duration.ofMillis(100), failing(defect, ""));
+
+        assertThat(queue.full()).as("once they only wait for a retry").containsExactly(FIRST);
     }
 
     @Test
@@ -172,6 +193,7 @@ class KeyQueueTest {
         var batch = queue.next(0).orElseThrow();
         assertThat(batch.records()).hasSize(3);
         assertThat(queue.failed(batch, defect, 0)).isEqualTo(KeyQueue.Verdict.UNCOUNTED);
+        add(SECOND, "d1");
         queue.stop();
         for (var turn = queue.next(0); turn.isPresent(); turn = queue.next(0)) {
             call(turn.get(), _ -> null);
