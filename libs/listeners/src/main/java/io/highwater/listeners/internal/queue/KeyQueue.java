@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /// The records that one consumer has fetched and not finished. The queue decides whose turn it is, which partitions are
 /// full, and how far offsets may be committed. It has no thread, no clock and no I/O.
@@ -48,6 +49,9 @@ public final class KeyQueue {
 
     private final FairShare shares = new FairShare();
     private final FairShare.Account retryTime = new FairShare.Account();
+    private final Comparator<QueuedRecord> byFairness = Comparator.<QueuedRecord>comparingLong(
+                    head -> shares.usedNs(accountOf(head)))
+            .thenComparingLong(head -> head.sequence);
     private int turns;
     private long arrivals;
     private boolean isTrialDue;
@@ -79,8 +83,8 @@ public final class KeyQueue {
 
     public void add(Iterable<ConsumerRecord<byte[], byte[]>> fetched) {
         for (var record : fetched) {
-            var queued = new QueuedRecord(record, arrivals++);
-            if (partitionOrNew(queued.key.partition()).add(queued)) {
+            var queued = new QueuedRecord(record, partitionOrNew(RecordKey.partitionOf(record)), arrivals++);
+            if (queued.partition.add(queued)) {
                 offer(queued);
             }
         }
@@ -130,16 +134,27 @@ public final class KeyQueue {
         }
         var mayTry = isTrialDue;
         isTrialDue = false;
-        var reserved = due(reserving, nowNs).findFirst();
-        if (reserved.isPresent()) {
-            return reserved.map(head -> start(List.of(head), false, nowNs));
+        var reserved = firstUnpaused(reserving);
+        if (reserved != null && reserved.dueNs <= nowNs) {
+            return Optional.of(start(List.of(reserved), false, nowNs));
         }
         if (hasFreeWorker()) {
-            return Stream.concat(due(retries, nowNs).limit(1), firstReady())
-                    .min(byFairness())
-                    .map(head -> start(batchOf(head), false, nowNs));
+            return Optional.ofNullable(fairest(nowNs)).map(head -> start(batchOf(head), false, nowNs));
         }
         return mayTry ? leastTried(nowNs).map(head -> start(List.of(head), true, nowNs)) : Optional.empty();
+    }
+
+    /// Chooses among the first due retry and the first ready record of each partition.
+    private @Nullable QueuedRecord fairest(long nowNs) {
+        var retry = firstUnpaused(retries);
+        var best = retry != null && retry.dueNs <= nowNs ? retry : null;
+        for (var partition : partitions.values()) {
+            if (!partition.isPaused && !partition.ready.isEmpty()) {
+                var head = partition.ready.first();
+                best = best == null || byFairness.compare(head, best) < 0 ? head : best;
+            }
+        }
+        return best;
     }
 
     private boolean hasFreeWorker() {
@@ -147,7 +162,7 @@ public final class KeyQueue {
     }
 
     private long takenWorkers() {
-        return turns + unpaused(reserving).count();
+        return reserving.isEmpty() ? turns : turns + unpaused(reserving).count();
     }
 
     /// Returns the first ready record of each partition.
@@ -157,18 +172,15 @@ public final class KeyQueue {
                 .map(partition -> partition.ready.first());
     }
 
-    private Comparator<QueuedRecord> byFairness() {
-        return Comparator.<QueuedRecord>comparingLong(head -> shares.usedNs(accountOf(head)))
-                .thenComparingLong(head -> head.sequence);
-    }
-
     private FairShare.Account accountOf(QueuedRecord head) {
-        return head.attempts == null ? partitionOf(head).time : retryTime;
+        return head.attempts == null ? head.partition.time : retryTime;
     }
 
     /// Chooses the record for a trial. Each gets one in turn, because several may fail for reasons of their own.
     private Optional<QueuedRecord> leastTried(long nowNs) {
-        return Stream.concat(unpausedPartitions().flatMap(partition -> partition.ready.stream()), due(retries, nowNs))
+        return Stream.concat(
+                        unpausedPartitions().flatMap(partition -> partition.ready.stream()),
+                        unpaused(retries).takeWhile(head -> head.dueNs <= nowNs))
                 .min(Comparator.<QueuedRecord>comparingInt(head -> head.trials)
                         .thenComparingLong(head -> head.sequence));
     }
@@ -179,7 +191,7 @@ public final class KeyQueue {
         if (limits.batchSize() == 1 || head.attempts != null || head.isOfFailedBatch) {
             return List.of(head);
         }
-        var own = partitionOf(head);
+        var own = head.partition;
         var batch = limits.workers() > 1
                 ? own.batchOf(head.key)
                 : Stream.concat(Stream.of(own), unpausedPartitions().filter(other -> !other.equals(own)))
@@ -204,13 +216,12 @@ public final class KeyQueue {
     void finished(Turn turn, boolean hasSucceeded, long nowNs) {
         for (var queued : turn.queued()) {
             outages.remove(queued);
-            Optional.ofNullable(partitions.get(queued.key.partition())).ifPresent(it -> it.remove(queued));
+            queued.partition.remove(queued);
         }
-        if (hasSucceeded) {
+        if (hasSucceeded && !reserving.isEmpty()) {
             overtake(turn, nowNs);
-        } else if (turn.isTrial()) {
-            isTrialDue = true;
         }
+        isTrialDue |= turn.isTrial() && !hasSucceeded;
         end(turn, nowNs);
     }
 
@@ -294,7 +305,7 @@ public final class KeyQueue {
     /// Returns the set in which the first record of a key waits for its turn.
     private Set<QueuedRecord> placeOf(QueuedRecord head) {
         if (head.attempts == null) {
-            return partitionOf(head).ready;
+            return head.partition.ready;
         }
         return head.reservesWorker ? reserving : retries;
     }
@@ -310,8 +321,9 @@ public final class KeyQueue {
         return firstReady().findAny().isPresent() ? 0 : Math.min(firstDueNs(reserving), firstDueNs(retries));
     }
 
-    private long firstDueNs(Set<QueuedRecord> heads) {
-        return unpaused(heads).mapToLong(head -> head.dueNs).findFirst().orElse(Long.MAX_VALUE);
+    private static long firstDueNs(Set<QueuedRecord> heads) {
+        var first = firstUnpaused(heads);
+        return first == null ? Long.MAX_VALUE : first.dueNs;
     }
 
     /// Whether a record that arrived now would have to wait for a worker.
@@ -361,6 +373,10 @@ public final class KeyQueue {
         return outages.values().stream().reduce((earlier, later) -> later);
     }
 
+    boolean hasOutage() {
+        return !outages.isEmpty();
+    }
+
     /// Whether an outage keeps a worker from other records.
     public boolean isHeldUp() {
         return outages.keySet().stream().anyMatch(head -> head.reservesWorker);
@@ -395,25 +411,21 @@ public final class KeyQueue {
                 .map(Map.Entry::getValue);
     }
 
-    private Stream<QueuedRecord> due(Set<QueuedRecord> heads, long nowNs) {
-        return unpaused(heads).takeWhile(head -> head.dueNs <= nowNs);
+    private static @Nullable QueuedRecord firstUnpaused(Set<QueuedRecord> heads) {
+        return heads.isEmpty() ? null : unpaused(heads).findFirst().orElse(null);
     }
 
-    private Stream<QueuedRecord> unpaused(Set<QueuedRecord> heads) {
-        return heads.stream().filter(head -> !partitionOf(head).isPaused);
+    private static Stream<QueuedRecord> unpaused(Set<QueuedRecord> heads) {
+        return heads.stream().filter(head -> !head.partition.isPaused);
     }
 
     private Stream<PartitionQueue> unpausedPartitions() {
         return partitions.values().stream().filter(partition -> !partition.isPaused);
     }
 
+    /// Whether an unfinished record is still queued, which it is not after a revocation.
     private boolean contains(QueuedRecord queued) {
-        var partition = partitions.get(queued.key.partition());
-        return partition != null && partition.contains(queued);
-    }
-
-    private PartitionQueue partitionOf(QueuedRecord queued) {
-        return Objects.requireNonNull(partitions.get(queued.key.partition()));
+        return queued.partition.equals(partitions.get(queued.key.partition()));
     }
 
     private PartitionQueue partitionOrNew(TopicPartition partition) {

@@ -40,14 +40,13 @@ final class PartitionQueue {
     }
 
     void remove(QueuedRecord queued) {
-        if (records.remove(queued)) { // A worker may outlast a revocation.
-            bytes -= queued.bytes;
-            byKey.computeIfPresent(queued.key, (key, ofKey) -> ofKey.remove(queued) && ofKey.isEmpty() ? null : ofKey);
+        records.remove(queued);
+        bytes -= queued.bytes;
+        var ofKey = Objects.requireNonNull(byKey.get(queued.key));
+        ofKey.remove(queued);
+        if (ofKey.isEmpty()) {
+            byKey.remove(queued.key);
         }
-    }
-
-    boolean contains(QueuedRecord queued) {
-        return records.contains(queued);
     }
 
     Optional<QueuedRecord> headOf(RecordKey key) {

@@ -14,6 +14,7 @@ final class QueuedRecord {
     private static final long HEADER_BYTES = 100;
 
     final ConsumerRecord<byte[], byte[]> record;
+    final PartitionQueue partition;
     final RecordKey key;
     final long bytes;
 
@@ -35,7 +36,8 @@ final class QueuedRecord {
     /// How often the record was tried ahead of its turn.
     int trials;
 
-    QueuedRecord(ConsumerRecord<byte[], byte[]> record, long sequence) {
+    QueuedRecord(ConsumerRecord<byte[], byte[]> record, PartitionQueue partition, long sequence) {
+        this.partition = partition;
         this.record = record;
         this.key = RecordKey.of(record);
         this.bytes = heapBytesOf(record);

@@ -180,7 +180,7 @@ public final class Workers {
         return locked(() -> {
             inQueue.run();
             turnHasEnded.signalAll();
-            return queue.outage().isEmpty();
+            return !queue.hasOutage();
         });
     }
 
