@@ -345,7 +345,7 @@ public final class ListenersAutoConfiguration {
                 needed,
                 settings.topicCheckInterval(),
                 factory::waitingForTopics,
-                () -> SharedGroupCheck.contested(factory.typedContainers()),
+                factory::typedContainers,
                 consumers.timeout(),
                 consumers.stalls(),
                 outages,

@@ -3,11 +3,7 @@ package io.highwater.listeners;
 import io.highwater.listeners.internal.poll.TypedContainer;
 import io.highwater.outbox.schema.SetupException;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -80,22 +76,6 @@ final class SharedGroupCheck {
         } else if (conflict.isPresent() || (first.getTopicPattern() != null && second.getTopicPattern() != null)) {
             one.addRival(new TypedContainer.Rival(other, partition -> reads(second, partition), conflict.orElse(null)));
         }
-    }
-
-    /// Describes, by group, the listeners that read a topic together, and so hold its records back.
-    static Map<String, String> contested(List<TypedContainer> containers) {
-        var reasons = new LinkedHashMap<String, String>();
-        for (var container : containers) {
-            var partitions = container.contestedOf(container.getAssignedPartitions());
-            container
-                    .conflict()
-                    .filter(any -> container.isRunning())
-                    .or(() -> Optional.of("Two listeners of the group read %s: give each its own group."
-                                    .formatted(partitions))
-                            .filter(any -> !partitions.isEmpty()))
-                    .ifPresent(reason -> reasons.put(String.valueOf(container.getGroupId()), reason));
-        }
-        return reasons;
     }
 
     private static boolean starts(MessageListenerContainer container) {

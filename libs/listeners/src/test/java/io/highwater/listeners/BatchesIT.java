@@ -599,7 +599,7 @@ class BatchesIT {
                 () -> null,
                 PATIENCE,
                 List::of,
-                Map::of,
+                List::of,
                 timeout,
                 consumers.stalls(),
                 surroundings.outages(),

@@ -35,7 +35,7 @@ public final class Subscriptions implements SmartLifecycle {
 
     private final Supplier<TopicProvisioner> topics;
     private final Supplier<List<TypedContainer>> containers;
-    private final Supplier<Map<String, String>> contested;
+    private final Supplier<List<TypedContainer>> all;
     private final Duration topicCheckInterval;
     private final HandlerTimeout timeout;
     private final StallMonitor stalls;
@@ -48,13 +48,13 @@ public final class Subscriptions implements SmartLifecycle {
 
     /// @param topics supplies the provisioner of the listeners' topics; called at the start
     /// @param containers supplies the listener containers; called at the start
-    /// @param contested supplies, by group, why records that two listeners would share are held back
+    /// @param all supplies these containers, and those that the application starts itself
     /// @param outages the log of broker outages
     public Subscriptions(
             Supplier<TopicProvisioner> topics,
             Duration topicCheckInterval,
             Supplier<List<TypedContainer>> containers,
-            Supplier<Map<String, String>> contested,
+            Supplier<List<TypedContainer>> all,
             HandlerTimeout timeout,
             StallMonitor stalls,
             OutageLog outages,
@@ -62,7 +62,7 @@ public final class Subscriptions implements SmartLifecycle {
         this.topics = topics;
         this.topicCheckInterval = topicCheckInterval;
         this.containers = containers;
-        this.contested = contested;
+        this.all = all;
         this.timeout = timeout;
         this.stalls = stalls;
         this.outages = outages;
@@ -89,7 +89,9 @@ public final class Subscriptions implements SmartLifecycle {
     public Map<String, String> faults() {
         var faults = new LinkedHashMap<>(listeners.stopped());
         faults.putAll(timeout.hanging());
-        faults.putAll(contested.get());
+        for (var container : all.get()) {
+            container.contest().ifPresent(reason -> faults.put(String.valueOf(container.getGroupId()), reason));
+        }
         return faults;
     }
 

@@ -86,7 +86,7 @@ public final class TypedContainer extends ConcurrentMessageListenerContainer<byt
     }
 
     /// Returns the partitions that another running listener of the group reads too. Their records are held back.
-    public List<TopicPartition> contestedOf(Collection<TopicPartition> partitions) {
+    List<TopicPartition> contestedOf(Collection<TopicPartition> partitions) {
         return partitions.stream()
                 .filter(partition -> rivals.stream()
                         .anyMatch(rival ->
@@ -94,8 +94,18 @@ public final class TypedContainer extends ConcurrentMessageListenerContainer<byt
                 .toList();
     }
 
-    /// Describes why this container must not run beside another that is running.
-    public Optional<String> conflict() {
+    /// Describes why this container holds records back, if another running listener of the group reads them too.
+    public Optional<String> contest() {
+        if (rivals.isEmpty() || !isRunning()) {
+            return Optional.empty();
+        }
+        return conflict()
+                .or(() -> contestedOf(getAssignedPartitions()).stream()
+                        .findFirst()
+                        .map("Two listeners of the group read %s: give each its own group."::formatted));
+    }
+
+    private Optional<String> conflict() {
         return rivals.stream()
                 .filter(rival -> rival.container().isRunning())
                 .flatMap(rival -> Stream.ofNullable(rival.conflict()))

@@ -48,6 +48,11 @@ public record TypedListener(TransactionalHandler handler, Invoker.Factory invoke
             }
 
             @Override
+            public void leaveThread() {
+                KafkaUtils.clearConsumerGroupId();
+            }
+
+            @Override
             public boolean handle(List<ConsumerRecord<byte[], byte[]>> records, int attempt) {
                 return handler.handle(records, invokers.create(consumer, attempt));
             }

@@ -11,6 +11,9 @@ public interface TurnHandler {
     /// Prepares a new worker's thread.
     void enterThread();
 
+    /// Releases what was bound to a worker's thread, which is about to end.
+    void leaveThread();
+
     /// Handles the records in one transaction.
     ///
     /// @param attempt the number of this attempt, starting at 1

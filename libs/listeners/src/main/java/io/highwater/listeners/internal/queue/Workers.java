@@ -100,6 +100,7 @@ public final class Workers {
             LOG.error("a worker has failed, and its listener stops: {}", LogText.of(e));
             error = e instanceof Error fatal ? fatal : new AssertionError("a worker has failed", e);
         } finally {
+            handler.leaveThread();
             update(unused -> {
                 turns.remove(Thread.currentThread());
                 threads.remove(Thread.currentThread());
