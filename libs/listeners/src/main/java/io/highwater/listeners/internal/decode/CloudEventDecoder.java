@@ -3,7 +3,6 @@ package io.highwater.listeners.internal.decode;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.internal.message.PayloadReader;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// Decodes the records of a listener that accepts only CloudEvents. It checks the type first, so that a malformed event
@@ -35,10 +34,5 @@ public record CloudEventDecoder(Routes routes, PayloadReader payloads) implement
 
     private static Envelope envelopeOf(ConsumerRecord<byte[], byte[]> binary) {
         return Records.envelopeOf(binary, binary.headers());
-    }
-
-    @Override
-    public Set<String> types(String topic) {
-        return routes.types(topic);
     }
 }

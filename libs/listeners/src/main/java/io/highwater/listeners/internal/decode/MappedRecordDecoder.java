@@ -8,7 +8,6 @@ import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.internal.message.PayloadReader;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.springframework.kafka.support.KafkaNull;
@@ -122,10 +121,5 @@ record MappedRecordDecoder(
                         .flatMap(path -> RecordIds.ofField(
                                 deserializer.isPresent() ? payload : Records.parse(record.value(), "the value"),
                                 path)));
-    }
-
-    @Override
-    public Set<String> types(String topic) {
-        return routes.types(topic);
     }
 }

@@ -4,7 +4,6 @@ import io.highwater.listeners.internal.retry.ServerUnavailableException;
 import io.highwater.outbox.UndecodableMessageException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// Decodes the records of one listener into messages.
@@ -21,7 +20,4 @@ public interface RecordDecoder {
     /// @throws UndecodableMessageException if the record is invalid
     /// @throws ServerUnavailableException if a deserializer cannot reach its schema registry
     Optional<Delivery> decode(ConsumerRecord<byte[], byte[]> record);
-
-    /// Returns the type names that the listener handles in a topic, or an empty set if they are unknown.
-    Set<String> types(String topic);
 }

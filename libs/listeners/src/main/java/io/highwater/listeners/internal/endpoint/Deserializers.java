@@ -42,12 +42,6 @@ enum Deserializers {
         return result == byte[].class || (result == Object.class && type.getTypeParameters().length == 0);
     }
 
-    /// Whether the settings name a deserializer that returns neither strings nor bytes.
-    boolean mayDecode(Map<?, ?> settings) {
-        var result = resultOf(typeIn(settings));
-        return settings.containsKey(setting) && result != byte[].class && result != String.class;
-    }
-
     private Class<?> typeIn(Map<?, ?> settings) {
         var type = classOf(settings.get(setting));
         return type == ErrorHandlingDeserializer.class ? classOf(settings.get(delegateSetting)) : type;

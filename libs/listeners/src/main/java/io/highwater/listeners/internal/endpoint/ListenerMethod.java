@@ -9,7 +9,6 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -121,13 +120,6 @@ public final class ListenerMethod {
     /// Whether a message class occurs anywhere in the type of a parameter.
     public boolean mentionsMessages() {
         return messageParameters().findAny().isPresent();
-    }
-
-    boolean hasMessageParameter(Predicate<MethodParameter> condition) {
-        return parameters.stream()
-                .filter(parameter ->
-                        mayBePayload(parameter) && asPayload(parameter).mentionsMessages())
-                .anyMatch(condition);
     }
 
     /// Returns the class to which a default handler's payloads are decoded, whatever their type.
