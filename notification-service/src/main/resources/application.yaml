@@ -1,7 +1,5 @@
 highwater:
   database: notifications
-  outbox:
-    read-back: true
   jdbc:
     metrics: true
   rest:

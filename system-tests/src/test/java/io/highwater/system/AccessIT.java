@@ -83,6 +83,7 @@ class AccessIT {
         "saga-orchestrator, GET /sagas",
         "saga-orchestrator, POST /sagas/0198c0de-0000-7000-8000-000000000000/compensate",
         "notification-service, POST /dlq/redrive",
+        "notification-service, POST /dlq/discard",
         "notification-service, GET /providers/SMS/messages",
         "order-service, GET /ledgers/orders",
         "payment-service, POST /ledgers/payments/repairs",
@@ -194,6 +195,7 @@ class AccessIT {
         try (var admin = Admin.create(client);
                 var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
             assertThat(admin.listTopics().names().get())
+                    .filteredOn(topic -> !topic.startsWith("dead_letter_"))
                     .containsExactlyInAnyOrder(
                             "payment_commands", "payment_commands-dlt", "payment_events", "saga_replies");
             assertThatThrownBy(() -> producer.send(new ProducerRecord<>("saga_replies", "forged"))

@@ -103,28 +103,31 @@ class ConsoleIT {
                         .contains(key));
         page.navigate("/attention");
         assertThat(page.locator("#pile-payment_commands")).containsText("CapturePayment.v1");
+        assertThat(page.locator("#pile-payment_commands"))
+                .containsText("group payment-service, application payment-service");
         browser.inspect(page);
 
         page.locator("#pile-payment_commands").getByText("Redrive…").click();
         page.getByLabel("Text in").fill(key);
         page.keyboard().press("Enter");
         page.waitForURL(url -> url.contains(key));
-        assertThat(page.locator("h2")).hasText("Dry run: 1 would be written back");
+        assertThat(page.locator("h2")).hasText("Dry run: 1 would be redriven");
         page.locator("summary").click();
+        assertThat(page.locator(".cause")).containsText(Pattern.compile("Root cause: .*Unexpected end-of-input"));
         browser.inspect(page, "redrive");
         try (Page second = page.context().newPage()) {
             second.navigate(page.url());
             confirm(page, "the service is corrected");
             assertThat(page.locator(".notice")).containsText("Redriven: 1");
+            assertThat(page.locator("#progress")).hasText("1 failed again");
             confirm(second, "me too");
             assertThat(second.locator(".problem")).containsText("do not wait any more");
         }
 
         assertThat(page.locator("#audit")).containsText(Pattern.compile("olga.*the service is corrected"));
         page.navigate("/cluster/topics/payment_commands/records");
-        assertThat(page.locator("#records li:has-text('%s')".formatted(key))).hasCount(2);
+        assertThat(page.locator("#records li:has-text('%s')".formatted(key))).hasCount(1);
 
-        // The redriven record has failed again.
         page.navigate("/attention");
         page.locator("#pile-payment_commands").getByText("Discard…").click();
         confirm(page, "it is no command");

@@ -243,6 +243,27 @@ class ConsolePagesIT {
     }
 
     @Test
+    void aNotificationThatCannotBeRedrivenAnyMoreIsDiscarded() throws Exception {
+        String order = shop.place("carol", "lamp", 1);
+        page.navigate("/orders/" + order);
+        assertThat(page.locator("#notifications [data-state=SENT]").first()).isVisible();
+        platform.rows("notifications", """
+                UPDATE delivery SET status = 'PARKED', redrives = 3
+                WHERE id = (SELECT id FROM delivery WHERE order_id = '%s' AND status = 'SENT' LIMIT 1) RETURNING id\
+                """.formatted(order));
+
+        page.navigate("/attention");
+        Locator parked = page.locator("#parked .item:has(a[href='/orders/%s'])".formatted(order));
+        parked.getByText("Discard…").click();
+        browser.inspect(page);
+        confirm(page, "the customer has left");
+
+        assertThat(page.locator(".notice")).containsText("Discarded: 1");
+        assertThat(parked).hasCount(0);
+        assertThat(page.locator("#audit")).containsText("the customer has left");
+    }
+
+    @Test
     void theClusterPagesLeadFromBrokersToRecordsAndOnToAnOrder() throws Exception {
         String order = shop.place("bob", "lamp", 1);
         page.navigate("/cluster");

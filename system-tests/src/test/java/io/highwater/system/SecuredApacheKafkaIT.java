@@ -164,7 +164,11 @@ class SecuredApacheKafkaIT {
                 operations.forEach(operation -> acls.add(granted(user, operation, ResourceType.TOPIC, topic)));
         acls.add(granted(user, AclOperation.CREATE, ResourceType.CLUSTER, "kafka-cluster"));
         GROUPS.forEach(group -> acls.add(granted(user, AclOperation.READ, ResourceType.GROUP, group)));
-        CONSUMED.forEach(topic -> onTopic.accept(topic + "-dlt", List.of(AclOperation.WRITE)));
+        CONSUMED.forEach(topic -> onTopic.accept(
+                topic + "-dlt",
+                List.of(AclOperation.READ, AclOperation.WRITE, AclOperation.DELETE, AclOperation.DESCRIBE_CONFIGS)));
+        onTopic.accept("dead_letter_redrives", List.of(AclOperation.READ));
+        onTopic.accept("dead_letter_results", List.of(AclOperation.READ, AclOperation.WRITE));
         Stream.of(CONSUMED, ONLY_PUBLISHED, QUARANTINE)
                 .flatMap(List::stream)
                 .forEach(topic -> onTopic.accept(

@@ -28,7 +28,7 @@ final class UndescribedRoutes {
                 GET /orders | q cursor | | 200 302 303 404
                 GET /orders/{id} | id:uuid | | 200
                 POST /orders/{id}/return | id:uuid reason! | | 303
-                GET /attention/dead-letters | topic! text | | 200 404
+                GET /attention/dead-letters | topic! group text | | 200 404
                 POST /attention/dead-letters | topic! place reason! | | 303 404
                 GET /attention/notifications | orderId | | 200 409
                 POST /attention/sagas/{id}/suspend | id:uuid step! reason! | | 303

@@ -6,20 +6,38 @@ import io.highwater.console.audit.Reason;
 import io.highwater.console.kafka.Clients;
 import io.highwater.console.kafka.Topics;
 import io.highwater.console.reading.ProblemException;
-import io.highwater.kafka.redrive.DeadLetter;
-import io.highwater.kafka.redrive.DeadLetterTopics;
+import io.highwater.kafka.deadletter.DeadLetterId;
+import io.highwater.kafka.deadletter.DeadLetterOperations;
+import io.highwater.kafka.deadletter.DeadLetterPurge;
+import io.highwater.kafka.deadletter.DeadLetterTopics;
+import io.highwater.kafka.deadletter.Ledger;
+import io.highwater.kafka.deadletter.Plan;
+import io.highwater.kafka.deadletter.RedriveResult;
+import io.highwater.kafka.deadletter.Selection;
+import io.highwater.kafka.internal.Scan;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Lists, redrives and discards the pending dead letters, which are records that services could not handle.
+/// Lists, redrives, discards and purges dead letters, which are records that services could not handle.
 @Component
+@EnableScheduling
 public final class DeadLetters {
-    private static final int MAX_PER_REDRIVE = 100;
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
+    private static final int MAX_PER_ACTION = 100;
     private static final int SHOWN_PER_TOPIC = 3;
     private static final Duration TO_LOOK = Duration.ofSeconds(2);
     private static final Duration TO_ACT = Duration.ofSeconds(20);
@@ -28,12 +46,22 @@ public final class DeadLetters {
     private final Topics topics;
     private final AuditLog audit;
 
-    /// @param isIncomplete whether the scan timed out
+    /// Guarded by the lock of the console's consumer.
+    private final Map<String, Ledger> ledgers = new HashMap<>();
+
     public record Waiting(List<TopicDeadLetters> piles, boolean isIncomplete) {
         public int total() {
             return piles.stream().mapToInt(TopicDeadLetters::count).sum();
         }
     }
+
+    /// An operator's selection, as the form has it.
+    ///
+    /// @param topic the topic that the service reads, or another program's dead letter topic
+    public record Choice(String topic, String group, String text, DeadLetterAction fate) {}
+
+    /// How many of a redrive's dead letters have one outcome.
+    public record Progress(String outcome, long count) {}
 
     DeadLetters(Clients clients, Topics topics, AuditLog audit) {
         this.clients = clients;
@@ -42,78 +70,113 @@ public final class DeadLetters {
     }
 
     public Waiting all() {
-        return find(DeadLetterTopics.origins(topics.names()), "", DeadLetterAction.REDRIVE, SHOWN_PER_TOPIC);
-    }
-
-    /// Returns the dead letters that the action would affect, as a dry run.
-    ///
-    /// @param text a filter on the type, id, key or cause
-    public Waiting plan(String origin, String text, DeadLetterAction fate) {
-        return find(existing(origin), text, fate, MAX_PER_REDRIVE);
-    }
-
-    /// Redrives or discards those dead letters of a dry run that are still pending, and returns their number.
-    public int settle(String origin, Set<String> places, DeadLetterAction fate, Operator operator, Reason reason) {
-        String action = "%s %s of the dead letters of %s".formatted(fate.label(), places.size(), origin);
-        return audit.call(operator, action, reason, () -> settleAll(existing(origin), places, fate, operator, reason));
-    }
-
-    /// Holds the consumer's lock throughout, so a concurrent operator sees the resulting audit records.
-    private int settleAll(
-            List<String> origins, Set<String> places, DeadLetterAction fate, Operator operator, Reason reason) {
-        clients.createAuditTopic(DeadLetterTopics.AUDIT);
-        var done = new AtomicInteger();
-        boolean isComplete = visit(origins, TO_ACT, letter -> {
-            if (places.contains(letter.place()) && fate.isOpenTo(letter)) {
-                settleOne(letter, fate, operator, reason);
-                done.incrementAndGet();
-            }
-            return done.get() < places.size();
+        var names = DeadLetterTopics.among(topics.names());
+        return with(TO_LOOK, operations -> {
+            var piles = withRecords(operations, names).stream()
+                    .map(topic -> TopicDeadLetters.read(operations, operations.list(topic, "", ""), SHOWN_PER_TOPIC))
+                    .toList();
+            return new Waiting(
+                    piles.stream().filter(pile -> pile.count() > 0).toList(),
+                    piles.stream().anyMatch(TopicDeadLetters::isIncomplete));
         });
-        if (!isComplete) {
-            throw ProblemException.unavailable(
-                    "The time ran out after %s dead letters. The others still wait.".formatted(done));
-        }
-        if (done.get() == 0) {
-            throw ProblemException.conflict(
-                    "These dead letters do not wait any more. Another operator may have redriven or discarded them.");
-        }
-        return done.get();
     }
 
-    private void settleOne(DeadLetter letter, DeadLetterAction fate, Operator operator, Reason reason) {
+    private static List<String> withRecords(DeadLetterOperations operations, List<String> names) {
+        return operations.scan().wholeOf(names).entrySet().stream()
+                .filter(partition -> !partition.getValue().isEmpty())
+                .map(partition -> partition.getKey().topic())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /// Makes a dry run.
+    public TopicDeadLetters plan(Choice choice) {
+        var selection = selectionOf(choice);
+        return with(
+                TO_ACT, operations -> TopicDeadLetters.read(operations, operations.plan(selection), MAX_PER_ACTION));
+    }
+
+    /// Redrives or discards those dead letters of a dry run that have not changed since, and returns their ids.
+    public List<String> settle(Choice choice, Set<String> versions, Operator operator, Reason reason) {
+        String action =
+                "%s %s of the dead letters of %s".formatted(choice.fate().label(), versions.size(), choice.topic());
+        return audit.call(operator, action, reason, () -> {
+            var selection = selectionOf(choice);
+            return with(TO_ACT, operations -> {
+                var plan = operations.plan(selection).only(item -> item.isTaken() && versions.contains(item.version()));
+                if (plan.items().isEmpty()) {
+                    throw ProblemException.conflict(
+                            "These dead letters do not wait any more as the dry run showed them."
+                                    + " Another operator may have been faster. Nothing was done.");
+                }
+                carryOut(operations, plan, operator, reason);
+                return plan.items().stream().map(item -> item.id().toString()).toList();
+            });
+        });
+    }
+
+    private void carryOut(DeadLetterOperations operations, Plan plan, Operator operator, Reason reason) {
         try {
             clients.producer(producer -> {
-                switch (fate) {
-                    case REDRIVE -> letter.writeBack(producer, operator.name(), reason.text());
-                    case DISCARD -> letter.discard(producer, operator.name(), reason.text());
-                }
-                return letter;
+                operations.carryOut(plan, producer, operator.name(), reason.text(), Duration.ZERO);
+                return plan;
             });
         } catch (ProblemException e) {
-            // An unacknowledged record may still have been written.
+            // An unacknowledged note may still have been written.
             throw e.status().is4xxClientError() ? e : ProblemException.unknownResult(String.valueOf(e.getMessage()));
         }
     }
 
-    private List<String> existing(String origin) {
-        return DeadLetterTopics.origins(
-                List.of(topics.get(origin + DeadLetterTopics.SUFFIX).name()));
-    }
-
-    private Waiting find(List<String> origins, String text, DeadLetterAction fate, int shown) {
-        var piles = new TreeMap<String, TopicDeadLetters>();
-        boolean isComplete = visit(origins, TO_LOOK, letter -> {
-            if (letter.mentions(text)) {
-                piles.computeIfAbsent(letter.origin(), origin -> new TopicDeadLetters(origin, fate, shown))
-                        .add(letter);
-            }
-            return true;
+    /// Counts the outcomes of a redrive so far.
+    public List<Progress> progressOf(String name, List<String> ids) {
+        var topic = existing(name);
+        return with(TO_LOOK, operations -> {
+            var ledger = operations.ledgerOf(topic);
+            var counts = ids.stream()
+                    .flatMap(id -> DeadLetterId.parse(id).stream())
+                    .map(id -> ledger.resultOf(id).map(RedriveResult::describe).orElse("not finished"))
+                    .collect(Collectors.groupingBy(outcome -> outcome, TreeMap::new, Collectors.counting()));
+            return counts.entrySet().stream()
+                    .map(each -> new Progress(each.getKey(), each.getValue()))
+                    .toList();
         });
-        return new Waiting(List.copyOf(piles.values()), !isComplete);
     }
 
-    private boolean visit(List<String> origins, Duration timeout, Predicate<DeadLetter> visitor) {
-        return clients.consumer(consumer -> new DeadLetterTopics(consumer, timeout).visitWaiting(origins, visitor));
+    /// Listeners purge their own topics, but other programs do not, and neither does a service that was removed.
+    @Scheduled(initialDelay = 10, fixedDelay = 60, timeUnit = TimeUnit.MINUTES)
+    void purge() {
+        try {
+            var names = DeadLetterTopics.among(topics.names());
+            with(TO_LOOK, operations -> withRecords(operations, names)).forEach(this::purge);
+        } catch (ProblemException e) {
+            LOG.info("the purge of dead letters waits for the next hour: {}", e.getMessage());
+        }
+    }
+
+    private void purge(String topic) {
+        try {
+            with(
+                    TO_ACT,
+                    operations -> clients.producer(producer -> new DeadLetterPurge(
+                                    operations.scan(), operations.admin(), producer, InstantSource.system())
+                            .run(topic, operations.ledgerOf(topic))));
+        } catch (ProblemException e) {
+            LOG.warn("cannot delete the redriven and discarded dead letters of {}: {}", topic, e.getMessage());
+        }
+    }
+
+    private Selection selectionOf(Choice choice) {
+        return new Selection(choice.fate().action(), existing(choice.topic()), choice.group(), choice.text());
+    }
+
+    private String existing(String name) {
+        return DeadLetterTopics.find(name, topics.names())
+                .orElseThrow(() -> ProblemException.missing("There is no such topic with dead letters."));
+    }
+
+    private <T> T with(Duration patience, Function<DeadLetterOperations, T> work) {
+        return clients.consumer(consumer -> clients.admin(
+                admin -> work.apply(new DeadLetterOperations(new Scan(consumer, patience), admin, ledgers))));
     }
 }

@@ -1,6 +1,7 @@
 package io.highwater.console.kafka;
 
 import io.highwater.console.reading.ProblemException;
+import io.highwater.kafka.deadletter.DeadLetterPurge;
 import io.highwater.kafka.internal.AccessSettings;
 import io.highwater.kafka.internal.AuditTopic;
 import io.highwater.kafka.internal.Complaint;
@@ -36,7 +37,6 @@ import org.springframework.util.StringUtils;
 public final class Clients {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int REQUEST_TIMEOUT_MS = 5_000;
-    private static final int MAX_REQUEST_BYTES = 32 << 20;
 
     private final String servers;
     private final Map<String, String> access;
@@ -157,15 +157,9 @@ public final class Clients {
 
     private Producer<byte[], byte[]> openProducer() {
         var settings = settings();
+        settings.putAll(DeadLetterPurge.PRODUCER_SETTINGS);
         settings.putAll(Map.of(
-                "max.block.ms",
-                TIMEOUT.toMillis(),
-                "delivery.timeout.ms",
-                4 * REQUEST_TIMEOUT_MS,
-                "linger.ms",
-                0,
-                "max.request.size",
-                MAX_REQUEST_BYTES));
+                "max.block.ms", TIMEOUT.toMillis(), "delivery.timeout.ms", 4 * REQUEST_TIMEOUT_MS, "linger.ms", 0));
         return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 

@@ -33,6 +33,10 @@ import tools.jackson.databind.json.JsonMapper;
 /// is a [ProblemException] that names the service.
 @Configuration(proxyBeanMethods = false)
 public class ServiceClients {
+
+    /// The request attribute that marks a POST as one that changes nothing.
+    public static final String DRY_RUN = "dryRun";
+
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final String RELAY = ServiceCatalog.RELAY;
@@ -117,7 +121,8 @@ public class ServiceClients {
                 throw ProblemException.unavailable(
                         "%s is not in %s, or has no address.".formatted(service, ServiceCatalog.FILE));
             }
-            boolean isAction = !HttpMethod.GET.equals(request.getHttpMethod());
+            boolean isAction = !HttpMethod.GET.equals(request.getHttpMethod())
+                    && !Boolean.TRUE.equals(request.getAttributes().get(DRY_RUN));
             try {
                 return call.get();
             } catch (RestClientResponseException e) {

@@ -2,12 +2,14 @@ package io.highwater.console.shop;
 
 import io.highwater.console.access.Operator;
 import io.highwater.console.reading.ProblemException;
+import io.highwater.console.service.ServiceClients;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
@@ -24,7 +26,7 @@ public final class NotificationClient {
     public record Page(List<Notification> items, @Nullable String next) {}
 
     /// The result of a redrive or of its dry run.
-    public record Redrive(int selected, int ratePerSecond, List<HeldBack> heldBack) {}
+    public record Redrive(int selected, int ratePerSecond, List<UUID> deliveryIds, List<HeldBack> heldBack) {}
 
     /// A notification that is selected but cannot be sent again.
     public record HeldBack(UUID deliveryId, String reason) {}
@@ -37,7 +39,13 @@ public final class NotificationClient {
         Page parked(Operator operator);
 
         @PostExchange("/dlq/redrive")
-        Redrive redrive(Operator operator, @RequestBody Map<String, ?> request);
+        Redrive redrive(
+                Operator operator,
+                @RequestBody Map<String, ?> request,
+                @RequestAttribute(ServiceClients.DRY_RUN) boolean isDryRun);
+
+        @PostExchange("/dlq/discard")
+        void discard(Operator operator, @RequestBody Map<String, ?> request);
     }
 
     NotificationClient(Api api) {
@@ -55,27 +63,27 @@ public final class NotificationClient {
 
     /// @param orderId empty for the parked notifications of all orders
     public Redrive dryRun(Operator operator, String orderId) {
-        return send(operator, Map.of("selection", selection(orderId), "dryRun", true));
+        var selection = orderId.isEmpty() ? Map.of("status", "PARKED") : Map.of("status", "PARKED", "orderId", orderId);
+        return send(operator, Map.of("selection", selection, "dryRun", true), true);
     }
 
-    public Redrive redrive(Operator operator, String orderId, String reason) {
-        var body = Map.of("selection", selection(orderId), "operator", operator.name(), "reason", reason);
-        return send(operator, body);
+    /// Redrives all of these notifications or, if one is no longer parked, none.
+    public Redrive redrive(Operator operator, List<UUID> deliveryIds, String reason) {
+        var selection = Map.of("status", "PARKED", "deliveryIds", deliveryIds);
+        return send(operator, Map.of("selection", selection, "operator", operator.name(), "reason", reason), false);
     }
 
-    private Redrive send(Operator operator, Map<String, ?> body) {
+    public void discard(Operator operator, List<UUID> deliveryIds, String reason) {
+        api.discard(operator, Map.of("deliveryIds", deliveryIds, "operator", operator.name(), "reason", reason));
+    }
+
+    private Redrive send(Operator operator, Map<String, ?> body, boolean isDryRun) {
         try {
-            return api.redrive(operator, body);
+            return api.redrive(operator, body, isDryRun);
         } catch (ProblemException e) {
             throw e.status().isSameCodeAs(HttpStatus.CONFLICT)
-                    ? ProblemException.conflict(
-                            "Nothing can be redriven; another operator may have been faster. " + e.getMessage())
+                    ? ProblemException.conflict("Nothing can be redriven. " + e.getMessage())
                     : e;
         }
-    }
-
-    /// Selects by status instead of ids, so that a concurrent second redrive finds nothing to send.
-    private static Map<String, String> selection(String orderId) {
-        return orderId.isEmpty() ? Map.of("status", "PARKED") : Map.of("status", "PARKED", "orderId", orderId);
     }
 }

@@ -33,13 +33,10 @@ import org.springframework.util.unit.DataSize;
 /// @param correlationLogKey Key of the correlation id in the MDC.
 /// @param createDeclaredTopics Whether the topics of all NewTopic beans are created as soon as a broker responds, not
 ///     only those that the listeners read.
-/// @param keepDeadLetters Whether existing dead letter topics get unlimited retention, as new ones do.
 /// @param topicCheckInterval Interval at which deleted topics are detected and recreated.
 /// @param negotiateProtocol Whether consumers use group.protocol=consumer if the cluster supports it.
 /// @param containerBeans Whether typed listeners use the beans that Spring Boot applies to its containers: filter,
 ///     interceptors, rebalance listener and observation convention.
-/// @param strictPayloads Whether a message becomes a dead letter if its class would hide a missing field, or drop
-///     duplicates. Otherwise only Java records are checked strictly, and other classes log a warning.
 @ConfigurationProperties("highwater.listener")
 record ListenerSettings(
         @DefaultValue("16") int attempts,
@@ -55,11 +52,9 @@ record ListenerSettings(
         @DefaultValue List<String> logFields,
         @DefaultValue("correlationId") String correlationLogKey,
         @DefaultValue("false") boolean createDeclaredTopics,
-        @DefaultValue("false") boolean keepDeadLetters,
         @DefaultValue("20s") Duration topicCheckInterval,
         @DefaultValue("false") boolean negotiateProtocol,
-        @DefaultValue("true") boolean containerBeans,
-        @DefaultValue("false") boolean strictPayloads) {
+        @DefaultValue("true") boolean containerBeans) {
     ListenerSettings {
         if (attempts < 1 || concurrency < 1) {
             throw new IllegalArgumentException("highwater.listener.attempts and concurrency must be at least 1");

@@ -1,6 +1,7 @@
 package io.highwater.listeners;
 
 import io.highwater.kafka.internal.ClusterProbe;
+import io.highwater.listeners.internal.client.BootKafkaSettings;
 import io.highwater.listeners.internal.client.KafkaClients;
 import io.highwater.listeners.internal.decode.MappedRecordDecoders;
 import io.highwater.listeners.internal.decode.PositionIds;
@@ -18,9 +19,11 @@ import io.highwater.listeners.internal.position.LostRecordsReporter;
 import io.highwater.listeners.internal.position.PositionTable;
 import io.highwater.listeners.internal.position.PositionTracker;
 import io.highwater.listeners.internal.position.StallMonitor;
+import io.highwater.listeners.internal.redrive.DeadLetterCleanup;
+import io.highwater.listeners.internal.redrive.Redrives;
 import io.highwater.listeners.internal.retry.DeliveryFailures;
 import io.highwater.listeners.internal.topic.AclCheck;
-import io.highwater.listeners.internal.topic.DeadLetterTopics;
+import io.highwater.listeners.internal.topic.DeadLetterRetention;
 import io.highwater.listeners.internal.topic.RequiredTopics;
 import io.highwater.listeners.internal.topic.TopicProvisioner;
 import io.highwater.listeners.internal.transaction.HandlerTimeout;
@@ -33,6 +36,7 @@ import io.highwater.outbox.consume.Receiver;
 import io.highwater.outbox.consume.TopicSettings;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.internal.housekeeping.HousekeepingSettings;
+import io.highwater.outbox.internal.message.MessageTypeOwners;
 import io.highwater.outbox.internal.message.PayloadReader;
 import io.highwater.outbox.internal.outage.OutageLog;
 import io.highwater.outbox.internal.schema.Schema;
@@ -64,7 +68,6 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
-import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 import org.springframework.context.ApplicationEventPublisher;
@@ -90,7 +93,7 @@ import tools.jackson.databind.json.JsonMapper;
 @AutoConfiguration(after = {JdbcOutboxAutoConfiguration.class, KafkaAutoConfiguration.class})
 @ConditionalOnBean({Schemas.class, KafkaProperties.class})
 @EnableConfigurationProperties({ListenerSettings.class, TopicSettings.class})
-@Import(ContainerBeans.class)
+@Import({ContainerBeans.class, DeadLettersConfiguration.class})
 public final class ListenersAutoConfiguration {
     ListenersAutoConfiguration() {}
 
@@ -117,13 +120,19 @@ public final class ListenersAutoConfiguration {
     }
 
     @Bean
-    Expiry highwaterInboxExpiry(Inbox inbox, HousekeepingSettings settings, ObjectProvider<Clock> clock) {
-        return inbox.expiry(settings.inboxRetention(), clock.getIfUnique(Clock::systemUTC));
+    Expiry highwaterInboxExpiry(
+            Inbox inbox, HousekeepingSettings settings, DeadLetterCleanup deadLetters, ObjectProvider<Clock> clock) {
+        var expiry = inbox.expiry(settings.inboxRetention(), clock.getIfUnique(Clock::systemUTC));
+        return new Expiry(
+                expiry.rows(),
+                expiry.keep(),
+                expiry.clock(),
+                (before, limit) -> deadLetters.mayForgetIds() ? expiry.portion().delete(before, limit) : 0);
     }
 
     @Bean
-    PayloadReader highwaterPayloadReader(ObjectProvider<JsonMapper> json, ListenerSettings settings) {
-        return new PayloadReader(json.getIfUnique(JsonMapper::shared), settings.strictPayloads());
+    PayloadReader highwaterPayloadReader(ObjectProvider<JsonMapper> json, MessageTypeOwners types) {
+        return new PayloadReader(json.getIfUnique(JsonMapper::shared), types);
     }
 
     /// Copies the settings of the application's client factories, or uses `spring.kafka.*` if there are several.
@@ -136,13 +145,12 @@ public final class ListenersAutoConfiguration {
             ListenerSettings listener) {
         var consumers = consumerFactories.getIfUnique();
         var producers = producerFactories.getIfUnique();
-        var settings = KafkaConfigBuilder.of(properties);
         var clients = new KafkaClients(
                 consumers == null
-                        ? settings.consumer().withConnectionDetails(connection).build()
+                        ? BootKafkaSettings.consumer(properties, connection)
                         : consumers.getConfigurationProperties(),
                 producers == null
-                        ? settings.producer().withConnectionDetails(connection).build()
+                        ? BootKafkaSettings.producer(properties, connection)
                         : producers.getConfigurationProperties(),
                 listener.negotiateProtocol());
         consumerFactories.ifUnique(clients::watchLike);
@@ -191,7 +199,7 @@ public final class ListenersAutoConfiguration {
                 new StallMonitor(losses, System::nanoTime),
                 new ActiveConsumers(registries.getIfUnique(() -> Metrics.globalRegistry)),
                 timeout,
-                group -> failures.reporter(deadLetters, handlers.outages(), group),
+                (group, listener) -> failures.reporter(deadLetters, handlers.outages(), group, listener),
                 settings.retryBuffer().toBytes());
     }
 
@@ -240,24 +248,6 @@ public final class ListenersAutoConfiguration {
     @Bean
     PositionIds highwaterPositionIds(MappedRecordDecoders decoders, KafkaClients clients) {
         return decoders.positionIds(clients.admin());
-    }
-
-    @Bean
-    DeadLetterTopics highwaterDeadLetterTopics(KafkaClients clients, TopicSettings topics) {
-        return new DeadLetterTopics(clients.admin(), topics::topic);
-    }
-
-    @Bean
-    DeliveryFailures highwaterDeliveryFailures(
-            ListenerSettings settings,
-            DeadLetterTopics topics,
-            PositionIds positionIds,
-            ObjectProvider<MeterRegistry> registries) {
-        return new DeliveryFailures(
-                settings.retryPolicies().defaults(),
-                registries.getIfUnique(() -> Metrics.globalRegistry),
-                topics::createIfMissing,
-                positionIds::assignToDeadLetter);
     }
 
     /// The bean is no default candidate, so that injection by type still finds the application's own factory.
@@ -327,6 +317,7 @@ public final class ListenersAutoConfiguration {
             KafkaClients clients,
             ObjectProvider<NewTopic> declared,
             TopicSettings topics,
+            DeadLetterRetention retention,
             QueueingConsumerFactory.Context consumers,
             ListenerSettings settings,
             ObjectProvider<MeterRegistry> registries,
@@ -338,8 +329,8 @@ public final class ListenersAutoConfiguration {
             var wanted = declared.orderedStream()
                     .filter(topic ->
                             settings.createDeclaredTopics() || acls.usedTopics().contains(topic.name()));
-            var all = RequiredTopics.of(acls, wanted, topics::topic, settings.keepDeadLetters());
-            return new TopicProvisioner(clients.cluster(), clients.admin(), all, acls, outages, meters);
+            var all = RequiredTopics.of(acls, wanted, topics::topic);
+            return new TopicProvisioner(clients.cluster(), clients.admin(), all, retention, acls, outages, meters);
         };
         var subscriptions = new Subscriptions(
                 needed,
@@ -374,8 +365,12 @@ public final class ListenersAutoConfiguration {
     static final class HealthConfiguration {
         @Bean
         ListenersHealthIndicator listenersHealthIndicator(
-                Subscriptions subscriptions, QueueingConsumerFactory.Context consumers) {
-            return new ListenersHealthIndicator(subscriptions, consumers);
+                Subscriptions subscriptions,
+                QueueingConsumerFactory.Context consumers,
+                DeadLetterRetention retention,
+                Redrives redrives,
+                DeadLetterCleanup cleanup) {
+            return new ListenersHealthIndicator(subscriptions, consumers, retention, redrives, cleanup);
         }
 
         @Bean

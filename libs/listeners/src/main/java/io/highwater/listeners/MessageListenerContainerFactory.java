@@ -134,7 +134,7 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
         var container = (TypedContainer) super.createListenerContainer(endpoint);
         var decoder = declaration.mapping().isPresent()
                 ? mappedDecoder(declaration, routes, container)
-                : new CloudEventDecoder(routes, payloads);
+                : cloudEventDecoder(routes, declaration);
         var hookContext = new ListenerHooks.Context(
                 beans(), consumers.timeout(), beans().getBean(ContainerBeans.class), settings.containerBeans());
         var adapter = new TypedListenerAdapter(
@@ -148,7 +148,7 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
                 endpoint.getBean(),
                 declaration.methods().stream().map(ListenerMethod::method).toList(),
                 declaration.filter());
-        setListener(container, groupOf(endpoint), decoder, adapter, endpoint.getBean(), code);
+        setListener(container, nameOf(declaration), groupOf(endpoint), decoder, adapter, endpoint.getBean(), code);
         super.customizeContainer(container, endpoint);
         check.checkGroup(container, container.startsWithTopics());
         lateCheck.accept(container);
@@ -168,6 +168,11 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
             HandlerTransaction.requireShareable(List.copyOf(declared.values()));
         }
         return declared;
+    }
+
+    private RecordDecoder cloudEventDecoder(Routes routes, Object listener) {
+        routes.all().forEach(route -> route.requireDecodable(payloads, listener));
+        return new CloudEventDecoder(routes, payloads);
     }
 
     private RecordDecoder mappedDecoder(
@@ -208,7 +213,7 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
             throw new SetupException("The Receiver of the group %s cannot have a @RecordMapping: use a @KafkaListener."
                     .formatted(receiver.group()));
         }
-        var decoder = new CloudEventDecoder(TypedRoutes.of(receiver), payloads);
+        var decoder = cloudEventDecoder(TypedRoutes.of(receiver), "of the group " + receiver.group());
         var invoker = ReceiverInvoker.of(receiver, handlers.resolver());
         var container = (TypedContainer) createContainer(receiver.topics().toArray(String[]::new));
         container.setBeanName(receiver.group());
@@ -216,12 +221,20 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
         // The consumer has queued the records for its workers by the time that the container passes them on.
         container.setupMessageListener((BatchMessageListener<byte[], byte[]>) records -> {});
         container.setConcurrency(settings.concurrency());
-        setListener(container, receiver.group(), decoder, (consumer, attempt) -> invoker, receiver, receiver);
+        setListener(
+                container,
+                ClassUtils.getShortName(ClassUtils.getUserClass(receiver)),
+                receiver.group(),
+                decoder,
+                (consumer, attempt) -> invoker,
+                receiver,
+                receiver);
         return register(container);
     }
 
     private void setListener(
             TypedContainer container,
+            String name,
             String group,
             RecordDecoder decoder,
             Invoker.Factory invokers,
@@ -234,7 +247,15 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
                 settings.retryPolicies().of(container),
                 bean instanceof PreparesBatches prepares ? Optional.of(prepares::prepare) : Optional.empty());
         container.setListener(
-                new TypedListener(handler, invokers, code, settings.concurrentKeysOf(container)), idleEventInterval);
+                new TypedListener(name, handler, invokers, code, settings.concurrentKeysOf(container)),
+                idleEventInterval);
+    }
+
+    private static String nameOf(ListenerDeclaration declaration) {
+        var first = declaration.methods().getFirst();
+        return declaration.methods().size() == 1
+                ? first.toString()
+                : first.beanType().getSimpleName();
     }
 
     private String groupOf(KafkaListenerEndpoint endpoint) {

@@ -19,8 +19,11 @@ import io.highwater.listeners.internal.handle.TransactionalHandler;
 import io.highwater.listeners.internal.lifecycle.HandlerWatchdog;
 import io.highwater.listeners.internal.lifecycle.Subscriptions;
 import io.highwater.listeners.internal.poll.QueueingConsumerFactory;
+import io.highwater.listeners.internal.redrive.DeadLetterCleanup;
+import io.highwater.listeners.internal.redrive.Redrives;
 import io.highwater.listeners.internal.retry.RecordFailure;
 import io.highwater.listeners.internal.retry.RetryPolicy;
+import io.highwater.listeners.internal.topic.DeadLetterRetention;
 import io.highwater.listeners.internal.transaction.HandlerTimeout;
 import io.highwater.listeners.internal.transaction.ListenerTransactions;
 import io.highwater.outbox.AfterCommit;
@@ -604,7 +607,13 @@ class BatchesIT {
                 consumers.stalls(),
                 surroundings.outages(),
                 Clock.systemUTC());
-        return new ListenersHealthIndicator(subscriptions, consumers).health();
+        return new ListenersHealthIndicator(
+                        subscriptions,
+                        consumers,
+                        application.getBean(DeadLetterRetention.class),
+                        application.getBean(Redrives.class),
+                        application.getBean(DeadLetterCleanup.class))
+                .health();
     }
 
     private void awaitHandled(int count) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.listeners.internal.topic.AclCheck;
+import io.highwater.listeners.internal.topic.DeadLetterRetention;
 import io.highwater.listeners.internal.topic.RequiredTopics;
 import io.highwater.listeners.internal.topic.TopicProvisioner;
 import io.highwater.outbox.consume.TopicSettings;
@@ -31,6 +32,8 @@ class BrokerTopicsIT {
     private final MeterRegistry meters = new SimpleMeterRegistry();
     private final String topic = "topics-" + UUID.randomUUID();
     private final String deadLetters = topic + "-dlt";
+    private final TopicSettings settings = new TopicSettings(3, (short) 1);
+    private final DeadLetterRetention retention = new DeadLetterRetention(cluster, settings::topic);
 
     @AfterEach
     void close() {
@@ -39,28 +42,28 @@ class BrokerTopicsIT {
 
     @Test
     void newDeadLettersDoNotExpire() throws Exception {
-        topics(false).await();
+        topics().await();
 
         assertThat(retentionOf(deadLetters)).isEqualTo("-1");
         assertThat(retentionOf(topic)).isEqualTo("604800000");
     }
 
     @ParameterizedTest
-    @CsvSource({"true, , -1", "true, 1000000, 1000000", "false, , 604800000"})
-    void existingDeadLettersAreKeptOnRequestUnlessTheyHaveARetentionOfTheirOwn(
-            boolean keep, String own, String expected) throws Exception {
+    @CsvSource({", -1", "1000000, 1000000"})
+    void existingDeadLettersAreKeptUnlessTheyHaveARetentionOfTheirOwn(String own, String expected) throws Exception {
         var existing =
                 new NewTopic(deadLetters, 1, (short) 1).configs(own == null ? Map.of() : Map.of("retention.ms", own));
         admin.createTopics(List.of(existing)).all().get();
 
-        topics(keep).await();
+        topics().await();
 
         await().untilAsserted(() -> assertThat(retentionOf(deadLetters)).isEqualTo(expected));
+        assertThat(retention.chosen()).isEqualTo(own == null ? Map.of() : Map.of(deadLetters, "retention.ms=" + own));
     }
 
     @Test
     void aDeletedTopicComesBackWithItsSettingsAndIsCounted() throws Exception {
-        var topics = topics(false);
+        var topics = topics();
         topics.await();
         admin.deleteTopics(List.of(topic)).all().get();
         await().until(() -> !admin.listTopics().names().get().contains(topic));
@@ -79,10 +82,11 @@ class BrokerTopicsIT {
                 .isOne();
     }
 
-    private TopicProvisioner topics(boolean keepDeadLetters) {
+    private TopicProvisioner topics() {
         var acls = new AclCheck(List.of(topic), List.of());
-        var needed = RequiredTopics.of(acls, Stream.empty(), new TopicSettings(3, (short) 1)::topic, keepDeadLetters);
-        return new TopicProvisioner("the test's", cluster, needed, acls, new OutageLog("the broker"), meters);
+        var needed = RequiredTopics.of(acls, Stream.empty(), settings::topic);
+        return new TopicProvisioner(
+                "the test's", cluster, needed, retention, acls, new OutageLog("the broker"), meters);
     }
 
     private String retentionOf(String name) throws Exception {

@@ -7,7 +7,7 @@ import io.highwater.listeners.internal.position.StallMonitor;
 import io.highwater.listeners.internal.retry.FailureReporter;
 import io.highwater.listeners.internal.transaction.HandlerTimeout;
 import io.highwater.outbox.internal.message.PayloadReader;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
@@ -31,7 +31,7 @@ record Factories(ApplicationContext application, HandlerContext handlers, Queuei
         return new Binder(source).bindOrCreate("listener", ListenerSettings.class);
     }
 
-    Factories with(StallMonitor stalls, HandlerTimeout timeout, Function<String, FailureReporter> reporters) {
+    Factories with(StallMonitor stalls, HandlerTimeout timeout, BiFunction<String, String, FailureReporter> reporters) {
         return new Factories(
                 application,
                 handlers,

@@ -66,7 +66,7 @@ class PoisonMessagesIT extends ListenerFixture {
     @Test
     void aDeadLetterThatIsRefusedHoldsUpOnlyItsKey() throws Exception {
         var refusals = new AtomicInteger();
-        var refusing = new DeliveryFailures(new RetryPolicy(1), meters, _ -> {}, _ -> {
+        var refusing = new DeliveryFailures(new RetryPolicy(1), meters, "notes", _ -> {
             throw new IllegalStateException("refusal " + refusals.incrementAndGet());
         });
         var usual = Factories.of(shared);
@@ -74,7 +74,8 @@ class PoisonMessagesIT extends ListenerFixture {
                 usual.with(
                                 usual.consumers().stalls(),
                                 usual.consumers().timeout(),
-                                group -> refusing.reporter(clients.deadLetters(), new OutageLog("the database"), group))
+                                (group, listener) -> refusing.reporter(
+                                        clients.deadLetters(), new OutageLog("the database"), group, listener))
                         .create("attempts=1"),
                 Map.of());
         member.start();

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -130,6 +131,30 @@ public final class Inbox {
                 .param("ids", messageIds.toArray(String[]::new))
                 .query(String.class)
                 .list());
+    }
+
+    /// Whether `consumer` has handled this message, or one with its id from another source.
+    public boolean mayKnow(String consumer, Identity message) {
+        return jdbc.sql(tables.in(
+                        "SELECT EXISTS (SELECT FROM inbox_message WHERE consumer = ? AND message_id IN (?, ?))"))
+                .params(fit(consumer, MAX_CONSUMER_CHARS), message.id(), message.digest())
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// Restarts the retention of those of these messages that `consumer` has handled.
+    public void renew(String consumer, List<Identity> messages) {
+        jdbc.sql(tables.in("""
+                        UPDATE inbox_message SET received_at = now()
+                        WHERE consumer = :consumer AND message_id = ANY (:ids)\
+                        """))
+                .param("consumer", fit(consumer, MAX_CONSUMER_CHARS))
+                .param(
+                        "ids",
+                        messages.stream()
+                                .flatMap(message -> Stream.of(message.id(), message.digest()))
+                                .toArray(String[]::new))
+                .update();
     }
 
     /// Returns a task that deletes the inbox rows older than `keep`.

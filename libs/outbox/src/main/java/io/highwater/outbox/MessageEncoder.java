@@ -33,12 +33,13 @@ final class MessageEncoder {
 
     /// Returns the message type, which the message's serializer may still override.
     ///
-    /// @throws IllegalArgumentException if the payload would be written as JSON but has no message type
+    /// @throws IllegalArgumentException if the payload would be written as JSON but has no message type, or if
+    ///     another class has its type
     String typeOf(OutboxMessage message) {
         var payload = Objects.requireNonNull(
                 message.payload(), "the payload is null: for a tombstone, use OutboxMessage.tombstone(topic, key)");
         var given = MessageOptions.of(message).type();
-        return given != null ? given : MessageTypes.of(payload.getClass()).orElseGet(() -> defaultTypeOf(message));
+        return given != null ? given : json.typeOf(payload.getClass()).orElseGet(() -> defaultTypeOf(message));
     }
 
     private String defaultTypeOf(OutboxMessage message) {

@@ -4,6 +4,7 @@ import io.highwater.contracts.Externalized;
 import io.highwater.contracts.MessageType;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.springframework.core.annotation.AnnotationUtils;
 
 /// Resolves the wire names of message classes: a name and a major version, such as `OrderPlaced.v1`.
@@ -20,6 +21,13 @@ public final class MessageTypes {
                 .or(() -> AnnotationUtils.findAnnotation(message, Externalized.class) != null
                         ? Optional.of(message.getSimpleName() + ".v1")
                         : Optional.empty());
+    }
+
+    /// Returns the class itself or, if it is sealed, the classes that it permits at any depth.
+    public static Stream<Class<?>> classesOf(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(MessageTypes::classesOf)
+                : Stream.of(type);
     }
 
     /// Returns the type name without its version, which is stable across breaking changes.

@@ -9,8 +9,9 @@ public interface Outbox {
     ///
     /// @return the message id (`ce_id`)
     /// @throws IllegalStateException without a transaction of the outbox's data source, or after it has ended
-    /// @throws IllegalArgumentException if the topic or headers are invalid, or if a listener could not read the
-    ///     payload and `highwater.outbox.read-back` is `true`
+    /// @throws IllegalArgumentException if the topic or headers are invalid, if another class has the
+    /// payload's type,
+    ///     or if a listener would not read the same values from the payload's JSON
     /// @throws org.springframework.dao.DataIntegrityViolationException if a limit of the table is exceeded, such as
     ///     900,000 bytes for the payload. The transaction then fails, even if the exception is caught
     /// @throws org.springframework.dao.TransientDataAccessResourceException if the schema registry is down

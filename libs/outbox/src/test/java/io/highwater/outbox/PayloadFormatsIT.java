@@ -267,7 +267,7 @@ class PayloadFormatsIT {
         var message = OutboxMessage.of("scans", "k", secret);
         return Stream.of(
                 arguments(
-                        "payload of Noted.v1 has 900023 bytes, but the outbox allows 900000",
+                        "payload of Noted.v1 has more than the 900000 bytes that the outbox allows",
                         OutboxMessage.of("scans", "k", new Noted("confidential" + "€".repeat(300_000)))),
                 arguments(
                         "has 900001 bytes, but the outbox allows 900000",

@@ -124,8 +124,7 @@ public final class SagaAutoConfiguration {
     @Bean
     SagaDefinitionRegistry highwaterSagaDefinitions(
             ObjectProvider<SagaDefinition<?>> beans, ObjectProvider<JsonMapper> json) {
-        return new SagaDefinitionRegistry(
-                beans.stream().toList(), new SagaJson(json.getIfUnique(JsonMapper::shared), settings.strictData()));
+        return new SagaDefinitionRegistry(beans.stream().toList(), new SagaJson(json.getIfUnique(JsonMapper::shared)));
     }
 
     /// Checks for stranded sagas before the listeners start. Skipped with `highwater.schema.mode=none`.

@@ -23,7 +23,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 ///     log pattern that prints the key from the MDC.
 /// @param maxDeadlineDelay Maximum time that a deadline waits for the consumer group to read earlier messages.
 /// @param keepEarly How long a reply or cancellation is kept if its saga has not started.
-/// @param strictData Whether warnings about a saga's data are errors.
 /// @param localThreads Number of local steps that run at once, each with a database connection. Half of the threads are
 ///     reserved for steps that have no thread yet.
 @ConfigurationProperties("highwater.saga")
@@ -38,7 +37,6 @@ public record SagaSettings(
         @DefaultValue("true") boolean logBusinessKey,
         @DefaultValue("2m") Duration maxDeadlineDelay,
         @DefaultValue("10m") Duration keepEarly,
-        @DefaultValue("false") boolean strictData,
         @DefaultValue("4") int localThreads) {
     public SagaSettings {
         Expiry.requireLongerThanInbox("highwater.saga.keep", keep);

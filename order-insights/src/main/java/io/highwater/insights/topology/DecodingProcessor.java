@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.insights.model.Fact;
 import io.highwater.insights.model.Totals;
+import io.highwater.kafka.deadletter.DeadLetterHeaders;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -86,6 +87,8 @@ final class DecodingProcessor extends ContextualProcessor<byte[], byte[], byte[]
                         "%s-%s@%s"
                                 .formatted(origin.topic(), origin.partition(), origin.offset())
                                 .getBytes(UTF_8))
+                .add(DeadLetterHeaders.GROUP, context().applicationId().getBytes(UTF_8))
+                .add(DeadLetterHeaders.APPLICATION, "order-insights".getBytes(UTF_8))
                 .add("insights_group", context().applicationId().getBytes(UTF_8));
         context().forward(letter.withValue(new DeadLetter(letter)));
     }

@@ -1,32 +1,34 @@
 package io.highwater.runner.command;
 
-import io.highwater.runner.redrive.Redrive;
-import io.highwater.runner.topology.Ports;
+import io.highwater.kafka.deadletter.Selection;
+import io.highwater.runner.redrive.DeadLetterTool;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "redrive",
-        header = "Writes dead letters back to the topic that they come from.",
+        header = "Hands dead letters to the group that failed, and to no other.",
         description = {
             "",
-            "A record that a service could not handle is in the topic TOPIC-dlt. This command writes it back to TOPIC"
-                    + " once.",
+            "A record that a service could not handle is in the topic TOPIC-dlt. Correct the service first.",
             ""
         })
-final class RedriveCommand extends PlatformCommand {
-    @Parameters(paramLabel = "TOPIC", description = "The topic that the service reads, without -dlt.")
+final class RedriveCommand extends DeadLetterCommand {
+
+    @Parameters(paramLabel = "TOPIC", description = TOPIC)
     private String topic = "";
 
-    @Option(
-            names = "--grep",
-            paramLabel = "TEXT",
-            description = "Only records with this text in type, id, key or cause.")
-    private String text = "";
+    @Option(names = "--overtaken", description = "Also those that a later record of their key has overtaken.")
+    private boolean isInAnyOrder;
 
-    @Option(names = "--dry-run", description = "Only shows the records.")
-    private boolean dryRun;
+    @Option(names = "--dry-run", description = "Only shows what would happen.")
+    private boolean isDryRun;
+
+    @Option(names = "--plan", paramLabel = "TOKEN", description = PLAN)
+    private String token = "";
 
     @Option(
             names = "--rate",
@@ -35,22 +37,15 @@ final class RedriveCommand extends PlatformCommand {
             description = "At most N records a second; 10 by default.")
     private int rate = 10;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the topic dead_letter_redrives.")
+    @Option(names = "--reason", paramLabel = "TEXT", description = REASON)
     private String reason = "";
 
-    @Option(
-            names = "--bootstrap-servers",
-            paramLabel = "LIST",
-            description = "The Kafka cluster, where the data directory does not know it.")
-    private String bootstrapServers = "";
-
     @Override
-    public Integer call() throws InterruptedException {
-        Ports ports = highwater()
-                .ports()
-                .withBootstrapServers(
-                        KafkaClusterOptions.of(bootstrapServers, highwater().directory()));
-        var cluster = KafkaClusterOptions.client(highwater().directory(), ports);
-        return new Redrive(cluster, System.out).run(new Redrive.Request(topic, text, rate, dryRun, reason));
+    boolean run(DeadLetterTool tool) throws InterruptedException, ExecutionException {
+        var action = isInAnyOrder ? Selection.Action.REDRIVE_IN_ANY_ORDER : Selection.Action.REDRIVE;
+        return tool.run(
+                new Selection(action, tool.find(topic), group, text),
+                new DeadLetterTool.Options(
+                        isDryRun, token, reason, Duration.ofSeconds(1).dividedBy(rate)));
     }
 }

@@ -1,4 +1,4 @@
-/// Lists the dead letters of the services' listeners, and republishes them to their original topics.
+/// Lists, redrives and discards dead letters on the command line.
 @NullMarked
 package io.highwater.runner.redrive;
 

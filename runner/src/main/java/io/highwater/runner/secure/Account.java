@@ -2,7 +2,7 @@ package io.highwater.runner.secure;
 
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
-import io.highwater.kafka.redrive.DeadLetterTopics;
+import io.highwater.kafka.deadletter.DeadLetterTopics;
 import io.highwater.runner.topology.Ports;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -17,7 +17,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// The permissions of one process, whose name is also that of its Kafka user and consumer group. It may write the dead
+/// The permissions of one process, whose name is also that of its Kafka user and consumer group. It manages the dead
 /// letters of its input topics. It may create its outbox topics, but only the relay may write to them.
 record Account(ServiceDefinition service) {
     static List<Account> all() {
@@ -52,8 +52,13 @@ record Account(ServiceDefinition service) {
             acls.addAll(onTopic(
                     topic + DeadLetterTopics.SUFFIX,
                     AclOperation.CREATE,
+                    AclOperation.READ,
                     AclOperation.WRITE,
-                    AclOperation.DESCRIBE_CONFIGS));
+                    AclOperation.DELETE,
+                    AclOperation.DESCRIBE_CONFIGS,
+                    AclOperation.ALTER_CONFIGS));
+            acls.addAll(onTopic(DeadLetterTopics.AUDIT, AclOperation.READ));
+            acls.addAll(onTopic(DeadLetterTopics.RESULTS, AclOperation.READ, AclOperation.WRITE));
             for (String group : service.groups()) {
                 acls.add(allow(new ResourcePattern(ResourceType.GROUP, group, PatternType.LITERAL), AclOperation.READ));
             }
@@ -81,7 +86,7 @@ record Account(ServiceDefinition service) {
         return acls;
     }
 
-    /// The console may read everything, and write to its audit topics and to the target topics of redrives.
+    /// The console may read everything, write its audit topics, and purge dead letters.
     private List<AclBinding> ofConsole() {
         var acls = new ArrayList<>(onTopic("*", AclOperation.READ, AclOperation.DESCRIBE_CONFIGS));
         var groups = new ResourcePattern(ResourceType.GROUP, "*", PatternType.LITERAL);
@@ -93,10 +98,19 @@ record Account(ServiceDefinition service) {
         for (String audit : List.of("console_audit", DeadLetterTopics.AUDIT)) {
             acls.addAll(onTopic(audit, AclOperation.CREATE, AclOperation.WRITE));
         }
+        acls.addAll(onTopic(DeadLetterTopics.RESULTS, AclOperation.CREATE));
         all().stream()
-                .flatMap(account -> account.service.reads().stream())
-                .forEach(topic -> acls.addAll(onTopic(topic, AclOperation.WRITE)));
+                .flatMap(Account::deadLetterTopics)
+                .forEach(topic -> acls.addAll(onTopic(topic, AclOperation.WRITE, AclOperation.DELETE)));
         return acls;
+    }
+
+    private Stream<String> deadLetterTopics() {
+        return Stream.concat(
+                service.reads().stream().map(topic -> topic + DeadLetterTopics.SUFFIX),
+                Stream.of(service.prefix())
+                        .filter(prefix -> !prefix.isEmpty())
+                        .map(prefix -> prefix + DeadLetterTopics.OTHER_SUFFIX));
     }
 
     private List<AclBinding> onTopic(String topic, AclOperation... operations) {

@@ -32,7 +32,9 @@ class CommandsTest {
             "chaos --seconds 600 --rate 3 --seed 7",
             "kill postgres redis",
             "broker add --throttle 5 --health-timeout 480",
-            "redrive orders_events --grep text --dry-run --rate 5 --reason text --bootstrap-servers kafka:9092",
+            "dead-letters orders_events --group billing --grep text --bootstrap-servers kafka:9092",
+            "redrive orders_events --group billing --grep text --overtaken --dry-run --plan 1-2 --rate 5 --reason text --bootstrap-servers kafka:9092",
+            "discard orders_events --group billing --grep text --dry-run --plan 1-2 --reason text --bootstrap-servers kafka:9092",
             "check --bootstrap-servers kafka:9092",
             "move --to kafka:9092 --to-config file --dry-run --no-class-archives --health-timeout 480",
             "copy --from old:9092 --from-config file --to new:9092 --to-config file --dry-run");
@@ -101,7 +103,7 @@ class CommandsTest {
             quoteCharacter = '"',
             value = {
                 "stauts                     | there is no command 'stauts'. Did you mean 'status'?",
-                "status --dry-run           | 'status' has no option '--dry-run'; it belongs to 'redrive', 'move',"
+                "status --dry-run           | 'status' has no option '--dry-run'; it belongs to 'redrive', 'discard', 'move',"
                         + " 'copy'",
                 "up --detatch               | 'up' has no option '--detatch'. Did you mean '--detach'?",
                 "--quickly                  | there is no option '--quickly'",

@@ -2,9 +2,11 @@ package io.highwater.console.page.attention;
 
 import io.highwater.console.access.Operator;
 import io.highwater.console.audit.AuditLog;
+import io.highwater.console.deadletter.DeadLetters;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.settings.ConsoleSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -18,26 +20,36 @@ final class AttentionController {
     private static final Duration COUNT_LIFE = Duration.ofSeconds(8);
 
     private final FindingsCollector collector;
+    private final DeadLetters deadLetters;
     private final AuditLog audit;
     private final Readings readings;
     private final Duration tooLong;
 
-    AttentionController(FindingsCollector collector, AuditLog audit, Readings readings, ConsoleSettings settings) {
+    AttentionController(
+            FindingsCollector collector,
+            DeadLetters deadLetters,
+            AuditLog audit,
+            Readings readings,
+            ConsoleSettings settings) {
         this.collector = collector;
+        this.deadLetters = deadLetters;
         this.audit = audit;
         this.readings = readings;
         this.tooLong = settings.attentionAfter();
     }
 
     /// @param redriven how many items the preceding action redrove; `discarded` is its counterpart
+    /// @param letters the ids of the dead letters of `topic` that it redrove, whose outcomes are shown
     @GetMapping("/attention")
     ModelAndView show(
             Operator operator,
             @RequestParam(defaultValue = "0") int redriven,
-            @RequestParam(defaultValue = "0") int discarded) {
+            @RequestParam(defaultValue = "0") int discarded,
+            @RequestParam(defaultValue = "") String topic,
+            @RequestParam(defaultValue = "") List<String> letters) {
         var actions = readings.latest(audit::latest, "audit");
         Findings findings = collector.take(operator);
-        return new ModelAndView(
+        var page = new ModelAndView(
                 "attention/overview",
                 Map.of(
                         "findings", findings,
@@ -46,6 +58,11 @@ final class AttentionController {
                         "tooLong", tooLong,
                         "redriven", redriven,
                         "discarded", discarded));
+        return page.addObject(
+                "progress",
+                letters.isEmpty()
+                        ? List.of()
+                        : readings.latest(() -> deadLetters.progressOf(topic, letters), "redrive", topic, letters));
     }
 
     /// Renders the count that the script of every page polls.

@@ -17,6 +17,7 @@ import org.springframework.web.servlet.ModelAndView;
 @Controller
 @RequestMapping("/attention")
 final class RedriveController {
+
     private final DeadLetters letters;
 
     RedriveController(DeadLetters letters) {
@@ -26,21 +27,27 @@ final class RedriveController {
     @GetMapping("/dead-letters")
     ModelAndView tryLetters(
             @RequestParam String topic,
+            @RequestParam(defaultValue = "") String group,
             @RequestParam(defaultValue = "") String text,
             @RequestParam(defaultValue = "REDRIVE") DeadLetterAction fate) {
-        return new ModelAndView(
-                "attention/dead-letters",
-                Map.of("topic", topic, "text", text, "fate", fate, "plan", letters.plan(topic, text, fate)));
+        var choice = new DeadLetters.Choice(topic, group, text, fate);
+        return new ModelAndView("attention/dead-letters", Map.of("choice", choice, "plan", letters.plan(choice)));
     }
 
+    /// @param place the versions of the dead letters that the dry run has shown
     @PostMapping("/dead-letters")
     String settleLetters(
             Operator operator,
             @RequestParam String topic,
-            @RequestParam(defaultValue = "") Set<String> place,
+            @RequestParam(defaultValue = "") String group,
+            @RequestParam(defaultValue = "") String text,
             @RequestParam(defaultValue = "REDRIVE") DeadLetterAction fate,
+            @RequestParam(defaultValue = "") Set<String> place,
             @RequestParam String reason) {
-        int count = letters.settle(topic, place, fate, operator, new Reason(reason));
-        return "redirect:/attention?%s=%s".formatted(fate.isDiscard() ? "discarded" : "redriven", count);
+        var ids = letters.settle(new DeadLetters.Choice(topic, group, text, fate), place, operator, new Reason(reason));
+        return fate.isDiscard()
+                ? "redirect:/attention?discarded=" + ids.size()
+                : "redirect:/attention?redriven=%s&topic=%s&letters=%s"
+                        .formatted(ids.size(), topic, String.join(",", ids));
     }
 }

@@ -6,7 +6,9 @@ import io.highwater.console.audit.Reason;
 import io.highwater.console.shop.NotificationClient;
 import io.highwater.console.shop.Shop;
 import io.highwater.console.web.RequiresService;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -14,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Redrives parked notifications. The form for the reason shows a dry run.
+/// Redrives or discards parked notifications. The form for the reason shows a dry run.
 @Controller
 @RequestMapping("/attention")
 @RequiresService(Shop.NOTIFICATIONS)
@@ -34,13 +36,26 @@ final class NotificationRedriveController {
                 Map.of("orderId", orderId, "plan", notifications.dryRun(operator, orderId)));
     }
 
+    /// @param deliveryIds those that the dry run has shown
     @PostMapping("/notifications")
-    String redriveNotifications(
-            Operator operator, @RequestParam(defaultValue = "") String orderId, @RequestParam String reason) {
+    String redriveNotifications(Operator operator, @RequestParam List<UUID> deliveryIds, @RequestParam String reason) {
         var why = new Reason(reason);
-        String action = "Redrive the parked notifications" + (orderId.isEmpty() ? "" : " of order " + orderId);
-        int count = audit.call(operator, action, why, () -> notifications.redrive(operator, orderId, why.text()))
+        String action = "Redrive %s of the parked notifications".formatted(deliveryIds.size());
+        int count = audit.call(operator, action, why, () -> notifications.redrive(operator, deliveryIds, why.text()))
                 .selected();
         return "redirect:/attention?redriven=" + count;
+    }
+
+    @GetMapping("/notifications/discard")
+    ModelAndView askToDiscard(@RequestParam List<UUID> deliveryIds) {
+        return new ModelAndView("shop/attention/discard", "deliveryIds", deliveryIds);
+    }
+
+    @PostMapping("/notifications/discard")
+    String discard(Operator operator, @RequestParam List<UUID> deliveryIds, @RequestParam String reason) {
+        var why = new Reason(reason);
+        String action = "Discard %s of the parked notifications".formatted(deliveryIds.size());
+        audit.run(operator, action, why, () -> notifications.discard(operator, deliveryIds, why.text()));
+        return "redirect:/attention?discarded=" + deliveryIds.size();
     }
 }

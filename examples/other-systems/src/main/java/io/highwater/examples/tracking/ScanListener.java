@@ -46,7 +46,7 @@ class ScanListener {
     }
 
     @KafkaListener(groupId = "tracking-parcel", topics = "outbox.event.parcel")
-    @RecordMapping(Preset.DEBEZIUM_OUTBOX)
+    @RecordMapping(value = Preset.DEBEZIUM_OUTBOX, types = "ParcelScanned")
     void onOutboxEvent(Scan scan) {
         store(scan.parcel(), scan.depot());
     }

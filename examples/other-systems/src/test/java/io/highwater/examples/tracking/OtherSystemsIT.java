@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.highwater.examples.tracking.Producers.Scan;
-import io.highwater.kafka.redrive.DeadLetter;
+import io.highwater.kafka.deadletter.DeadLetter;
+import io.highwater.kafka.deadletter.DeadLetterOperations;
+import io.highwater.kafka.deadletter.Selection;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -96,7 +99,7 @@ class OtherSystemsIT {
         start("--highwater.listener.attempts=1");
         var letters = deadLetters(7 + 5);
         assertThat(letters)
-                .map(DeadLetter::summary)
+                .map(DeadLetter::cause)
                 .anyMatch(reason -> reason.contains("Unrecognized token"))
                 .anyMatch(reason -> reason.contains("Unrecognized header bytes"))
                 .anyMatch(reason -> reason.contains("Cannot resolve schema for fingerprint"))
@@ -105,14 +108,27 @@ class OtherSystemsIT {
 
         Producers.kcat("depots", List.of("south|{\"city\": \"Bath\"}"));
         awaitThat(() -> assertThat(column("SELECT code FROM depot")).containsExactlyInAnyOrder("north", "south"));
-        for (var letter : letters) {
-            letter.writeBack(kafka, "operator", "the depot is known");
-            letter.writeBack(kafka, "operator", "an interrupted redrive is repeated");
-        }
+        redriveTwice();
 
         awaitThat(() -> assertThat(lag()).isZero());
         awaitParcels(sent);
         assertThat(LOG).content().contains("moved a message").doesNotContain("customer");
+    }
+
+    private void redriveTwice() throws Exception {
+        var settings = new HashMap<String, Object>(CLIENT);
+        settings.putAll(io.highwater.kafka.internal.Scan.SETTINGS);
+        try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+                var cluster = Admin.create(CLIENT)) {
+            var operations = new DeadLetterOperations(
+                    new io.highwater.kafka.internal.Scan(consumer, Duration.ofMinutes(1)), cluster, new HashMap<>());
+            for (var topic : TOPICS) {
+                var plan =
+                        operations.plan(new Selection(Selection.Action.REDRIVE_IN_ANY_ORDER, topic + "-dlt", "", ""));
+                operations.carryOut(plan, kafka, "operator", "the depot is known", Duration.ZERO);
+                operations.carryOut(plan, kafka, "operator", "an interrupted redrive is repeated", Duration.ZERO);
+            }
+        }
     }
 
     private void sendScans() throws Exception {
@@ -179,7 +195,7 @@ class OtherSystemsIT {
             consumer.seekToBeginning(consumer.assignment());
             awaitThat(() -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(letter -> letters.add(new DeadLetter(letter)));
-                assertThat(letters.stream().map(DeadLetter::summary)).hasSize(count);
+                assertThat(letters.stream().map(DeadLetter::cause)).hasSize(count);
             });
         }
         return letters;

@@ -30,8 +30,22 @@ public record Scan(Consumer<byte[], byte[]> consumer, Duration patience) {
 
     /// The offsets from `start`, inclusive, to `end`, exclusive.
     public record Range(long start, long end) {
+        public static Range of(long offset) {
+            return new Range(offset, offset + 1);
+        }
+
         public boolean isEmpty() {
             return start >= end;
+        }
+
+        /// Returns the smallest range that includes both.
+        public Range span(Range other) {
+            return new Range(Math.min(start, other.start), Math.max(end, other.end));
+        }
+
+        /// Returns the offsets that are in both.
+        public Range within(Range other) {
+            return new Range(Math.max(start, other.start), Math.min(end, other.end));
         }
     }
 
@@ -56,6 +70,9 @@ public record Scan(Consumer<byte[], byte[]> consumer, Duration patience) {
         long deadlineNs = System.nanoTime() + patience.toNanos();
         var left = new HashMap<>(ranges);
         left.values().removeIf(Range::isEmpty);
+        if (left.isEmpty()) {
+            return left;
+        }
         consumer.assign(List.copyOf(left.keySet()));
         try {
             left.forEach((id, range) -> consumer.seek(id, range.start));
@@ -68,6 +85,16 @@ public record Scan(Consumer<byte[], byte[]> consumer, Duration patience) {
         } finally {
             consumer.unsubscribe();
         }
+    }
+
+    /// Reads the ranges to their ends, and returns false if that timed out.
+    public boolean readAll(
+            Map<TopicPartition, Range> ranges, java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> visitor) {
+        return read(ranges, record -> {
+                    visitor.accept(record);
+                    return true;
+                })
+                .isEmpty();
     }
 
     private Range visit(

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.contracts.MessageType;
-import io.highwater.kafka.redrive.DeadLetter;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxSerializer;
@@ -189,7 +188,8 @@ class CloudEventsIT extends RecordsFixture {
         });
 
         application(OptionalPayload.class).run(_ -> {
-            new DeadLetter(deadLetters(1).getFirst()).writeBack(producer, "operator", "it is taken now");
+            deadLetters(1);
+            redrive();
             awaitEffects("Closed[]", "null null");
         });
     }

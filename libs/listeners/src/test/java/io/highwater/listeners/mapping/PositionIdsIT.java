@@ -3,8 +3,6 @@ package io.highwater.listeners.mapping;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.highwater.contracts.MessageType;
-import io.highwater.kafka.redrive.DeadLetter;
 import io.highwater.outbox.consume.annotation.RecordMapping;
 import java.util.List;
 import java.util.Map;
@@ -42,36 +40,14 @@ class PositionIdsIT extends RecordsFixture {
         application.run(context -> {
             var letters = deadLetters(2);
             context.getBean(Texts.class).isMended.set(true);
-            for (var letter : letters) {
-                new DeadLetter(letter).writeBack(producer, "operator", "mended");
-            }
+            redrive();
+            awaitEffects("same", "same", "bad");
             // An application has copied the headers of a message to another.
             var other = record("a", "other".getBytes(UTF_8));
             letters.getFirst().headers().headers("highwater_id").forEach(other.headers()::add);
             send(other);
 
             awaitEffects("same", "same", "bad", "other");
-        });
-    }
-
-    @MessageType("Note.v1")
-    record Note(String text) {}
-
-    static class OnlyCloudEvents {
-        @KafkaListener(topics = TOPIC, groupId = TOPIC + "-other")
-        void on(Note unused) {}
-    }
-
-    @Test
-    @Tag("full")
-    void theRedriveOfAnotherGroupIsNoNewMessage() {
-        send("a", "first");
-
-        application(Texts.class, OnlyCloudEvents.class).run(_ -> {
-            new DeadLetter(deadLetters(1).getFirst()).writeBack(producer, "operator", "a try");
-            send("a", "last");
-
-            awaitEffects("first", "last");
         });
     }
 

@@ -8,11 +8,15 @@ import io.highwater.listeners.internal.decode.MappedRoutes;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.consume.annotation.RecordMapping;
 import io.highwater.outbox.consume.annotation.RecordMapping.Preset;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,13 +72,42 @@ class RecordMappingIT extends RecordsFixture {
             record.headers().add("event-id", id);
             send(record);
         }
-        send("h", "{'body': [{'patient': 'bob'}]}", "ce_id", "1", "ce_type", "Visited.v1");
+        send("h", "{'body': [{'patient': 'bob'}]}", "ce_id", "1", "ce_type", "Event.v1");
 
         application(ByHeader.class).run(_ -> {
             awaitEffects("ann 00-a-b-01", "eve ", "eve ", "eve ", "eve ", "bob ");
             assertDeadLetters("no id in the header event-id", "diagnosis", "List", "empty", "is a tombstone");
         });
         assertThat(log).contains("no id in the header event-id").doesNotContain("diagnosis");
+    }
+
+    @MessageType("Changed.v1")
+    record Changed<T>(T after) {}
+
+    static class OfGenericEvent extends Listener {
+        @KafkaListener(topics = TOPIC)
+        void on(Changed<Visit> changed) {
+            note(changed.after());
+        }
+    }
+
+    @Test
+    void aGenericCloudEventHasItsContentAndAHugeOneIsADeadLetter() {
+        var settings = new HashMap<>(CLIENT);
+        settings.putAll(Map.of("compression.type", "gzip", "max.request.size", 20_000_000));
+        try (var compressing = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            for (var huge : List.of("[" + "0,".repeat(1_000_000) + "0]", " ".repeat(16_000_001))) {
+                var record = record("x", huge.getBytes(UTF_8));
+                record.headers().add("ce_id", new byte[] {'1'}).add("ce_type", "Changed.v1".getBytes(UTF_8));
+                assertThat(compressing.send(record)).succeedsWithin(Duration.ofSeconds(30));
+            }
+        }
+        send("a", "{'after': {'patient': 'ann'}}", "ce_id", "2", "ce_type", "Changed.v1");
+
+        application(OfGenericEvent.class).run(_ -> {
+            awaitEffects(ANN);
+            assertDeadLetters("1000000 JSON tokens", "16000000 bytes");
+        });
     }
 
     static class ByField extends Listener {
@@ -265,13 +298,24 @@ class RecordMappingIT extends RecordsFixture {
         send("x", schema.formatted("string", "null"), "id", "8");
         // A payload with its own fields named eventType and payload
         send("a", "{'eventType': 'Other', 'payload': {}, 'patient': 'ann'}", "id", "9");
+        // Debezium Server's headers, with the id of the first record, and with a type
+        send("a", quoted, "id", schema.formatted("string", "'1'").replace('\'', '"'));
+        send("a", quoted, "id", "\"10\"", "eventType", "\"Visit\"");
+        // Envelopes with other columns, and Debezium's CloudEventsConverter
+        send("a", "{'payload': {'patient': 'ann'}, 'aggregateid': 'a'}", "id", "11", "type", "Visit");
+        send("y", "{'payload': {'patient': 'eve'}, 'type': 'Other', 'aggregateid': 'y'}", "id", "12");
+        send(
+                "a",
+                "{'specversion': '1.0', 'id': '13', 'type': 'Visit', 'data': " + schema.formatted("string", quoted)
+                        + "}");
+        send("z", "Struct{payload=eve}", "id", "14");
         // The producer has moved to Highwater's outbox.
         send("b", "{'patient': 'bob'}", "ce_id", "1", "ce_type", "Visit.v1");
 
         var ann = "a " + ANN;
         application(FromDebezium.class).run(_ -> {
-            awaitEffects(ann, ann, ann, ann, ann, ann, "a null", ann, "b " + BOB);
-            assertDeadLetters("has no data");
+            awaitEffects(ann, ann, ann, ann, ann, ann, "a null", ann, ann, ann, ann, "b " + BOB);
+            assertDeadLetters("has no data", "has the type Other", "use JsonConverter");
         });
     }
 
@@ -323,11 +367,67 @@ class RecordMappingIT extends RecordsFixture {
 
     @Test
     @Tag("full")
-    void aMethodsUnnamedClassTakesEveryTypeWithAWarningAtTheSecond(CapturedOutput log) {
-        Stream.of(new Reminder("ann"), new Cancellation("bob")).forEach(this::externalize);
+    void aMethodsUnnamedClassRefusesOtherTypes() {
+        Stream.of(new Cancellation("eve"), new Visit("ann")).forEach(this::externalize);
+        send("x", "{'patient': 'eve'}", "__TypeId__", "com.example.pets.Visit");
+        send("y", "{'patient': 'eve'}", "ce_id", "1", "ce_type", "Visit.v2");
+        send("a", "{'patient': 'ann'}", "__TypeId__", "java.util.HashMap");
+        send("b", "'eyJwYXRpZW50IjoiYm9iIn0='", "__TypeId__", "[B");
 
-        assertEffects(OfOneClass.class, ANN, BOB);
-        assertThat(log).containsOnlyOnce("as one class");
+        application(OfOneClass.class).run(_ -> {
+            awaitEffects(ANN, ANN, BOB);
+            assertDeadLetters("the listener takes Visit", "both match the class Visit", "major version");
+        });
+    }
+
+    static class OfNamedClass extends Listener {
+        @KafkaListener(topics = TOPIC)
+        @RecordMapping
+        void on(Cancelled cancelled) {
+            note(cancelled.patient());
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void springsTypeHeaderSkipsNothingUnlessTheListenerAsksForIt() {
+        send("x", "{'patient': 'eve'}", "__TypeId__", "com.example.Visit");
+        send("a", "{'patient': 'ann'}", "__TypeId__", "com.example.Cancelled");
+        send("b", "{'patient': 'bob'}", "__TypeId__", "com.example.v2.Cancellation");
+
+        application(OfNamedClass.class).run(_ -> {
+            awaitEffects("ann", "bob");
+            assertDeadLetters("__TypeId__ is com.example.Visit");
+        });
+    }
+
+    static class OfNamedTypes extends Listener {
+        @KafkaListener(topics = TOPIC)
+        @RecordMapping(types = "visit-booked")
+        void on(Visit visit) {
+            note(visit);
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void aMappingThatNamesItsTypesSkipsAllOthers() {
+        send("x", "{'patient': 'eve'}", "__TypeId__", "Visit");
+        send("a", "{'patient': 'ann'}", "__TypeId__", "visit-booked");
+        // As spring-kafka's header mapper writes them
+        send(
+                "b",
+                "{'patient': 'bob'}",
+                "ce_id",
+                "1",
+                "ce_type",
+                "\"visit-booked\"",
+                "ce_time",
+                "\"2030-01-01T00:00:00Z\"",
+                "spring_json_header_types",
+                "{}");
+
+        assertEffects(OfNamedTypes.class, ANN, BOB);
     }
 
     /// Sends an event through the converter that Modulith sets on its `KafkaTemplate`.
@@ -382,8 +482,19 @@ class RecordMappingIT extends RecordsFixture {
         void on(Visit unused) {}
     }
 
+    static class Hidden {
+        long cents;
+    }
+
+    static class LosesField {
+        @KafkaListener(topics = TOPIC)
+        @RecordMapping
+        void on(Hidden unused) {}
+    }
+
     static Stream<Arguments> refusals() {
         return Stream.of(
+                Arguments.of(LosesField.class, "Hidden.cents is not read from JSON"),
                 Arguments.of(TwoIds.class, "both idHeader and idField"),
                 Arguments.of(TwoDeserializers.class, "both deserializer and deserializerBean"),
                 Arguments.of(UnknownBean.class, "No bean named 'avro'"),

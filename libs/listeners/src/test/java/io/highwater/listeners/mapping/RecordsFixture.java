@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.highwater.listeners.ListenersAutoConfiguration;
+import io.highwater.listeners.redrive.TestOperator;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.testing.TestBroker;
@@ -38,20 +39,20 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.kafka.support.KafkaHeaders;
 
 /// Runs listeners as small applications, on a topic of one partition that only this test has.
-abstract class RecordsFixture {
-    static final String TOPIC = "${name}";
-    static final Map<String, Object> CLIENT = Map.of("bootstrap.servers", TestBroker.bootstrapServers());
+public abstract class RecordsFixture {
+    protected static final String TOPIC = "${name}";
+    protected static final Map<String, Object> CLIENT = Map.of("bootstrap.servers", TestBroker.bootstrapServers());
 
     /// The timestamp of all records, so that ids cannot differ merely because of the clock.
     private static final long TIMESTAMP = System.currentTimeMillis();
 
     /// The name of both the topic and the group.
-    final String name = "foreign-" + UUID.randomUUID();
+    protected final String name = "foreign-" + UUID.randomUUID();
 
     final Effects effects = new Effects(new CopyOnWriteArrayList<>());
 
     @AutoClose
-    final Admin admin = Admin.create(CLIENT);
+    protected final Admin admin = Admin.create(CLIENT);
 
     @AutoClose
     final KafkaProducer<byte[], byte[]> producer =
@@ -59,11 +60,11 @@ abstract class RecordsFixture {
 
     record Effects(List<String> committed) {}
 
-    abstract static class Listener {
+    public abstract static class Listener {
         @Autowired
         private Effects effects;
 
-        void note(Object effect) {
+        protected void note(Object effect) {
             AfterCommit.run(() -> effects.committed().add(String.valueOf(effect)));
         }
     }
@@ -73,7 +74,7 @@ abstract class RecordsFixture {
         admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
     }
 
-    ApplicationContextRunner application(Class<?>... listeners) {
+    protected ApplicationContextRunner application(Class<?>... listeners) {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         PropertyPlaceholderAutoConfiguration.class,
@@ -109,11 +110,11 @@ abstract class RecordsFixture {
         application(listener).run(_ -> awaitEffects(expected));
     }
 
-    void awaitEffects(String... expected) {
+    protected void awaitEffects(String... expected) {
         awaitThat(() -> assertThat(effects.committed()).containsExactly(expected));
     }
 
-    static void awaitThat(ThrowingRunnable assertion) {
+    protected static void awaitThat(ThrowingRunnable assertion) {
         await().atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(20))
                 .untilAsserted(assertion);
@@ -121,7 +122,7 @@ abstract class RecordsFixture {
 
     /// @param value the value, with `'` in place of each `"`
     /// @param headers alternating names and values
-    void send(String key, String value, String... headers) {
+    protected void send(String key, String value, String... headers) {
         var record = record(key, value == null ? null : value.replace('\'', '"').getBytes(UTF_8));
         for (var index = 0; index < headers.length; index += 2) {
             record.headers().add(headers[index], headers[index + 1].getBytes(UTF_8));
@@ -133,14 +134,14 @@ abstract class RecordsFixture {
         return new ProducerRecord<>(name, 0, TIMESTAMP, key == null ? null : key.getBytes(UTF_8), value);
     }
 
-    void send(ProducerRecord<byte[], byte[]> record) {
+    protected void send(ProducerRecord<byte[], byte[]> record) {
         var sent = producer.send(record);
         producer.flush();
         assertThat(sent).succeedsWithin(Duration.ofSeconds(30));
     }
 
     /// Waits for `count` dead letters, and fails if there are more.
-    List<ConsumerRecord<byte[], byte[]>> deadLetters(int count) {
+    protected List<ConsumerRecord<byte[], byte[]>> deadLetters(int count) {
         var letters = new ArrayList<ConsumerRecord<byte[], byte[]>>();
         try (var consumer = new KafkaConsumer<>(CLIENT, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             var partition = List.of(new TopicPartition(name + "-dlt", 0));
@@ -168,5 +169,11 @@ abstract class RecordsFixture {
     private static String reasonOf(ConsumerRecord<?, ?> letter) {
         return new String(
                 letter.headers().lastHeader(KafkaHeaders.DLT_EXCEPTION_MESSAGE).value(), UTF_8);
+    }
+
+    void redrive() throws Exception {
+        try (var operator = new TestOperator(TestBroker.bootstrapServers(), name)) {
+            operator.redrive();
+        }
     }
 }

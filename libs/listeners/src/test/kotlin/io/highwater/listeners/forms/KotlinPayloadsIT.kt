@@ -11,7 +11,7 @@ internal class KotlinPayloadsIT {
     data class Invoice(var note: String? = null, var cents: Long = 0)
 
     private fun read(json: String) =
-        PayloadReader(JsonMapper.shared(), true).read(json.toByteArray(), "Invoice.v1", Invoice::class.java)
+        PayloadReader(JsonMapper.shared()).read(json.toByteArray(), "Invoice.v1", Invoice::class.java)
 
     @Test
     fun onlyAFieldOfANullableTypeMayBeAbsent() {

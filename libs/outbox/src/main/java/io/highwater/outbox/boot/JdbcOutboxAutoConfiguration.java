@@ -7,9 +7,12 @@ import io.highwater.outbox.OutboxSerializer;
 import io.highwater.outbox.RecordingOutbox;
 import io.highwater.outbox.housekeeping.CleanupJob;
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.internal.housekeeping.Cleanup;
 import io.highwater.outbox.internal.housekeeping.HousekeepingSettings;
 import io.highwater.outbox.internal.housekeeping.OutboxDays;
 import io.highwater.outbox.internal.housekeeping.OutboxUpkeep;
+import io.highwater.outbox.internal.message.MessageTypeOwners;
+import io.highwater.outbox.internal.message.PayloadWriter;
 import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
 import io.highwater.outbox.internal.scheduling.SchedulingConfiguration;
@@ -32,10 +35,10 @@ import io.highwater.outbox.schema.SetupException;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.postgresql.PGConnection;
 import org.slf4j.Logger;
@@ -86,6 +89,11 @@ public final class JdbcOutboxAutoConfiguration {
     @Bean
     Tables highwaterTables(TableSettings settings) {
         return settings.resolve();
+    }
+
+    @Bean
+    MessageTypeOwners highwaterMessageTypeOwners() {
+        return new MessageTypeOwners();
     }
 
     @Bean
@@ -163,6 +171,7 @@ public final class JdbcOutboxAutoConfiguration {
             OutboxSettings settings,
             SchedulingSettings scheduling,
             Environment environment,
+            MessageTypeOwners types,
             ObjectProvider<JsonMapper> json,
             ObjectProvider<OutboxSerializer> serializers,
             ObjectProvider<TraceContext> traces,
@@ -172,7 +181,7 @@ public final class JdbcOutboxAutoConfiguration {
                 JdbcClient.create(dataSource),
                 tables,
                 guard,
-                settings.payloadWriter(mapper),
+                new PayloadWriter(mapper, types),
                 serializers.orderedStream().toList(),
                 traces.getIfUnique(() -> TraceContext.NONE),
                 settings.sourceOf(environment.getProperty("spring.application.name", "application")),
@@ -199,6 +208,7 @@ public final class JdbcOutboxAutoConfiguration {
             Tables tables,
             SchemaSetup setup,
             HousekeepingSettings settings,
+            ObjectProvider<Cleanup> cleanups,
             ObjectProvider<Expiry> expiries,
             ObjectProvider<Clock> clock) {
         if (setup.isTestWithoutPostgres()) {
@@ -209,8 +219,10 @@ public final class JdbcOutboxAutoConfiguration {
         var days = new OutboxDays(JdbcClient.create(dataSource), tables, transactions, settings.connectSlot());
         var upkeep = new OutboxUpkeep(days, settings.outboxRetention(), clock.getIfUnique(Clock::systemUTC));
         var committed = expiries.orderedStream().map(expiry -> expiry.committedBy(new AutoCommit(dataSource)));
-        return new CleanupJob(
-                Stream.<Runnable>concat(Stream.of(upkeep), committed).toList());
+        var tasks = new ArrayList<Runnable>(List.of(upkeep));
+        cleanups.orderedStream().forEach(cleanup -> tasks.add(cleanup::run));
+        committed.forEach(tasks::add);
+        return new CleanupJob(tasks);
     }
 
     /// Configures transaction heartbeats if PostgreSQL's driver is present, which it may not be in tests.

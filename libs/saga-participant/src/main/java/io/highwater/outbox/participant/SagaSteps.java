@@ -5,8 +5,7 @@ import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.housekeeping.Expiry;
-import io.highwater.outbox.internal.json.EnumNames;
-import io.highwater.outbox.internal.json.ExactReader;
+import io.highwater.outbox.internal.json.StrictJson;
 import io.highwater.outbox.internal.message.CurrentMessage;
 import io.highwater.outbox.internal.schema.Catalog;
 import io.highwater.outbox.internal.schema.Schema;
@@ -19,7 +18,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -54,16 +52,14 @@ public class SagaSteps {
     private final JdbcClient jdbc;
     private final Tables tables;
     private final Outbox outbox;
-    private final JsonMapper json;
-    private final ExactReader reader;
+    private final StrictJson json;
     private final Clock clock;
 
     public SagaSteps(JdbcClient jdbc, Tables tables, Outbox outbox, JsonMapper json, Clock clock) {
         this.jdbc = jdbc;
         this.tables = tables;
         this.outbox = outbox;
-        this.json = EnumNames.addTo(json);
-        this.reader = new ExactReader(this.json);
+        this.json = new StrictJson(json);
         this.clock = clock;
     }
 
@@ -191,7 +187,7 @@ public class SagaSteps {
                 .param("step", step)
                 .param("id", replyId)
                 .param("type", MessageTypes.of(reply.getClass()).orElseThrow())
-                .param("reply", json.writeValueAsString(reply))
+                .param("reply", json.mapper().writeValueAsString(reply))
                 .update();
     }
 
@@ -212,18 +208,13 @@ public class SagaSteps {
     }
 
     private <R> R read(Stored stored, Class<R> replies) {
-        var type = classesOf(replies)
+        var type = MessageTypes.classesOf(replies)
                 .filter(reply -> MessageTypes.of(reply).stream().anyMatch(stored.replyType()::equals))
                 .findAny()
                 .orElseThrow(() -> new IllegalStateException("the stored reply %s is not %s, nor permitted by it"
                         .formatted(stored.replyType(), replies.getSimpleName())));
-        return replies.cast(reader.read(type, it -> it.readValue(stored.reply())));
-    }
-
-    private static Stream<Class<?>> classesOf(Class<?> type) {
-        return type.isSealed()
-                ? Stream.of(type.getPermittedSubclasses()).flatMap(SagaSteps::classesOf)
-                : Stream.of(type);
+        var reader = json.readerOfStored(type);
+        return replies.cast(StrictJson.read(reader, reader.createParser(stored.reply())));
     }
 
     private record Stored(UUID replyId, String replyType, String reply) {}

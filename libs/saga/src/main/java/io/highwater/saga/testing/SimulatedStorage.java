@@ -4,7 +4,6 @@ import io.highwater.outbox.LogText;
 import io.highwater.saga.engine.Copier;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.internal.data.DataCodec;
-import io.highwater.saga.internal.data.JsonCopier;
 import io.highwater.saga.internal.data.SagaJson;
 import io.highwater.saga.internal.store.ExactData;
 import java.util.function.Supplier;
@@ -19,7 +18,7 @@ final class SimulatedStorage<D> implements Copier<D> {
 
     /// The default mapper, which registers the Jackson modules on the class path, as Spring Boot does.
     private static final SagaJson DEFAULT_JSON =
-            new SagaJson(JsonMapper.builder().findAndAddModules().build(), false);
+            new SagaJson(JsonMapper.builder().findAndAddModules().build());
 
     private final SagaJson json;
     private final DataCodec<D> codec;
@@ -27,9 +26,12 @@ final class SimulatedStorage<D> implements Copier<D> {
     private boolean warned;
 
     SimulatedStorage(SagaDefinition<D> definition, @Nullable JsonMapper mapper) {
-        this.json = mapper == null ? DEFAULT_JSON : new SagaJson(mapper, false);
+        this.json = mapper == null ? DEFAULT_JSON : new SagaJson(mapper);
         this.codec = new DataCodec<>(json, definition);
         this.hasOwnMapper = mapper != null;
+        if (hasOwnMapper) {
+            json.requireStorable(definition);
+        }
     }
 
     D load(String stored) {
@@ -48,7 +50,9 @@ final class SimulatedStorage<D> implements Copier<D> {
 
     @Override
     public Object copyMessage(Object message) {
-        return copyOf(message, () -> JsonCopier.copyMessage(json, message));
+        return copyOf(
+                message,
+                () -> new DataCodec<>(json, message.getClass()).write(message).copy());
     }
 
     /// Returns a copy, or the original if the default mapper fails, since it may only lack an application module.

@@ -85,7 +85,7 @@ class StoredDataTest {
         var tester = SagaTester.of(saga(Unreadable.class).build(), "a", new Unreadable(() -> {}));
 
         assertThat(tester.run().status()).isEqualTo(SagaStatus.COMPLETED);
-        assertThatThrownBy(tester.jsonMapper(JsonMapper.shared())::run).hasMessageContaining("task");
+        assertThatThrownBy(() -> tester.jsonMapper(JsonMapper.shared()).run()).hasMessageContaining("task");
     }
 
     private static <D> SagaDefinition.Builder<D> saga(Class<D> data) {

@@ -13,6 +13,9 @@ public interface RedriveRepository {
     /// Stores the redrive and staggers the due times of its deliveries at its rate, starting at its time.
     void start(Redrive redrive, List<UUID> deliveries);
 
+    /// Stores the discard, and ends its deliveries as undeliverable.
+    void discard(Redrive discard, List<UUID> deliveries);
+
     /// Returns the redrives, newest first.
     List<Redrive> latest(int limit);
 

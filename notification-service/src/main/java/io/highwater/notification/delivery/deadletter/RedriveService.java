@@ -6,7 +6,6 @@ import io.highwater.notification.delivery.deadletter.RedriveRepository.Candidate
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -48,7 +47,7 @@ public class RedriveService {
                         .filter(each -> unfit(each).isEmpty())
                         .map(Candidate::deliveryId)
                         .toList(),
-                refusals(found, selection.ids()));
+                refusals(found, selection));
         var refused = !selection.ids().isEmpty() && !outcome.heldBack().isEmpty();
         if (!dryRun && !refused && !outcome.deliveries().isEmpty()) {
             redrives.start(order, outcome.deliveries());
@@ -64,14 +63,39 @@ public class RedriveService {
         return outcome;
     }
 
-    private List<Refusal> refusals(List<Candidate> found, Set<UUID> named) {
+    /// Ends these parked deliveries as undeliverable, unless one of them is not parked.
+    @Transactional
+    public Outcome discard(Redrive order, Filter parked) {
+        var found = redrives.lock(parked, parked.ids().size()).stream()
+                .map(Candidate::deliveryId)
+                .toList();
+        var refusals = parked.ids().stream()
+                .filter(id -> !found.contains(id))
+                .map(id -> notFound(id, parked))
+                .toList();
+        if (refusals.isEmpty()) {
+            redrives.discard(order, found);
+            LOG.atInfo()
+                    .addKeyValue("operator", order.operator())
+                    .log("{} discards {} parked deliveries", order.operator(), found.size());
+        }
+        return new Outcome(found, refusals);
+    }
+
+    private static Refusal notFound(UUID id, Filter selection) {
+        return selection.statuses().isEmpty()
+                ? new Refusal(id, "is not a known delivery; GET /dlq lists the dead letters", true)
+                : new Refusal(id, "is not among the deliveries that are " + selection.statuses(), false);
+    }
+
+    private List<Refusal> refusals(List<Candidate> found, Filter selection) {
+        var named = selection.ids();
         var byId = found.stream().collect(Collectors.toMap(Candidate::deliveryId, Function.identity()));
         var ids = named.isEmpty() ? byId.keySet() : named;
         return ids.stream()
                 .flatMap(id -> Optional.ofNullable(byId.get(id))
                         .map(candidate -> unfit(candidate).map(reason -> new Refusal(id, reason, false)))
-                        .orElseGet(() -> Optional.of(
-                                new Refusal(id, "is not a known delivery; GET /dlq lists the dead letters", true)))
+                        .orElseGet(() -> Optional.of(notFound(id, selection)))
                         .stream())
                 .toList();
     }
@@ -85,7 +109,7 @@ public class RedriveService {
         }
         if (candidate.redrives() >= settings.maxRedrives()) {
             return Optional.of(
-                    "was redriven %s times already: fix the cause that its attempts show, then raise highwater.notification.delivery.max-redrives"
+                    "was redriven %s times already: discard it, or fix the cause that its attempts show, then raise highwater.notification.delivery.max-redrives"
                             .formatted(candidate.redrives()));
         }
         return Optional.empty();

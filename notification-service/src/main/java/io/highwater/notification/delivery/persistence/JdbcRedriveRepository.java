@@ -53,14 +53,23 @@ class JdbcRedriveRepository implements RedriveRepository {
     }
 
     @Override
-    public void start(Redrive redrive, List<UUID> deliveries) {
+    public void discard(Redrive discard, List<UUID> deliveries) {
+        jdbc.sql("""
+                        UPDATE delivery SET status = 'UNDELIVERABLE', in_doubt = false
+                        WHERE id = ANY (string_to_array(:ids, ',')::uuid[])\
+                        """).param("ids", store(discard, deliveries)).update();
+    }
+
+    /// Returns the deliveries' ids, separated by commas.
+    private String store(Redrive redrive, List<UUID> deliveries) {
         var ids = deliveries.stream().map(UUID::toString).collect(Collectors.joining(","));
         jdbc.sql("""
-            INSERT INTO redrive (id, at, operator, reason, selection, rate_per_second)
-            VALUES (:id, :at, :operator, :reason, :selection, :rate)\
+            INSERT INTO redrive (id, action, at, operator, reason, selection, rate_per_second)
+            VALUES (:id, :action, :at, :operator, :reason, :selection, :rate)\
             """)
                 .param("id", redrive.redriveId())
                 .param("at", redrive.at().atOffset(ZoneOffset.UTC))
+                .param("action", redrive.action().name())
                 .param("operator", redrive.operator())
                 .param("reason", redrive.reason())
                 .param("selection", json.writeValueAsString(redrive.selection()))
@@ -70,8 +79,14 @@ class JdbcRedriveRepository implements RedriveRepository {
             INSERT INTO redrive_delivery (redrive_id, delivery_id)
             SELECT :id, id::uuid FROM unnest(string_to_array(:ids, ',')) AS id\
             """).param("id", redrive.redriveId()).param("ids", ids).update();
+        return ids;
+    }
+
+    @Override
+    public void start(Redrive redrive, List<UUID> deliveries) {
+        var ids = store(redrive, deliveries);
         jdbc.sql("""
-            UPDATE delivery d SET status = 'RETRYING', redrives = redrives + 1, forgiven = attempts,
+                        UPDATE delivery d SET status = 'RETRYING', redrives = redrives + 1, forgiven = attempts,
                 due_at = :at + (chosen.place - 1) * interval '1 second' / :rate
             FROM unnest(string_to_array(:ids, ',')) WITH ORDINALITY AS chosen (id, place)
             WHERE d.id = chosen.id::uuid\
@@ -89,6 +104,7 @@ class JdbcRedriveRepository implements RedriveRepository {
                 .param("limit", limit)
                 .query((row, _) -> new Redrive(
                         row.getObject("id", UUID.class),
+                        Redrive.Action.valueOf(row.getString("action")),
                         row.getObject("at", OffsetDateTime.class).toInstant(),
                         row.getString("operator"),
                         row.getString("reason"),

@@ -36,12 +36,12 @@ record DeadLetterSelection(
         @Nullable Instant since,
         @Nullable Instant until) {
     private static final int MAX_TEXT_CHARS = 256;
-    private static final int MAX_IDS = 1_000;
+    static final int MAX_IDS = 1_000;
     private static final Set<DeliveryStatus> DEAD_LETTERS = Arrays.stream(DeliveryStatus.values())
             .filter(DeliveryStatus::isDeadLetter)
             .collect(Collectors.toCollection(LinkedHashSet::new));
 
-    /// Returns the filter. Ids match deliveries in any status, so that an error response can name the status.
+    /// Returns the filter. Ids alone match deliveries in any status, so that an error response can name the status.
     ///
     /// @throws RefusedRequestException if a criterion is invalid
     Filter filter(OptionalLong beforeSeq) {
@@ -63,7 +63,7 @@ record DeadLetterSelection(
                 ids(),
                 Optional.ofNullable(userId).map(UserIds::validInQuery),
                 Optional.ofNullable(orderId),
-                ids().isEmpty() ? statuses : Set.of(),
+                ids().isEmpty() || status != null ? statuses : Set.of(),
                 Optional.ofNullable(channel),
                 Optional.ofNullable(cause),
                 Optional.ofNullable(type),
@@ -89,7 +89,6 @@ record DeadLetterSelection(
                 || channel != null
                 || type != null
                 || cause != null
-                || status != null
                 || since != null
                 || until != null) {
             throw new RefusedRequestException(

@@ -29,11 +29,12 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Lists and redrives dead letters.
+/// Lists, redrives and discards dead letters.
 @WorkerMode
 @RestController
 @RequestMapping("/dlq")
@@ -88,6 +89,7 @@ class DeadLettersController {
         var selection = request.selection();
         var order = new Redrive(
                 UuidV7.next(clock),
+                Redrive.Action.REDRIVE,
                 clock.instant(),
                 Caller.name(request.who()),
                 request.why(),
@@ -98,22 +100,40 @@ class DeadLettersController {
         var outcome = redriveService.redrive(order, filter, request.most(), request.isDryRun());
         if (outcome.deliveries().isEmpty()
                 || (selection.deliveryIds() != null && !outcome.heldBack().isEmpty())) {
-            throw refusal(outcome, selection.deliveryIds());
+            throw refusal(outcome, "selection.deliveryIds", selection.deliveryIds());
         }
         return RedriveResource.of(order, outcome, request.isDryRun());
     }
 
-    /// Creates the error for a request that redrove nothing, with the reason for each ineligible delivery.
-    private static RefusedRequestException refusal(Outcome outcome, @Nullable List<UUID> named) {
+    @PostMapping("/discard")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void discard(@Valid @RequestBody DiscardRequest request) {
+        var selection = new DeadLetterSelection(
+                request.deliveryIds(), null, null, null, null, null, DeliveryStatus.PARKED, null, null);
+        var order = new Redrive(
+                UuidV7.next(clock),
+                Redrive.Action.DISCARD,
+                clock.instant(),
+                Caller.name(request.who()),
+                request.reason(),
+                json.convertValue(selection, FIELDS),
+                0,
+                Map.of());
+        var outcome = redriveService.discard(order, selection.filter(OptionalLong.empty()));
+        if (!outcome.heldBack().isEmpty()) {
+            throw refusal(outcome, "deliveryIds", request.deliveryIds());
+        }
+    }
+
+    /// Creates the error for a request that changed nothing, with the reason for each ineligible delivery.
+    private static RefusedRequestException refusal(Outcome outcome, String idsField, @Nullable List<UUID> named) {
         if (outcome.heldBack().isEmpty()) {
             return new RefusedRequestException(
                     HttpStatus.CONFLICT, "selection", "matches no dead letter; GET /dlq lists them");
         }
         var violations = new ArrayList<Violation>();
         for (var refusal : outcome.heldBack()) {
-            var field = named == null
-                    ? "selection"
-                    : "selection.deliveryIds[%s]".formatted(named.indexOf(refusal.deliveryId()));
+            var field = named == null ? "selection" : "%s[%s]".formatted(idsField, named.indexOf(refusal.deliveryId()));
             violations.add(new Violation(field, refusal.reason(), refusal.deliveryId()));
         }
         var status =
@@ -124,7 +144,7 @@ class DeadLettersController {
     /// @param redriveId absent for a dry run
     /// @param selected how many deliveries were, or would be, redriven
     /// @param lastDueAt when the last of these deliveries is due
-    /// @param deliveryIds the first 100 selected ids
+    /// @param deliveryIds the first 1,000 selected ids
     /// @param heldBack the first 100 matching but ineligible deliveries, each with its reason
     record RedriveResource(
             @Nullable UUID redriveId,
@@ -144,7 +164,9 @@ class DeadLettersController {
                     selected,
                     order.ratePerSecond(),
                     RedriveService.lastDueAt(order.at(), selected, order.ratePerSecond()),
-                    outcome.deliveries().stream().limit(SHOWN_IDS).toList(),
+                    outcome.deliveries().stream()
+                            .limit(DeadLetterSelection.MAX_IDS)
+                            .toList(),
                     outcome.heldBack().stream()
                             .limit(SHOWN_IDS)
                             .map(each -> new HeldBack(each.deliveryId(), each.reason()))

@@ -32,8 +32,8 @@ record RedriveRequest(
     private static final int DEFAULT_RATE = 10;
     private static final int MAX_DELIVERIES = 10_000;
     private static final int DEFAULT_DELIVERIES = 1_000;
-    private static final int MAX_OPERATOR_CHARS = 128;
-    private static final int MAX_REASON_CHARS = 1_000;
+    static final int MAX_OPERATOR_CHARS = 128;
+    static final int MAX_REASON_CHARS = 1_000;
 
     boolean isDryRun() {
         return Boolean.TRUE.equals(dryRun);

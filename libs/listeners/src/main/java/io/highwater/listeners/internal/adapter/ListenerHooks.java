@@ -1,12 +1,12 @@
 package io.highwater.listeners.internal.adapter;
 
+import io.highwater.kafka.deadletter.DeadLetterTopics;
 import io.highwater.listeners.internal.decode.RecordDecoder;
 import io.highwater.listeners.internal.endpoint.ContainerBeans;
 import io.highwater.listeners.internal.endpoint.ListenerDeclaration;
 import io.highwater.listeners.internal.endpoint.ListenerMethod;
 import io.highwater.listeners.internal.endpoint.RecordFormat;
 import io.highwater.listeners.internal.poll.TypedContainer;
-import io.highwater.listeners.internal.retry.DeadLetterRecoverer;
 import io.highwater.listeners.internal.transaction.HandlerTimeout;
 import java.util.List;
 import java.util.Optional;
@@ -148,8 +148,8 @@ public final class ListenerHooks {
     }
 
     private static boolean isDeadLetterOf(Pattern pattern, String topic) {
-        return topic.endsWith(DeadLetterRecoverer.SUFFIX)
-                && pattern.matcher(topic.substring(0, topic.length() - DeadLetterRecoverer.SUFFIX.length()))
+        return topic.endsWith(DeadLetterTopics.SUFFIX)
+                && pattern.matcher(topic.substring(0, topic.length() - DeadLetterTopics.SUFFIX.length()))
                         .matches();
     }
 

@@ -24,7 +24,7 @@ public final class KafkaClients implements AutoCloseable {
             ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG,
             ByteArrayDeserializer.class,
             ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG,
-            ByteArrayDeserializer.class,
+            LimitedBytesDeserializer.class,
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
             false,
             // An auto-created topic would have the broker's defaults, not its owner's settings.

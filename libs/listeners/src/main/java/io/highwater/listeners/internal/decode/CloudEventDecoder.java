@@ -14,7 +14,7 @@ public record CloudEventDecoder(Routes routes, PayloadReader payloads) implement
         // Without a type, reading the envelope throws an exception that names the missing attribute.
         var type = event.type().orElseGet(() -> envelopeOf(event.inBinaryMode()).type());
         return routeOf(record, type).map(route -> {
-            Records.refuseReference(record);
+            Records.refuseOversized(record);
             var unwrapped = event.inBinaryMode();
             var envelope = envelopeOf(unwrapped);
             var payload = route.type() == Envelope.class ? envelope : route.decode(unwrapped.value(), type, payloads);

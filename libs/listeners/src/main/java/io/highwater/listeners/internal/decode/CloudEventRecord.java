@@ -35,6 +35,7 @@ record CloudEventRecord(
     static CloudEventRecord of(ConsumerRecord<byte[], byte[]> record) {
         var mediaType = mediaTypeOf(record);
         if (mediaType.equals(JSON_FORMAT) && record.value() != null) {
+            Records.refuseOversized(record);
             return new CloudEventRecord(record, structuredOf(record));
         }
         if (mediaType.startsWith("application/cloudevents") && record.value() != null && !hasAttributes(record)) {
@@ -67,8 +68,11 @@ record CloudEventRecord(
 
     /// Whether the record's headers identify it as a CloudEvent. The value is not parsed.
     static boolean isCloudEvent(ConsumerRecord<?, ?> record) {
-        return hasAttributes(record)
-                || (record.value() != null && mediaTypeOf(record).equals(JSON_FORMAT));
+        return hasAttributes(record) || isStructured(record);
+    }
+
+    static boolean isStructured(ConsumerRecord<?, ?> record) {
+        return record.value() != null && mediaTypeOf(record).equals(JSON_FORMAT);
     }
 
     private static boolean hasAttributes(ConsumerRecord<?, ?> record) {

@@ -35,18 +35,20 @@ record MappedRecordDecoder(
 
     @Override
     public Optional<Delivery> decode(ConsumerRecord<byte[], byte[]> record) {
-        var event = CloudEventRecord.of(
-                mapping.isDebezium() ? DebeziumOutbox.unwrap(record, deserializer.isEmpty()) : record);
+        var event = CloudEventRecord.of(unwrap(record));
         var isCloudEvent = CloudEventRecord.isCloudEvent(record);
-        var type = mapping.typeHeaders().stream()
-                .flatMap(header -> Records.header(event.record(), header).stream())
-                .findFirst()
-                .or(() -> event.type().filter(any -> isCloudEvent));
+        var eventType = event.type().filter(any -> isCloudEvent);
+        var type = mapping.typeOf(event.record())
+                .filter(any -> !mapping.assumesHeader() || eventType.isEmpty())
+                .or(() -> eventType);
         if (record.value() == null && (!isCloudEvent || CloudEventRecord.isTombstone(record))) {
             return decodeTombstone(record, event.record(), type);
         }
-        return routes.find(record.topic(), type, deserializer.isPresent()).map(route -> {
-            Records.refuseReference(record);
+        var found = mapping.assumesHeader() && eventType.isEmpty() && type.isPresent()
+                ? routes.findByClassName(record.topic(), type.get())
+                : routes.find(record.topic(), type, deserializer.isPresent());
+        return found.map(route -> {
+            Records.refuseOversized(record);
             var unwrapped = event.inBinaryMode();
             var name = type.orElseGet(route.type()::getSimpleName);
             if (deserializer.isPresent() && unwrapped.value() != null) {
@@ -62,6 +64,14 @@ record MappedRecordDecoder(
         });
     }
 
+    private ConsumerRecord<byte[], byte[]> unwrap(ConsumerRecord<byte[], byte[]> record) {
+        if (mapping.isDebezium()) {
+            return new DebeziumOutbox(field -> routes.anyClass(type -> payloads.mayRead(type, field)))
+                    .unwrap(record, deserializer.isEmpty());
+        }
+        return deserializer.isEmpty() ? SpringTypeHeader.withoutSecondEncoding(record) : record;
+    }
+
     /// Decodes a tombstone. It deletes its key whatever its type, so only a listener that accepts none may skip it.
     private Optional<Delivery> decodeTombstone(
             ConsumerRecord<byte[], byte[]> record, ConsumerRecord<byte[], byte[]> unwrapped, Optional<String> type) {
@@ -72,7 +82,7 @@ record MappedRecordDecoder(
                 && routes.find(record.topic(), type, deserializer.isPresent()).isEmpty()) {
             return Optional.empty();
         }
-        Records.refuseReference(record);
+        Records.refuseOversized(record);
         return Optional.of(deliveryOf(
                 record, unwrapped, type, KafkaNull.INSTANCE, route.orElseThrow(Routes::unexpectedTombstone)));
     }

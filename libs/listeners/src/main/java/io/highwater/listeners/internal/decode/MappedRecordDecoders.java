@@ -47,16 +47,19 @@ public final class MappedRecordDecoders implements AutoCloseable {
             MessageListenerContainer container,
             Map<String, Object> settings) {
         var annotation = listener.mapping().orElseThrow();
+        var own = deserializerOf(listener, annotation, settings);
+        if (own.isEmpty()) {
+            routes.all().forEach(route -> route.requireDecodable(payloads, listener));
+        }
         return new MappedRecordDecoder(
-                Mapping.of(annotation, beans::resolveEmbeddedValue),
+                Mapping.of(annotation, own.isEmpty(), beans::resolveEmbeddedValue),
                 routes,
-                deserializerOf(listener, annotation, settings)
-                        .map(deserializer -> new ValueDeserializer(
-                                deserializer,
-                                nameOf(annotation),
-                                String.valueOf(container.getGroupId()),
-                                policies.of(container),
-                                timeout)),
+                own.map(deserializer -> new ValueDeserializer(
+                        deserializer,
+                        nameOf(annotation),
+                        String.valueOf(container.getGroupId()),
+                        policies.of(container),
+                        timeout)),
                 payloads,
                 positionIds(settings));
     }

@@ -2,10 +2,8 @@ package io.highwater.listeners.internal.decode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.highwater.listeners.internal.retry.RecordFailure;
 import io.highwater.listeners.internal.retry.ServerUnavailableException;
 import io.highwater.listeners.internal.topic.TopicProvisioner;
-import io.highwater.outbox.LogText;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,18 +19,15 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Derives message ids from record positions, as `<topic id>-<partition>-<offset>-<timestamp>-<checksum>`. Each id is
-/// stored in a header of its record, so that a dead letter keeps it when it is redriven to a new offset.
+/// stored in a header of its record, so that a dead letter keeps it even if the topic is created anew.
 ///
 /// The topic id distinguishes a topic from an earlier one with the same name. Timestamp and checksum distinguish a
 /// record from one that had the same offset before the log was truncated.
 ///
 /// Thread-safety: any thread, if no other thread uses the same records.
 public final class PositionIds implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PositionIds.class);
     private static final String HEADER = "highwater_id";
 
     private final Map<String, Object> adminSettings;
@@ -61,20 +56,6 @@ public final class PositionIds implements AutoCloseable {
             var id = "%s-%s-%s-%s-%s"
                     .formatted(topicId, record.partition(), record.offset(), record.timestamp(), checksumOf(record));
             record.headers().remove(HEADER).add(HEADER, id.getBytes(UTF_8));
-        }
-    }
-
-    /// Assigns an id to any listener's dead letter, as a redrive also reaches groups that use position ids.
-    public void assignToDeadLetter(ConsumerRecord<?, ?> record) {
-        try {
-            if (!CloudEventRecord.isCloudEvent(record)) {
-                assign(List.of(record));
-            }
-        } catch (ServerUnavailableException e) {
-            LOG.warn(
-                    "The dead letter of {} gets no id. After a redrive, listeners that derive ids from positions will not recognize it as a duplicate: {}",
-                    RecordFailure.position(record),
-                    LogText.of(e.getCause()));
         }
     }
 

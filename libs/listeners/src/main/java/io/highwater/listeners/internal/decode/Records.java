@@ -1,12 +1,12 @@
 package io.highwater.listeners.internal.decode;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.highwater.kafka.deadletter.DeadLetter;
+import io.highwater.listeners.internal.client.LimitedBytesDeserializer;
 import io.highwater.listeners.internal.endpoint.RecordFormat;
-import io.highwater.listeners.internal.retry.DeadLetterRecoverer;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.internal.message.EnvelopeReader;
+import io.highwater.outbox.internal.message.TokenLimit;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -38,7 +38,7 @@ final class Records {
     }
 
     static Optional<String> header(ConsumerRecord<?, ?> record, String name) {
-        return headerBytes(record, name).map(value -> new String(value, UTF_8));
+        return EnvelopeReader.header(record, name);
     }
 
     static byte[] orEmpty(byte @Nullable [] bytes) {
@@ -47,6 +47,7 @@ final class Records {
 
     /// @param what describes the bytes in an error message
     static JsonNode parse(byte[] json, String what) {
+        TokenLimit.require(json);
         try {
             return JSON.readTree(json);
         } catch (JacksonException e) {
@@ -62,9 +63,13 @@ final class Records {
                 RecordFormat.copy(record, orEmpty(record.key()), orEmpty(record.value()), attributes));
     }
 
-    /// Rejects an oversized dead letter without key and value, which would look like a tombstone after a redrive.
-    static void refuseReference(ConsumerRecord<?, ?> record) {
-        if (DeadLetterRecoverer.isReference(record)) {
+    /// Rejects a record that has lost its value to a limit, and would look like a tombstone or an event without data.
+    static void refuseOversized(ConsumerRecord<?, ?> record) {
+        if (LimitedBytesDeserializer.isTooLarge(record)) {
+            throw new UndecodableMessageException(
+                    "the value exceeds the limit of %s bytes".formatted(LimitedBytesDeserializer.MAX_BYTES));
+        }
+        if (DeadLetter.isReference(record)) {
             throw new UndecodableMessageException(
                     "the record has no value, because it was too large for a dead letter");
         }

@@ -2,11 +2,13 @@ package io.highwater.listeners.internal.decode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.outbox.Envelope;
 import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.internal.message.PayloadReader;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.support.KafkaNull;
 
@@ -17,6 +19,11 @@ public interface Routes {
     /// @param type the message type name, as in `ce_type`
     /// @throws UndecodableMessageException if the listener handles this name, but not this major version
     Optional<Route> find(String topic, String type);
+
+    /// Returns the routes of all types that are known.
+    default Stream<Route> all() {
+        return Stream.empty();
+    }
 
     /// Returns the type names that the listener handles in a topic, or an empty set if they are unknown.
     default Set<String> types(String topic) {
@@ -44,6 +51,13 @@ public interface Routes {
 
         Route withoutNull() {
             return new Route(type, genericType, once, false);
+        }
+
+        /// @throws SetupException if [#decode] would lose values of the payload class
+        public void requireDecodable(PayloadReader payloads, Object listener) {
+            if (type != Envelope.class) {
+                payloads.requireReadable(genericType, "The listener " + listener);
+            }
         }
 
         /// @param value the data, or null for an event without data. An empty array is not a tombstone

@@ -12,14 +12,16 @@ import io.highwater.outbox.consume.Receiver;
 import io.highwater.outbox.schema.SetupException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Modifier;
-import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.kafka.support.KafkaNull;
 
@@ -46,7 +48,7 @@ public final class TypedRoutes implements Routes {
                 .map(method -> new Route(KafkaNull.class, KafkaNull.class, isOnce(method), true));
         for (var method : listener.methods()) {
             var once = isOnce(method);
-            add(method.messageClasses(), once, tombstones.isPresent(), routes);
+            add(method.messageTypes(), once, tombstones.isPresent(), routes);
             if (method.isDefault() && !method.mentionsMessages()) {
                 others = new Route(method.payloadClass(), once);
             }
@@ -56,7 +58,7 @@ public final class TypedRoutes implements Routes {
 
     public static TypedRoutes of(Receiver receiver) {
         var routes = new HashMap<String, Route>();
-        add(receiver.messages(), isOnce(receiver), false, routes);
+        add(receiver.messages().stream().map(ResolvableType::forClass), isOnce(receiver), false, routes);
         return new TypedRoutes(
                 routes, receiver.messages().contains(Envelope.class) ? new Route(Envelope.class, false) : null, null);
     }
@@ -73,19 +75,43 @@ public final class TypedRoutes implements Routes {
         return !AnnotatedElementUtils.hasAnnotation(listener, EveryDelivery.class);
     }
 
-    private static void add(Collection<Class<?>> classes, boolean once, boolean takesNull, Map<String, Route> routes) {
-        classes.stream().flatMap(MessageClasses::of).forEach(message -> {
+    private static void add(
+            Stream<ResolvableType> declared, boolean once, boolean takesNull, Map<String, Route> routes) {
+        declared.flatMap(TypedRoutes::messagesOf).forEach(type -> {
+            var message = type.toClass();
             var name = MessageTypes.of(message).orElseThrow();
             if (Modifier.isAbstract(message.getModifiers()) && !message.isAnnotationPresent(MessageType.class)) {
                 throw new SetupException(
                         "A listener takes %s, whose events are not known: seal it.".formatted(message.getName()));
             }
-            var other = routes.put(name, new Route(message, message, once, takesNull));
-            if (other != null && !other.type().equals(message)) {
+            var other = routes.put(name, new Route(message, type.getType(), once, takesNull));
+            if (other != null && !other.genericType().equals(type.getType())) {
                 throw new SetupException("A listener reads %s both as %s and as %s: give each its own @MessageType."
-                        .formatted(name, other.type().getName(), message.getName()));
+                        .formatted(name, other.genericType().getTypeName(), type));
             }
         });
+    }
+
+    /// A permitted class gets the type arguments of its sealed interface, if it passes its own on unchanged.
+    private static Stream<ResolvableType> messagesOf(ResolvableType declared) {
+        return MessageClasses.of(declared.toClass()).map(message -> {
+            if (message == declared.toClass()) {
+                return declared;
+            }
+            var asDeclared = ResolvableType.forClass(message).as(declared.toClass());
+            var passesOn = Stream.of(asDeclared.getGenerics())
+                    .map(ResolvableType::getType)
+                    .toList()
+                    .equals(List.of(message.getTypeParameters()));
+            return passesOn && declared.hasGenerics()
+                    ? ResolvableType.forClassWithGenerics(message, declared.getGenerics())
+                    : ResolvableType.forClass(message);
+        });
+    }
+
+    @Override
+    public Stream<Route> all() {
+        return Stream.concat(byType.values().stream(), others().stream());
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.highwater.listeners.internal.endpoint;
 
+import io.highwater.listeners.internal.client.BootKafkaSettings;
 import java.util.Optional;
 import java.util.function.Function;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 import org.springframework.kafka.annotation.KafkaListenerAnnotationBeanPostProcessor;
 import org.springframework.kafka.core.ConsumerFactory;
@@ -56,8 +56,8 @@ public record ContainerBeans(
 
     /// Returns the record format that these beans expect, which is that of the application's untyped listeners.
     public RecordFormat format() {
-        return RecordFormat.deserializedBy(consumerFactories.getIfUnique(() -> new DefaultKafkaConsumerFactory<>(
-                KafkaConfigBuilder.of(properties).consumer().build())));
+        return RecordFormat.deserializedBy(consumerFactories.getIfUnique(
+                () -> new DefaultKafkaConsumerFactory<>(BootKafkaSettings.consumer(properties))));
     }
 
     /// Applies the thread names, and the rebalance listener and observation convention if the container has none.

@@ -30,6 +30,9 @@ record MappingCheck(KafkaListenerEndpoint endpoint, ListenerDeclaration listener
         if (!mapping.idHeader().isEmpty() && !mapping.idField().isEmpty()) {
             throw refusal(listener, "has both idHeader and idField in its @RecordMapping: remove one");
         }
+        if (mapping.types().length > 0 && listener.any(method -> method.has(KafkaHandler.class))) {
+            throw refusal(listener, "has types in its @RecordMapping: give each @KafkaHandler's class a @MessageType");
+        }
         if (!listener.any(method -> method.mentionsMessages() || method.isDefault())) {
             throw refusal(listener, "has a @RecordMapping, but no parameter for the payload");
         }

@@ -9,9 +9,7 @@ public final class MessageClasses {
 
     /// Returns the class itself if it has a type name, or the message classes that it permits if it is sealed.
     public static Stream<Class<?>> of(Class<?> type) {
-        return type.isSealed()
-                ? Stream.of(type.getPermittedSubclasses()).flatMap(MessageClasses::of)
-                : Stream.<Class<?>>of(type).filter(it -> MessageTypes.of(it).isPresent());
+        return MessageTypes.classesOf(type).filter(it -> MessageTypes.of(it).isPresent());
     }
 
     static boolean standsForMessages(Class<?> type) {

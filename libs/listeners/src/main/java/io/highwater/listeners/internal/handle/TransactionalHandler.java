@@ -70,6 +70,22 @@ public record TransactionalHandler(
         }
     }
 
+    /// Returns the name under which the inbox would know a record, or empty if it would not.
+    ///
+    /// @throws ServerUnavailableException if that needs a server that is down
+    public Optional<Inbox.Identity> identityOf(ConsumerRecord<byte[], byte[]> record) {
+        try {
+            decoder.assignIds(List.of(record));
+            return decoder.decode(record)
+                    .filter(Delivery::once)
+                    .map(delivery -> Inbox.Identity.of(delivery.envelope()));
+        } catch (ServerUnavailableException e) {
+            throw e;
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            return Optional.empty(); // It cannot be decoded, so it has not been handled.
+        }
+    }
+
     private List<Delivery> decode(
             List<ConsumerRecord<byte[], byte[]>> records, Consumer<ConsumerRecord<byte[], byte[]>> onUnknownType) {
         try {
@@ -80,7 +96,7 @@ public record TransactionalHandler(
             return deliveries;
         } catch (ServerUnavailableException e) {
             throw new RecordFailure(Kind.OUTAGE, e);
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw new RecordFailure(Kind.DEFECT, e);
         }
     }

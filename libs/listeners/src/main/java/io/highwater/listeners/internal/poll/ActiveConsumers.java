@@ -1,17 +1,20 @@
 package io.highwater.listeners.internal.poll;
 
 import io.highwater.listeners.internal.queue.KeyQueue;
+import io.highwater.listeners.internal.queue.Workers;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 
 /// The open consumers of all typed listeners of an application, for metrics and health.
 ///
@@ -58,6 +61,14 @@ public final class ActiveConsumers {
 
     private Stream<ConsumerStatus> open() {
         return consumers.stream().filter(consumer -> !consumer.isClosed());
+    }
+
+    /// Returns the workers of the consumer that can now handle a partition's records for a group.
+    public Optional<Workers> workersOf(String group, TopicPartition partition) {
+        return of(group)
+                .map(consumer -> consumer.workers)
+                .filter(workers -> workers.read(queue -> queue.isServing(partition)))
+                .findFirst();
     }
 
     /// Describes the outages and the retries that hold up records.

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -34,14 +34,14 @@ public record QueueingConsumerFactory(
 
     /// What the consumers of an application share.
     ///
-    /// @param reporters creates the reporter of a consumer's failures, given its group
+    /// @param reporters creates the reporter of a consumer's failures, given its group and its listener
     /// @param bufferBytes the memory limit of each consumer's queue
     public record Context(
             PositionTracker positions,
             StallMonitor stalls,
             ActiveConsumers active,
             HandlerTimeout timeout,
-            Function<String, FailureReporter> reporters,
+            BiFunction<String, String, FailureReporter> reporters,
             long bufferBytes) {}
 
     @Override
@@ -82,7 +82,7 @@ public record QueueingConsumerFactory(
         var maxPollRecords = Integer.parseInt(setting(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, overrides));
         var limits = new KeyQueue.Limits(
                 listener.concurrentKeys(), listener.takesBatches(consumer) ? maxPollRecords : 1, context.bufferBytes());
-        var failures = context.reporters().apply(name);
+        var failures = context.reporters().apply(name, listener.name());
         var workers = new Workers(
                 new KeyQueue(limits, listener.handler().policy()),
                 failures,

@@ -16,9 +16,11 @@ import org.springframework.kafka.support.KafkaUtils;
 
 /// The application's code for one [TypedContainer], with the transactions around it.
 ///
+/// @param name the method or class, for dead letters
 /// @param code equal for containers that treat each record alike, and so can share a group's partitions
 /// @param concurrentKeys the number of workers of each consumer
-public record TypedListener(TransactionalHandler handler, Invoker.Factory invokers, Object code, int concurrentKeys) {
+public record TypedListener(
+        String name, TransactionalHandler handler, Invoker.Factory invokers, Object code, int concurrentKeys) {
     private static final Logger LOG = LoggerFactory.getLogger(TypedListener.class);
 
     /// Assigns the ids of a poll with one request to the cluster, where the workers would need one for each record.

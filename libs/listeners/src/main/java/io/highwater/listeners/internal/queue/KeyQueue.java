@@ -1,5 +1,6 @@
 package io.highwater.listeners.internal.queue;
 
+import io.highwater.kafka.deadletter.RedriveResult;
 import io.highwater.listeners.internal.retry.Attempts;
 import io.highwater.listeners.internal.retry.RecordFailure;
 import io.highwater.listeners.internal.retry.RetryPolicy;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -84,10 +86,52 @@ public final class KeyQueue {
     public void add(Iterable<ConsumerRecord<byte[], byte[]>> fetched) {
         for (var record : fetched) {
             var queued = new QueuedRecord(record, partitionOrNew(RecordKey.partitionOf(record)), arrivals++);
-            if (queued.partition.add(queued)) {
-                offer(queued);
+            // Records without a key have no state that a redrive could overwrite.
+            if (!queued.partition.watched.isEmpty() && record.key() != null) {
+                queued.partition.watched.remove(queued.key);
             }
+            add(queued);
         }
+    }
+
+    private void add(QueuedRecord queued) {
+        if (queued.partition.add(queued)) {
+            offer(queued);
+        }
+    }
+
+    /// Whether the partition is assigned, and its records may start.
+    public boolean isServing(TopicPartition partition) {
+        return !isStopping
+                && Optional.ofNullable(partitions.get(partition))
+                        .filter(queue -> !queue.isPaused)
+                        .isPresent();
+    }
+
+    /// Prepares a [#redrive] of these keys. The caller then looks in the topic for records that were fetched before.
+    public void watch(Collection<RecordKey> keys) {
+        keys.stream()
+                .filter(key -> isServing(key.partition()))
+                .forEach(key -> partitionOrNew(key.partition()).watched.add(key));
+    }
+
+    public void unwatch() {
+        partitions.values().forEach(partition -> partition.watched.clear());
+    }
+
+    /// Queues a dead letter's record behind those of its key.
+    ///
+    /// @param outcome cancelled if a record of the key was fetched since [#watch], or if the partition is revoked.
+    ///     The caller can cancel it to prevent further attempts
+    public void redrive(ConsumerRecord<byte[], byte[]> record, CompletableFuture<RedriveResult.Outcome> outcome) {
+        var partition = partitions.get(RecordKey.partitionOf(record));
+        if (partition == null || !partition.watched.contains(RecordKey.of(record))) {
+            outcome.cancel(false);
+            return;
+        }
+        var queued = new QueuedRecord(record, partition, arrivals++);
+        queued.redrive = outcome;
+        add(queued);
     }
 
     /// Sets the partitions that share the memory limit, and those of them whose records must not start.
@@ -107,7 +151,8 @@ public final class KeyQueue {
 
     /// Drops the records of these partitions. Their next owner fetches them again.
     public void revoke(Collection<TopicPartition> revoked) {
-        revoked.forEach(partitions::remove);
+        revoked.forEach(partition ->
+                Optional.ofNullable(partitions.remove(partition)).ifPresent(PartitionQueue::cancelRedrives));
         Stream.of(reserving, retries, outages.keySet()).forEach(heads -> heads.removeIf(head -> !contains(head)));
     }
 
@@ -188,7 +233,7 @@ public final class KeyQueue {
     /// Returns the records that share the turn of this one. With several workers they have one key, or the first
     /// worker would leave nothing for the others.
     private List<QueuedRecord> batchOf(QueuedRecord head) {
-        if (limits.batchSize() == 1 || head.attempts != null || head.isOfFailedBatch) {
+        if (limits.batchSize() == 1 || head.attempts != null || head.runsAlone()) {
             return List.of(head);
         }
         var own = head.partition;
@@ -210,19 +255,26 @@ public final class KeyQueue {
         return turn;
     }
 
-    /// Ends a turn whose records have taken effect, were skipped, or are a dead letter.
+    /// Ends a turn whose records have taken effect or were skipped.
     ///
     /// @param hasSucceeded whether a handler has run to its end, which shows that its servers are up
     void finished(Turn turn, boolean hasSucceeded, long nowNs) {
         for (var queued : turn.queued()) {
             outages.remove(queued);
             queued.partition.remove(queued);
+            queued.report(hasSucceeded ? RedriveResult.Outcome.HANDLED : RedriveResult.Outcome.SKIPPED);
         }
         if (hasSucceeded && !reserving.isEmpty()) {
             overtake(turn, nowNs);
         }
         isTrialDue |= turn.isTrial() && !hasSucceeded;
         end(turn, nowNs);
+    }
+
+    /// Ends a turn whose dead letter the broker has accepted.
+    void deadLettered(Turn turn, long nowNs) {
+        turn.first().report(RedriveResult.Outcome.FAILED);
+        finished(turn, false, nowNs);
     }
 
     /// Frees the workers of the records whose outage has not affected this turn.

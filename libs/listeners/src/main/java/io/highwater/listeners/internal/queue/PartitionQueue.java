@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -30,6 +31,9 @@ final class PartitionQueue {
 
     boolean isPaused;
 
+    /// The keys that a redrive is about to use, as long as no record of theirs is fetched.
+    final Set<RecordKey> watched = new HashSet<>();
+
     /// Returns whether the record is the first of its key.
     boolean add(QueuedRecord queued) {
         records.add(queued);
@@ -55,18 +59,25 @@ final class PartitionQueue {
 
     /// Returns the records of one key that can share a transaction, in order.
     Stream<QueuedRecord> batchOf(RecordKey key) {
-        return Objects.requireNonNull(byKey.get(key)).stream().takeWhile(queued -> !queued.isOfFailedBatch);
+        return Objects.requireNonNull(byKey.get(key)).stream().takeWhile(queued -> !queued.runsAlone());
     }
 
     /// Returns the records of all ready keys that can share a transaction, in order.
     Stream<QueuedRecord> batchOfAllKeys() {
         return records.stream()
                 .filter(queued -> headOf(queued.key).filter(ready::contains).isPresent())
-                .takeWhile(queued -> !queued.isOfFailedBatch);
+                .takeWhile(queued -> !queued.runsAlone());
     }
 
     Optional<ConsumerRecord<byte[], byte[]>> lowest() {
-        return records.stream().map(queued -> queued.record).min(Comparator.comparingLong(ConsumerRecord::offset));
+        return records.stream()
+                .filter(queued -> queued.redrive == null)
+                .map(queued -> queued.record)
+                .min(Comparator.comparingLong(ConsumerRecord::offset));
+    }
+
+    void cancelRedrives() {
+        records.stream().flatMap(queued -> Stream.ofNullable(queued.redrive)).forEach(redrive -> redrive.cancel(false));
     }
 
     int size() {

@@ -1,6 +1,8 @@
 package io.highwater.listeners.internal.queue;
 
+import io.highwater.kafka.deadletter.RedriveResult;
 import io.highwater.listeners.internal.retry.Attempts;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +38,27 @@ final class QueuedRecord {
     /// How often the record was tried ahead of its turn.
     int trials;
 
+    /// Null for a fetched record. A redriven one lies behind the committed offset, and reports its outcome here.
+    @Nullable
+    CompletableFuture<RedriveResult.Outcome> redrive;
+
     QueuedRecord(ConsumerRecord<byte[], byte[]> record, PartitionQueue partition, long sequence) {
         this.partition = partition;
         this.record = record;
         this.key = RecordKey.of(record);
         this.bytes = heapBytesOf(record);
         this.sequence = sequence;
+    }
+
+    /// A redriven record shares no transaction, so that its outcome is its own.
+    boolean runsAlone() {
+        return isOfFailedBatch || redrive != null;
+    }
+
+    void report(RedriveResult.Outcome outcome) {
+        if (redrive != null) {
+            redrive.complete(outcome);
+        }
     }
 
     int usedAttempts() {

@@ -16,6 +16,12 @@ record Turn(List<QueuedRecord> queued, FairShare.Account account, boolean isTria
         return queued.getFirst();
     }
 
+    /// Whether this is the turn of a redrive that an operator has discarded since.
+    boolean isWithdrawn() {
+        var redrive = first().redrive;
+        return redrive != null && redrive.isCancelled();
+    }
+
     /// Returns the number of the first record's attempt, starting at 1.
     int attempt() {
         return first().usedAttempts() + 1;

@@ -94,7 +94,7 @@ public final class Workers {
             first.run();
             for (var next = take(); next.isPresent(); next = take()) {
                 var turn = next.get();
-                run(turn, () -> handler.handle(turn.records(), turn.attempt()));
+                run(turn, () -> !turn.isWithdrawn() && handler.handle(turn.records(), turn.attempt()));
             }
         } catch (Throwable e) { // A handler's exceptions do not arrive here, but its errors do.
             LOG.error("a worker has failed, and its listener stops: {}", LogText.of(e));
@@ -170,8 +170,8 @@ public final class Workers {
         }
         if (verdict == KeyQueue.Verdict.DEAD_LETTER) {
             end(
-                    failures.publishDeadLetter(record, failure)
-                            ? () -> queue.finished(turn, false, nowNs())
+                    failures.publishDeadLetter(record, failure, attempt)
+                            ? () -> queue.deadLettered(turn, nowNs())
                             : () -> queue.postpone(turn, AFTER_REFUSED_DEAD_LETTER, nowNs()));
         }
     }

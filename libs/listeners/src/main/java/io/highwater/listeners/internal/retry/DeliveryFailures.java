@@ -5,15 +5,18 @@ import io.highwater.outbox.internal.outage.OutageLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.kafka.KafkaException;
 import org.springframework.kafka.core.KafkaOperations;
-import org.springframework.kafka.listener.ConsumerAwareRecordRecoverer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.RetryListener;
+import org.springframework.kafka.support.KafkaUtils;
 import org.springframework.util.backoff.BackOff;
 
 /// Creates what retries, logs and dead-letters the failed records of an application's listeners.
@@ -27,34 +30,36 @@ public final class DeliveryFailures {
 
     private final RetryPolicy policy;
     private final FailureLogger logger;
-    private final Consumer<String> createIfMissing;
-    private final Consumer<ConsumerRecord<?, ?>> assignId;
+    private final String application;
+    private final Consumer<String> prepareTopic;
 
     /// @param policy the application's policy, which untyped listeners follow
     /// @param meters the registry for the counter `highwater.consumer.dead.letters`, tagged by topic
-    /// @param createIfMissing called with the topic of each dead letter, before it is sent
-    /// @param assignId called with each record before it becomes a dead letter
+    /// @param prepareTopic called with the topic of each dead letter, before it is sent
     public DeliveryFailures(
-            RetryPolicy policy,
-            MeterRegistry meters,
-            Consumer<String> createIfMissing,
-            Consumer<ConsumerRecord<?, ?>> assignId) {
+            RetryPolicy policy, MeterRegistry meters, String application, Consumer<String> prepareTopic) {
         this.policy = policy;
         this.logger = new FailureLogger(meters);
-        this.createIfMissing = createIfMissing;
-        this.assignId = assignId;
+        this.application = application;
+        this.prepareTopic = prepareTopic;
     }
 
     /// Creates the reporter for one consumer of a typed listener.
-    public FailureReporter reporter(KafkaOperations<?, ?> deadLetters, OutageLog database, String group) {
-        return new FailureReporter(recoverer(deadLetters), logger, database, group);
+    public FailureReporter reporter(
+            KafkaOperations<?, ?> deadLetters, OutageLog database, String group, String listener) {
+        return new FailureReporter(
+                new DeadLetterRecoverer(deadLetters, application, prepareTopic), logger, database, group, listener);
     }
 
     /// Creates spring-kafka's own error handler with the application's retry policy. Its retries block the consumer.
     public DefaultErrorHandler untypedErrorHandler(KafkaOperations<?, ?> deadLetters) {
-        var handler = new RewindingErrorHandler(recoverer(deadLetters), backOffAfter(null));
+        var failures = new UntypedFailures();
+        var recoverer = new DeadLetterRecoverer(deadLetters, application, prepareTopic);
+        var handler = new RewindingErrorHandler(
+                (record, consumer, thrown) -> recoverer.accept(record, consumer, failures.describe(thrown)),
+                backOffAfter(null));
         handler.setBackOffFunction((record, thrown) -> backOffAfter(thrown));
-        handler.setRetryListeners(new UntypedFailures());
+        handler.setRetryListeners(failures);
         // The listener reports each failure once; the container would add a stack trace for every attempt.
         handler.setLogLevel(KafkaException.Level.DEBUG);
         return handler;
@@ -74,17 +79,33 @@ public final class DeliveryFailures {
         return Failure.of(Causes.causeOf(thrown)) == Failure.INFRASTRUCTURE || policy.isOutage(thrown);
     }
 
-    private ConsumerAwareRecordRecoverer recoverer(KafkaOperations<?, ?> deadLetters) {
-        var recoverer = new DeadLetterRecoverer(deadLetters, createIfMissing);
-        return (record, consumer, thrown) -> {
-            assignId.accept(record);
-            recoverer.accept(record, consumer, Objects.requireNonNull(thrown));
-        };
-    }
-
     private final class UntypedFailures implements RetryListener {
+
+        /// spring-kafka names the method only in the message of its exception.
+        private static final Pattern METHOD = Pattern.compile("Listener method '[^(]*?([\\w$]+\\.[\\w$]+)\\(");
+
+        /// The recoverer is not told the attempt, but runs on the consumer's thread right after it.
+        private static final ThreadLocal<Integer> LAST_ATTEMPT = ThreadLocal.withInitial(() -> 1);
+
+        DeadLetterRecoverer.ListenerFailure describe(@Nullable Exception thrown) {
+            var listener = Causes.causes(thrown)
+                    .map(cause -> METHOD.matcher(String.valueOf(cause.getMessage())))
+                    .filter(Matcher::lookingAt)
+                    .map(found -> found.group(1))
+                    .findFirst()
+                    .orElse("");
+            var group = Objects.requireNonNullElse(KafkaUtils.getConsumerGroupId(), "");
+            return new DeadLetterRecoverer.ListenerFailure(group, listener, LAST_ATTEMPT.get(), thrown);
+        }
+
+        @Override
+        public void failedDelivery(ConsumerRecords<?, ?> records, Exception thrown, int attempt) {
+            LAST_ATTEMPT.set(attempt);
+        }
+
         @Override
         public void failedDelivery(ConsumerRecord<?, ?> record, @Nullable Exception thrown, int attempt) {
+            LAST_ATTEMPT.set(attempt);
             if (isOutage(thrown) && !Causes.isConflict(thrown)) {
                 LOG.warn("An untyped listener waits for a server: {}", FailureLogger.reason(Causes.causeOf(thrown)));
             } else {

@@ -4,6 +4,7 @@ import static io.highwater.listeners.internal.retry.Causes.causeOf;
 import static io.highwater.listeners.internal.retry.Causes.isConflict;
 import static io.highwater.listeners.internal.retry.Causes.isUndecodable;
 
+import io.highwater.kafka.deadletter.DeadLetterTopics;
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.UndecodableMessageException;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -57,7 +58,7 @@ final class FailureLogger {
                 .log(
                         "moved a message to {}{}: {} failed with {}",
                         message.topic(),
-                        DeadLetterRecoverer.SUFFIX,
+                        DeadLetterTopics.SUFFIX,
                         RecordFailure.position(message),
                         reason(causeOf(thrown)));
     }
@@ -70,7 +71,7 @@ final class FailureLogger {
                         "could not write {} to {}{}, will try again: {}",
                         RecordFailure.position(message),
                         message.topic(),
-                        DeadLetterRecoverer.SUFFIX,
+                        DeadLetterTopics.SUFFIX,
                         reason(failure));
     }
 

@@ -4,19 +4,23 @@ import io.highwater.outbox.internal.outage.OutageLog;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.springframework.kafka.listener.ConsumerAwareRecordRecoverer;
 
 /// Logs the failures of one consumer's records, and publishes their dead letters.
 ///
 /// Thread-safety: any thread.
 public final class FailureReporter {
-    private final ConsumerAwareRecordRecoverer recoverer;
+    private final DeadLetterRecoverer recoverer;
     private final FailureLogger logger;
     private final OutageLog database;
     private final OutageLog otherServers;
+    private final String group;
+    private final String listener;
 
-    FailureReporter(ConsumerAwareRecordRecoverer recoverer, FailureLogger logger, OutageLog database, String group) {
+    FailureReporter(
+            DeadLetterRecoverer recoverer, FailureLogger logger, OutageLog database, String group, String listener) {
         this.recoverer = recoverer;
+        this.group = group;
+        this.listener = listener;
         this.logger = logger;
         this.database = database;
         this.otherServers = new OutageLog("a server that the group %s needs".formatted(group));
@@ -57,9 +61,9 @@ public final class FailureReporter {
     }
 
     /// Blocks until the broker has acknowledged the dead letter, and returns false if it has not.
-    public boolean publishDeadLetter(ConsumerRecord<?, ?> record, RecordFailure failure) {
+    public boolean publishDeadLetter(ConsumerRecord<?, ?> record, RecordFailure failure, int attempts) {
         try {
-            recoverer.accept(record, null, failure);
+            recoverer.accept(record, null, new DeadLetterRecoverer.ListenerFailure(group, listener, attempts, failure));
         } catch (RuntimeException e) {
             logger.recoveryFailed(record, failure, e);
             return false;

@@ -1,6 +1,6 @@
 package io.highwater.listeners.internal.topic;
 
-import io.highwater.listeners.internal.retry.DeadLetterRecoverer;
+import io.highwater.kafka.deadletter.DeadLetterTopics;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public record AclCheck(List<String> topics, List<String> groups) {
     /// Returns the topics that are read, and their dead letter topics.
     public List<String> usedTopics() {
         return topics.stream()
-                .flatMap(topic -> Stream.of(topic, topic + DeadLetterRecoverer.SUFFIX))
+                .flatMap(topic -> Stream.of(topic, topic + DeadLetterTopics.SUFFIX))
                 .distinct()
                 .toList();
     }

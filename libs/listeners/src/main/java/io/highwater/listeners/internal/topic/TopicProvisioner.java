@@ -10,26 +10,19 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /// Waits indefinitely for a broker, creates an application's topics, and checks its authorization for them. Logs the
 /// reason while it waits: no broker responds, the login is rejected, or an ACL is missing.
@@ -46,6 +39,7 @@ public final class TopicProvisioner {
     private final String cluster;
     private final Map<String, Object> adminSettings;
     private final RequiredTopics needed;
+    private final DeadLetterRetention retention;
     private final AclCheck acls;
     private final OutageLog outages;
     private final MeterRegistry meters;
@@ -57,12 +51,15 @@ public final class TopicProvisioner {
             String cluster,
             Map<String, Object> adminSettings,
             RequiredTopics needed,
+            DeadLetterRetention retention,
             AclCheck acls,
             OutageLog outages,
             MeterRegistry meters) {
         this.cluster = cluster;
         this.adminSettings = impatient(adminSettings);
         this.needed = needed;
+        this.retention = retention;
+        needed.deadLetterTopics().forEach(retention::watch);
         this.acls = acls;
         this.outages = outages;
         this.meters = meters;
@@ -76,9 +73,10 @@ public final class TopicProvisioner {
         outages.up();
     }
 
-    /// Recreates deleted topics with their settings, and logs an error, because their records are lost.
+    /// Recreates deleted topics with their settings, and logs an error, because their records are lost. Also checks
+    /// the retention of the dead letters again.
     public void restoreDeleted() throws InterruptedException {
-        if (needed.topics().isEmpty()) {
+        if (needed.topics().isEmpty() && retention.isIdle()) {
             return;
         }
         try (var admin = Admin.create(adminSettings)) {
@@ -88,6 +86,7 @@ public final class TopicProvisioner {
                         .addKeyValue("topic", topic)
                         .log("the topic {} was deleted; it exists again, without its records", topic);
             }
+            retention.enforce(admin);
         } catch (ExecutionException | KafkaException e) {
             // A broker outage is reported through the consumers' connections.
             if (!(e.getCause() instanceof TimeoutException)) {
@@ -106,9 +105,7 @@ public final class TopicProvisioner {
                         "the cluster at %s denies this user the ACL %s. Grant it".formatted(cluster, missing.get()));
                 return false;
             }
-            for (var topic : needed.keptForGood()) {
-                keepForGood(admin, topic);
-            }
+            retention.enforce(admin);
             return true;
         } catch (ExecutionException e) {
             // The metadata of a new topic takes a moment to reach all brokers, which is not worth reporting.
@@ -140,36 +137,6 @@ public final class TopicProvisioner {
             }
         }
         return created;
-    }
-
-    /// Sets unlimited retention, unless the topic has a retention setting of its own.
-    private static void keepForGood(Admin admin, String name) throws ExecutionException, InterruptedException {
-        var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
-        var level = Level.INFO; // If the user cannot read the config, the retention may well be correct.
-        try {
-            var settings = Objects.requireNonNull(
-                    admin.describeConfigs(List.of(topic)).all().get().get(topic));
-            if (settings.get(TopicConfig.RETENTION_MS_CONFIG).source()
-                    != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
-                level = Level.WARN;
-                var forGood = new ConfigEntry(TopicConfig.RETENTION_MS_CONFIG, RequiredTopics.FOR_GOOD);
-                admin.incrementalAlterConfigs(
-                                Map.of(topic, List.of(new AlterConfigOp(forGood, AlterConfigOp.OpType.SET))))
-                        .all()
-                        .get();
-            }
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RetriableException) {
-                throw e;
-            }
-            LOG.atLevel(level)
-                    .addKeyValue("topic", name)
-                    .addKeyValue("error", String.valueOf(e.getCause()))
-                    .log(
-                            "dead letters expire unless {} has retention.ms=-1, which this user cannot set: {}",
-                            name,
-                            String.valueOf(e.getCause()));
-        }
     }
 
     private void report(Exception thrown) throws InterruptedException {

@@ -36,8 +36,13 @@ public @interface RecordMapping {
     /// the JSON, or the property name in the deserialized object. Supports property placeholders.
     String idField() default "";
 
-    /// The header that holds a record's type, for a topic with several types. Supports property placeholders.
+    /// The header that holds a record's type, for a topic with several types. For JSON it defaults to spring-kafka's
+    /// `__TypeId__`. Supports property placeholders.
     String typeHeader() default "";
+
+    /// The types that a listener with one method takes, exactly as records name them. It skips all others. By default
+    /// the type is the class's `@MessageType`, or else its simple name.
+    String[] types() default {};
 
     /// The deserializer for values that replaces JSON decoding. As in Kafka, it is instantiated and configured with
     /// the listener's consumer properties. It is closed with the application. Only one thread calls it at a time.
@@ -51,7 +56,8 @@ public @interface RecordMapping {
     enum Preset {
         NONE,
         /// Debezium's outbox event router. The id is in the header `id`, and the type in `eventType` or `type`.
-        /// The wrappers that Kafka Connect's `JsonConverter` puts around key and payload are removed.
+        /// The router's envelope is removed, and so is what `JsonConverter` puts around headers, key and
+        /// payload.
         DEBEZIUM_OUTBOX,
         /// Spring Modulith's externalized events. The type is in the header `__TypeId__`, and there is no id.
         SPRING_MODULITH

@@ -3,6 +3,7 @@ package io.highwater.listeners.internal.queue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.kafka.deadletter.RedriveResult;
 import io.highwater.listeners.internal.retry.RecordFailure;
 import io.highwater.listeners.internal.retry.RecordFailure.Kind;
 import io.highwater.listeners.internal.retry.RetryPolicy;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -215,6 +217,25 @@ class KeyQueueTest {
         run(Duration.ofSeconds(1), _ -> null);
 
         assertThat(handled).containsExactly("a1");
+    }
+
+    @Test
+    void aRedrivenRecordHoldsNoOffsetBackAndYieldsToARecordOfItsKeyThatWasFetchedMeanwhile() {
+        var old = new ConsumerRecord<>(FIRST.topic(), FIRST.partition(), 0, "z".getBytes(UTF_8), "z1".getBytes(UTF_8));
+        var queued = new CompletableFuture<RedriveResult.Outcome>();
+        var overtaken = new CompletableFuture<RedriveResult.Outcome>();
+        queue.assign(Set.of(FIRST), Set.of());
+        queue.watch(List.of(RecordKey.of(old)));
+
+        queue.redrive(old, queued);
+        assertThat(queue.finishedOffset(FIRST, 9).offset()).isEqualTo(9);
+        queue.add(List.of(new ConsumerRecord<>(FIRST.topic(), FIRST.partition(), 9, old.key(), old.value())));
+        queue.redrive(old, overtaken);
+
+        assertThat(overtaken).isCancelled();
+        assertThat(queued).isNotDone();
+        queue.revoke(List.of(FIRST));
+        assertThat(queued).isCancelled();
     }
 
     @Test

@@ -33,11 +33,11 @@ class DeadLetterRecovererTest {
             }
         };
 
-        new DeadLetterRecoverer(template, _ -> {})
+        new DeadLetterRecoverer(template, "notes", _ -> {})
                 .accept(
                         new ConsumerRecord<>("notes", original, 7, "key", "value"),
                         consumer,
-                        new IllegalStateException());
+                        new DeadLetterRecoverer.ListenerFailure("group", "listener", 1, new IllegalStateException()));
 
         assertThat(producer.history()).extracting(ProducerRecord::partition).containsExactly(expected);
     }

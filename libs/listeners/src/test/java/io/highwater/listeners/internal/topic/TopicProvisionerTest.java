@@ -16,6 +16,7 @@ class TopicProvisionerTest {
             "broker.invalid:9092",
             Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, "broker.invalid:9092"),
             new RequiredTopics(List.of(new NewTopic("orders_events", 1, (short) 1)), List.of()),
+            new DeadLetterRetention(Map.of(), name -> new NewTopic(name, 1, (short) 1)),
             new AclCheck(List.of("orders_events"), List.of("orders")),
             new OutageLog("the broker"),
             new SimpleMeterRegistry());

@@ -12,7 +12,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// Disambiguates enum constants with equal `toString` values, which Jackson would all read as the first one. Such a
 /// constant is written by name if that restores it, so the JSON changes only where it would be read wrongly.
 public final class EnumNames extends NopAnnotationIntrospector {
-    private static final Warnings WARNINGS = new Warnings(EnumNames.class);
 
     private final Predicate<Enum<?>> goesByName;
 
@@ -21,15 +20,7 @@ public final class EnumNames extends NopAnnotationIntrospector {
     }
 
     public static JsonMapper addTo(JsonMapper json) {
-        return with(json, constant -> {
-            var needsName = needsName(constant, json);
-            if (needsName) {
-                WARNINGS.once(
-                        "%s.%s has the same toString as an earlier constant, so it is serialized by its name. Give each constant a @JsonProperty, or keep their order"
-                                .formatted(constant.getDeclaringClass().getName(), constant.name()));
-            }
-            return needsName;
-        });
+        return with(json, constant -> needsName(constant, json));
     }
 
     /// Decides by a trial round trip, because an enum may have custom serialization.

@@ -8,11 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ValueNode;
 
 /// The content of a JSON document, independent of field order, element order and number notation.
 ///
@@ -20,14 +19,11 @@ import tools.jackson.databind.node.ValueNode;
 ///     and nulls are not counted
 /// @param sizes the total number of array elements, by field path
 public record JsonValues(Map<List<String>, Map<Object, Integer>> byField, Map<List<String>, Integer> sizes) {
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .nodeFactory(new DoublesWhereExact())
-            .build();
-
     /// Parses JSON without losing digits. A decimal becomes a `double`, Jackson's default, only if that is exact.
     public static JsonNode parse(String json) {
-        return JSON.readTree(json);
+        try (var parser = new DoublesWhereExact(JsonMapper.shared().createParser(json))) {
+            return JsonMapper.shared().readValue(parser, JsonNode.class);
+        }
     }
 
     public static JsonValues of(JsonNode json) {
@@ -73,14 +69,19 @@ public record JsonValues(Map<List<String>, Map<Object, Integer>> byField, Map<Li
         }
     }
 
-    private static final class DoublesWhereExact extends JsonNodeFactory {
+    private static final class DoublesWhereExact extends JsonParserDelegate {
+        DoublesWhereExact(JsonParser delegate) {
+            super(delegate);
+        }
+
         @Override
-        @SuppressWarnings("BigDecimalEquals") // The scale matters: 19.90 must not become 19.9.
-        public ValueNode numberNode(BigDecimal number) {
-            double rounded = number.doubleValue();
+        @SuppressWarnings("BigDecimalEquals") // The scale matters: neither 19.90 nor 1E+3 is a double's text.
+        public NumberTypeFP getNumberTypeFP() {
+            var number = new BigDecimal(getString());
+            var rounded = number.doubleValue();
             return Double.isFinite(rounded) && BigDecimal.valueOf(rounded).equals(number)
-                    ? numberNode(rounded)
-                    : super.numberNode(number);
+                    ? NumberTypeFP.DOUBLE64
+                    : NumberTypeFP.BIG_DECIMAL;
         }
     }
 }

@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Reads a record's headers as a CloudEvent in binary mode.
 public final class EnvelopeReader {
@@ -74,10 +76,25 @@ public final class EnvelopeReader {
         }
     }
 
-    private static Optional<String> header(ConsumerRecord<byte[], byte[]> message, String name) {
+    /// Returns the text of the last header with this name, or empty if it is absent or has no bytes.
+    public static Optional<String> header(ConsumerRecord<?, ?> message, String name) {
         return Optional.ofNullable(message.headers().lastHeader(name))
                 .flatMap(header -> Optional.ofNullable(header.value()))
                 .map(bytes -> new String(bytes, UTF_8))
+                .map(value -> isQuotedBySpring(message, value) ? unquote(value) : value)
                 .filter(value -> !value.isEmpty());
+    }
+
+    /// spring-kafka's header mapper writes a `URI`, a time or a `UUID` as a JSON string, and then lists their classes.
+    private static boolean isQuotedBySpring(ConsumerRecord<?, ?> message, String value) {
+        return value.startsWith("\"") && message.headers().lastHeader("spring_json_header_types") != null;
+    }
+
+    private static String unquote(String json) {
+        try {
+            return JsonMapper.shared().readValue(json, String.class);
+        } catch (JacksonException e) { // The mapper leaves a String as it is, even if it begins with a quote.
+            return json;
+        }
     }
 }

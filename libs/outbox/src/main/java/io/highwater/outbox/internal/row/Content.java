@@ -20,7 +20,7 @@ public record Content(
 
     /// Creates the JSON form, which every version of the relay can send.
     ///
-    /// @param json a payload that has passed [Limits#requirePayload(String, String)]
+    /// @param json a payload of at most [Limits#MAX_PAYLOAD_BYTES]
     /// @throws DataIntegrityViolationException if the table would reject the row
     public static Content json(String topic, String key, String json) {
         Limits.requireTopic(topic);

@@ -1,7 +1,5 @@
 package io.highwater.outbox.internal.row;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataIntegrityViolationException;
@@ -12,17 +10,14 @@ public final class Limits {
     static final int MAX_KEY_CHARS = 256;
 
     /// Keeps a record with the largest headers below the broker's default size limit.
-    private static final int MAX_PAYLOAD_BYTES = 900_000;
-
-    private static final int MAX_UTF8_BYTES_PER_CHAR = 3;
+    public static final int MAX_PAYLOAD_BYTES = 900_000;
 
     private Limits() {}
 
-    /// @param type the message type, for the error message
-    public static void requirePayload(String json, String type) {
-        if (json.length() > MAX_PAYLOAD_BYTES / MAX_UTF8_BYTES_PER_CHAR) {
-            requirePayload(json.getBytes(UTF_8), type);
-        }
+    /// Returns the refusal of a payload whose writing was stopped at the limit, so that its size is unknown.
+    public static DataIntegrityViolationException payloadTooLarge(String type) {
+        return new DataIntegrityViolationException("the payload of %s has more than the %s bytes that the outbox allows"
+                .formatted(type, MAX_PAYLOAD_BYTES));
     }
 
     static void requirePayload(byte[] value, String type) {

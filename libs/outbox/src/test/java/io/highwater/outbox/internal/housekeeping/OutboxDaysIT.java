@@ -241,6 +241,6 @@ class OutboxDaysIT {
         }
     }
 
-    @MessageType("ConfirmOrder.v1")
+    @MessageType("ConfirmLateOrder.v1")
     record ConfirmOrder(UUID sagaId, UUID orderId) {}
 }

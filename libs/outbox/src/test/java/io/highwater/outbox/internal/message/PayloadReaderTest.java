@@ -3,12 +3,11 @@ package io.highwater.outbox.internal.message;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.highwater.contracts.MessageType;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.UndecodableMessageException;
@@ -24,17 +23,11 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-import tools.jackson.core.JsonParser;
-import tools.jackson.databind.DeserializationContext;
+import org.springframework.core.ResolvableType;
 import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.ValueDeserializer;
-import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
 
 class PayloadReaderTest {
@@ -73,15 +66,15 @@ class PayloadReaderTest {
         {"tags": [], "count": 1}                  | name is missing
         {"name": null, "tags": [], "count": 1}    | name is missing
         {"name": "a", "count": 1}                 | tags is missing
-        {"name": "a", "tags": [null], "count": 1} | tags[] is missing
+        {"name": "a", "tags": [null], "count": 1} | tags has a null element
         {"name": "a", "tags": [{}], "count": 1}   | tags[].label is missing
-        {"name": "a", "tags": []}                 | null
-        {"name": "a", "tags": [], "count": null}  | null
+        {"name": "a", "tags": []}                 | count is missing
+        {"name": "a", "tags": [], "count": null}  | count is missing
         {"name": "a", "tags": [], "count": "x"}   | int
         {"name": "a", "tags": {}, "count": 1}     | List
         {"name":                                  | end-of-input
         []                                        | Sample
-        ''                                        | end-of-input
+        ''                                        | has no data
         nonsense                                  | nonsense
         """)
     void whatDoesNotFitIsUndecodable(String payload, String complaint) {
@@ -100,7 +93,7 @@ class PayloadReaderTest {
         var plain = new Plain(null, null, Arrays.asList(null, new Plain("a", null, null)));
 
         for (var payload : List.of(plain, new Declared(null, Arrays.asList("a", null)))) {
-            var text = new PayloadWriter(mapper, true).write(payload, "Sample.v1");
+            var text = new PayloadWriter(mapper).write(payload, "Sample.v1");
 
             assertThat(new PayloadReader(mapper).read(message(text), payload.getClass()))
                     .isEqualTo(payload);
@@ -136,35 +129,6 @@ class PayloadReaderTest {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void whatCannotBeReadBackIsWrittenWithOneWarningForItsType(CapturedOutput log) {
-        var writer = new PayloadWriter(json);
-
-        for (var round = 0; round < 2; round++) {
-            assertThat(writer.write(new Drawing(new Circle(1)), "Drawing.v1")).contains("radius");
-            assertThat(writer.write(new Label("a"), "Label.v1")).contains("text");
-            writer.write(new Circle(1), "Circle.v1");
-        }
-
-        assertThat(log)
-                .containsOnlyOnce("Drawing.v1 is published")
-                .containsOnlyOnce("Label.v1 is published")
-                .doesNotContain("Circle.v1");
-    }
-
-    @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void onRequestItIsRefusedOrNotChecked(CapturedOutput log) {
-        var payload = new Drawing(new Circle(1));
-
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> new PayloadWriter(json, true).write(payload, "Drawing.v1"))
-                .withMessageContaining("Shape");
-        assertThat(new PayloadWriter(json, false).write(payload, "Drawing.v1")).contains("radius");
-        assertThat(log).doesNotContain("Drawing.v1");
-    }
-
-    @Test
     void aFinalListAndTheOffsetOfATimeArrive() {
         var stay = message("{\"arrival\": \"2030-05-02T07:30+09:00\", \"basket\": {\"cents\": [12000]}}");
         var inUtc = new PayloadReader(
@@ -176,35 +140,29 @@ class PayloadReaderTest {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void aValueThatWouldArriveChangedIsNamedOnce(CapturedOutput log) {
-        var writer = new PayloadWriter(json, true);
-        var tokyo = ZonedDateTime.parse("2030-05-02T07:30+09:00[Asia/Tokyo]");
+    void aClassThatWouldLoseAFieldIsRefusedBeforeAnyMessage() {
+        var raw =
+                ResolvableType.forClassWithGenerics(Changed.class, Object.class).getType();
 
-        writer.write(new Stay(tokyo.withFixedOffsetZone(), new Basket()), "Offset.v1");
-        writer.write(new Stay(tokyo, new Basket()), "Stay.v1");
-
-        assertThat(writer.write(new Stay(tokyo, new Basket()), "Stay.v1")).doesNotContain("Asia");
-        assertThat(log).containsOnlyOnce("Stay.arrival").doesNotContain("Offset.v1");
+        assertThatThrownBy(() -> reader.requireReadable(Hidden.class, "Billing"))
+                .hasMessageContainingAll("Billing", "Hidden.cents", "transient");
+        assertThatThrownBy(() -> reader.requireReadable(Drawing.class, "Billing"))
+                .hasMessageContainingAll("Drawing.shape", "@JsonTypeInfo");
+        assertThatThrownBy(() -> reader.requireReadable(raw, "Billing"))
+                .hasMessageContaining("Changed.after would arrive as a map");
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void aComparisonThatThrowsDoesNotRefuseThePayload(CapturedOutput log) {
-        var parcel = new Parcel();
-        parcel.labels = List.of("fragile");
-
-        assertThat(new PayloadWriter(json, true).write(parcel, "Parcel.v1")).isEqualTo("{}");
-        assertThat(log).contains("Parcel.v1 is published");
+    void aHugeValueIsRefusedByItsLimit() {
+        assertThatThrownBy(() -> reader.read(message("[" + "0,".repeat(1_000_000) + "0]"), Object.class))
+                .hasMessageContaining("1000000 JSON tokens");
     }
 
-    static class Parcel {
-        private List<String> labels;
-
-        List<String> labels() {
-            return List.copyOf(labels);
-        }
+    static class Hidden {
+        long cents;
     }
+
+    record Changed<T>(T after) {}
 
     record Stay(ZonedDateTime arrival, Basket basket) {}
 
@@ -213,16 +171,6 @@ class PayloadReaderTest {
 
         public List<Long> getCents() {
             return cents;
-        }
-    }
-
-    @JsonDeserialize(using = NeverRead.class)
-    record Label(String text) {}
-
-    static class NeverRead extends ValueDeserializer<Label> {
-        @Override
-        public Label deserialize(JsonParser parser, DeserializationContext context) {
-            throw new UnsupportedOperationException();
         }
     }
 
@@ -252,8 +200,7 @@ class PayloadReaderTest {
     }
 
     @NullUnmarked
-    record Reversed(
-            String note, List<Plain> parts, @JsonUnwrapped Plain more) {
+    record Reversed(String note, List<Plain> parts) {
         Reversed {
             parts = parts.reversed();
         }
@@ -264,8 +211,6 @@ class PayloadReaderTest {
     }
 
     interface Shape {}
-
-    record Circle(int radius) implements Shape {}
 
     record Drawing(Shape shape) {}
 

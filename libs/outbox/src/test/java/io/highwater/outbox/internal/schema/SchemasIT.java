@@ -95,15 +95,12 @@ class SchemasIT {
     }
 
     @Test
-    void onlyTheSettingRefusesAPayloadThatCannotBeReadBack() {
+    void aPayloadThatNoListenerCouldReadIsNotStored() {
         var payload = new Quoted(new Noted("hello"));
 
-        with(database).run(context -> append(context, payload));
-        with(database)
-                .withPropertyValues("highwater.outbox.read-back=true")
-                .run(context -> assertThatIllegalArgumentException().isThrownBy(() -> append(context, payload)));
+        with(database).run(context -> assertThatIllegalArgumentException().isThrownBy(() -> append(context, payload)));
 
-        assertThat(texts("SELECT payload FROM outbox_event")).containsExactly("{\"original\":{\"text\":\"hello\"}}");
+        assertThat(texts("SELECT payload FROM outbox_event")).isEmpty();
     }
 
     @Test

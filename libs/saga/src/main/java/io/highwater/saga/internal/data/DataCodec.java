@@ -1,19 +1,22 @@
 package io.highwater.saga.internal.data;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.highwater.outbox.internal.json.Difference;
-import io.highwater.outbox.internal.json.ExactReader;
 import io.highwater.outbox.internal.json.JsonValues;
+import io.highwater.outbox.internal.json.StrictJson;
+import io.highwater.saga.engine.ForEach;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.internal.store.ExactData;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Serializes and deserializes the data of one definition, or a message that is stored with a saga. All failures are
@@ -21,8 +24,12 @@ import tools.jackson.databind.node.ObjectNode;
 ///
 /// Thread-safety: any thread.
 public final class DataCodec<D> {
-    /// Matches an exponent or a NUL, which `jsonb` does not preserve. A false match only costs storage space.
-    private static final Pattern CHANGED_BY_JSONB = Pattern.compile("\\dE[-+]?\\d|\\\\u0000");
+    /// Matches an exponent, a negative zero or a NUL, which `jsonb` does not preserve. A false match
+    /// only costs storage space.
+    private static final Pattern CHANGED_BY_JSONB = Pattern.compile("\\dE[-+]?\\d|-0\\.0\\b|\\\\u0000");
+
+    /// Checking data takes about ten times its size in heap.
+    private static final int MAX_BYTES = 10_000_000;
 
     private final SagaJson json;
     private final Class<D> type;
@@ -46,67 +53,89 @@ public final class DataCodec<D> {
     /// @param differences the differences between the original and the copy
     public record Encoded<D>(ExactData stored, D copy, List<Difference> differences) {}
 
-    /// Serializes data. Throws if the round trip loses a part of it, and warns if it changes a value.
+    /// Serializes data. Throws if it is too large, or if the round trip changes a part of it.
     public Encoded<D> write(Object data) {
-        var encoded = encode(data);
-        var advice = "Use a record, a getter or @JsonTypeInfo, or mark the field @JsonIgnore"
-                + (migrations.isEmpty() ? "" : "; and let migrateData leave current data as it is");
-        encoded.differences().stream()
-                .findFirst()
-                .ifPresent(first -> json.report(
-                        "a saga cannot store its data as it is: %s. %s".formatted(first, advice), first.isLoss()));
+        return write(data, MAX_BYTES);
+    }
+
+    /// Serializes the next state of stored data like [#write(Object)]. The limit applies to its growth, so that a
+    /// running saga can still collect the replies to its commands.
+    Encoded<D> write(Object data, ExactData previous) {
+        return write(data, MAX_BYTES + previous.json().getBytes(UTF_8).length);
+    }
+
+    private Encoded<D> write(Object data, int maxBytes) {
+        return requireUnchanged(encode(data, maxBytes));
+    }
+
+    private Encoded<D> requireUnchanged(Encoded<D> encoded) {
+        if (!encoded.differences().isEmpty()) {
+            throw new IllegalArgumentException("a saga cannot store its data as it is. "
+                    + encoded.differences().getFirst()
+                    + (migrations.isEmpty() ? "" : "; and let migrateData leave current data as it is"));
+        }
         return encoded;
     }
 
-    /// Serializes data like [#write], and preserves the fields of the previous JSON that the class lacks.
+    /// Serializes data like [#write(Object)], and preserves the fields of the previous JSON that the class lacks.
     public ExactData update(ExactData previous, Object data) {
-        var next = write(data).stored();
+        var next = write(data, previous).stored();
         var change = load(previous);
         return change.hasRemoved() ? new ExactData(change.withRemoved(next.json()), next.types(), false) : next;
     }
 
-    /// Serializes a message as plain JSON. A round-trip difference only warns, as most are never read back.
+    /// Serializes a message like [#write(Object)], but as plain JSON, without the classes of untyped values.
     public String writeMessage(Object message) {
-        var text = encode(message).stored().json();
-        compare(message, new ExactData(text)).differences().stream()
-                .findFirst()
-                .ifPresent(first -> json.report("a saga cannot store a message as it is: " + first, false));
-        return text;
+        var stored = write(message).stored();
+        if (!stored.types().isEmpty()) {
+            requireUnchanged(compare(message, new ExactData(stored.json())));
+        }
+        return stored.json();
     }
 
-    /// Serializes data and compares the round trip. Throws only if Jackson cannot write or read it.
-    public Encoded<D> encode(Object data) {
+    /// Serializes data and compares the round trip. Throws if it is too large, or Jackson cannot write or read it.
+    private Encoded<D> encode(Object data, int maxBytes) {
+        Optional<Encoded<D>> encoded;
         try {
-            Supplier<Encoded<D>> declared = () -> encode(data, json.declaredFields);
-            var full = firstThatWorks(() -> encode(data, json.allFields), declared);
-            var other = full.differences().isEmpty() ? full : firstThatWorks(declared, () -> full);
-            return other.differences().isEmpty() ? other : full;
+            encoded = StrictJson.write(json.allFields.writer(), data, maxBytes).map(text -> encode(data, text));
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(
                     "Jackson cannot write and read %s: %s".formatted(type.getSimpleName(), describe(e)), e);
         }
+        return encoded.orElseThrow(() -> new IllegalArgumentException(
+                "%s is too large: a saga's data may have %s bytes of JSON, and a step's list %s elements"
+                        .formatted(type.getSimpleName(), MAX_BYTES, ForEach.MAX_ELEMENTS)));
     }
 
-    /// Migrates and reads data that any release has stored. Throws if a fraction would be truncated, or if a field
-    /// was removed and another added, which counts as a rename. Other changed values cause a warning.
+    /// Prefers the JSON with all fields, unless only that with the declared ones comes back unchanged.
+    private Encoded<D> encode(Object data, String withAllFields) {
+        Supplier<Encoded<D>> declared = () -> withHints(data, json.declaredFields.writeValueAsString(data));
+        var full = firstThatWorks(() -> withHints(data, withAllFields), declared);
+        var other = full.differences().isEmpty() ? full : firstThatWorks(declared, () -> full);
+        return other.differences().isEmpty() ? other : full;
+    }
+
+    /// Migrates and reads data that any release has stored. Throws if a field was removed and another added, which
+    /// counts as a rename, or if a value would change.
     public D read(ExactData stored) {
-        return read(stored, true);
-    }
-
-    /// Reads a message like [#read], but only warns of changes, because the rules for payloads allow them.
-    public D readMessage(String stored) {
-        return read(new ExactData(stored), false);
-    }
-
-    private D read(ExactData stored, boolean refuses) {
         var change = load(stored);
-        change.report(type.getSimpleName(), stored.isLegacy(), refuses);
+        change.refuseRenamed(type.getSimpleName(), stored.isLegacy());
+        if (!stored.isLegacy()) { // The application's mapper may have written the same values in other formats.
+            change.refuseAltered(type.getSimpleName());
+        }
+        return type.cast(change.data());
+    }
+
+    /// Reads a message like [#read]. It has no mark that tells whether the application's mapper wrote it.
+    public D readMessage(String stored) {
+        var change = load(new ExactData(stored));
+        change.refuseRenamed(type.getSimpleName(), false);
         return type.cast(change.data());
     }
 
     /// Reads data that was already checked, without checking it again.
     public D readAgain(ExactData stored) {
-        return decode(stored, new UnknownFields());
+        return decode(stored, new UnmatchedFields());
     }
 
     /// Whether a `jsonb` column preserves this data exactly.
@@ -125,8 +154,7 @@ public final class DataCodec<D> {
         }
     }
 
-    private Encoded<D> encode(Object data, JsonMapper writer) {
-        var text = writer.writeValueAsString(data);
+    private Encoded<D> withHints(Object data, String text) {
         var untyped = compare(data, new ExactData(text));
         var types = TypeHints.of(untyped.differences());
         return types.isEmpty()
@@ -149,33 +177,28 @@ public final class DataCodec<D> {
         }
     }
 
-    private D decode(ExactData stored, UnknownFields unknown) {
+    private D decode(ExactData stored, UnmatchedFields unmatched) {
         try {
             var tree = JsonValues.parse(stored.json());
-            stored.types().forEach((pointer, name) -> restore(tree, JsonPointer.compile(pointer), name, unknown));
-            var data = json.read(migrated(tree), type, stored.isLegacy(), unknown);
-            return type.cast(Objects.requireNonNull(data, "the JSON is null"));
+            stored.types().forEach((pointer, name) -> restore(tree, JsonPointer.compile(pointer), name, unmatched));
+            return type.cast(json.read(migrated(tree), type, stored.isLegacy(), unmatched));
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(describe(e), e);
         }
     }
 
-    private void restore(JsonNode tree, JsonPointer at, String className, UnknownFields unknown) {
-        var hinted = TypeHints.resolve(className, type);
-        if (hinted.isPresent()) {
-            TypeHints.replace(tree, at, json.read(tree.requiredAt(at), hinted.get(), false, unknown));
-        } else {
-            json.report(
-                    "a saga's stored %s is read as plain JSON, because that class is missing or is not a supported value type"
-                            .formatted(className),
-                    false);
-        }
+    private void restore(JsonNode tree, JsonPointer at, String className, UnmatchedFields unmatched) {
+        var hinted = TypeHints.resolve(className, type)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the stored value's class %s is missing, or is not a supported value type"
+                                .formatted(className)));
+        TypeHints.replace(tree, at, json.read(tree.requiredAt(at), hinted, false, unmatched));
     }
 
     private SchemaChange load(ExactData stored) {
-        var unknown = new UnknownFields();
-        var data = decode(stored, unknown);
-        return new SchemaChange(json, migrated(JsonValues.parse(stored.json())), data, unknown);
+        var unmatched = new UnmatchedFields();
+        var data = decode(stored, unmatched);
+        return new SchemaChange(json, migrated(JsonValues.parse(stored.json())), data, unmatched);
     }
 
     private JsonNode migrated(JsonNode tree) {
@@ -192,9 +215,9 @@ public final class DataCodec<D> {
         }
     }
 
-    private static String describe(RuntimeException e) {
+    private String describe(RuntimeException e) {
         return e instanceof JacksonException jackson
-                ? ExactReader.describe(jackson)
+                ? StrictJson.describe(type.getSimpleName(), jackson)
                 : Objects.requireNonNullElse(e.getMessage(), e.toString());
     }
 }

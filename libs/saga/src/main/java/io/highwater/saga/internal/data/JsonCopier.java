@@ -26,7 +26,7 @@ public final class JsonCopier<D> implements Copier<D> {
     public D copyData(D data) {
         return data == loaded
                 ? codec.readAgain(stored.get())
-                : codec.write(data).copy();
+                : codec.write(data, stored.get()).copy();
     }
 
     @Override
@@ -36,12 +36,6 @@ public final class JsonCopier<D> implements Copier<D> {
 
     @Override
     public Object copyMessage(Object message) {
-        return copyMessage(json, message);
-    }
-
-    /// Returns a copy, or the original if values would be lost: a message class need not write all that it reads.
-    public static Object copyMessage(SagaJson json, Object message) {
-        var encoded = new DataCodec<>(json, message.getClass()).encode(message);
-        return encoded.differences().stream().allMatch(it -> it.given() == null) ? encoded.copy() : message;
+        return new DataCodec<>(json, message.getClass()).write(message).copy();
     }
 }

@@ -1,23 +1,28 @@
 package io.highwater.saga.internal.data;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.internal.json.Difference;
-import io.highwater.outbox.internal.json.EnumNames;
-import io.highwater.outbox.internal.json.ExactReader;
-import io.highwater.outbox.internal.json.RoundTrip;
-import io.highwater.outbox.internal.json.Warnings;
+import io.highwater.outbox.internal.json.StrictJson;
+import io.highwater.outbox.schema.SetupException;
+import io.highwater.saga.engine.SagaDefinition;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
-import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
@@ -40,52 +45,64 @@ public final class SagaJson {
     /// Omits the properties that only have a getter.
     final JsonMapper settableFields;
 
-    private final ExactReader reader;
-    private final ExactReader legacyReader;
-    private final RoundTrip roundTrip;
-    private final boolean strict;
+    private final StrictJson exact;
+    private final StrictJson legacy;
     private final Map<Class<?>, Predicate<String>> ignoredNames = new ConcurrentHashMap<>();
-    private final Warnings warnings = new Warnings(SagaJson.class);
+    private final Set<String> enumAliases = ConcurrentHashMap.newKeySet();
 
-    /// @param strict whether warnings about the data are thrown as exceptions
-    public SagaJson(JsonMapper application, boolean strict) {
-        this.strict = strict;
-        var tolerant = EnumNames.addTo(application)
+    public SagaJson(JsonMapper application) {
+        var reporting = application
                 .rebuild()
-                // Stored JSON lacks added primitive fields, and SchemaChange handles unknown fields.
-                .disable(
-                        DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-                        DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .addModule(new SimpleModule("unknown-fields").setDeserializerModifier(new ReportUnknown()))
                 .build();
-        declaredFields = tolerant.rebuild()
+        var lossless = reporting
+                .rebuild()
                 .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
                 .disable(
                         DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS,
                         DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE,
                         DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
+                        DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID,
                         DateTimeFeature.TRUNCATE_TO_MSECS_ON_READ,
                         DateTimeFeature.TRUNCATE_TO_MSECS_ON_WRITE)
                 .disable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                 .build();
-        var builder = declaredFields.rebuild();
-        allFields = builder.annotationIntrospector(
+        var builder = lossless.rebuild();
+        exact = new StrictJson(builder.annotationIntrospector(
                         AnnotationIntrospector.pair(new IncludeAll(), builder.annotationIntrospector()))
-                .build();
+                .build());
+        legacy = new StrictJson(reporting);
+        allFields = exact.mapper();
+        declaredFields = new StrictJson(lossless).mapper();
         settableFields = allFields
                 .rebuild()
-                .enable(MapperFeature.REQUIRE_SETTERS_FOR_GETTERS, MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+                .enable(MapperFeature.REQUIRE_SETTERS_FOR_GETTERS)
                 .build();
-        reader = new ExactReader(declaredFields);
-        legacyReader = new ExactReader(tolerant);
-        roundTrip = new RoundTrip(allFields);
     }
 
-    /// @param isLegacy whether to use the application's time zone, and `Double` for fractions in `Object` fields
-    Object read(JsonNode tree, Class<?> type, boolean isLegacy, UnknownFields unknown) {
-        return isLegacy
-                ? legacyReader.read(type, json -> unknown.read(json, tree, (it, node) -> it.readValue(node.toString())))
-                : reader.read(type, json -> unknown.read(json, tree, ObjectReader::readValue));
+    /// @throws SetupException if a class of the definition's data, elements or messages would lose a field
+    public void requireStorable(SagaDefinition<?> definition) {
+        var messages = Stream.concat(definition.messageTypes().values().stream(), Stream.of(definition.signalTypes()))
+                .<Class<?>>flatMap(Collection::stream)
+                .flatMap(MessageTypes::classesOf)
+                .toList();
+        var stored = Stream.of(
+                        List.of(definition.dataType()),
+                        definition.elementTypes().values(),
+                        messages)
+                .<Class<?>>flatMap(Collection::stream)
+                .map(exact::problemOfRoundTrip);
+        Stream.concat(stored, messages.stream().map(exact::problemOfReading))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .ifPresent(problem -> {
+                    throw new SetupException("The %s cannot be stored. %s.".formatted(definition, problem));
+                });
+    }
+
+    /// @param isLegacy whether to use the application's time zone
+    Object read(JsonNode tree, Class<?> type, boolean isLegacy, UnmatchedFields unmatched) {
+        return unmatched.read((isLegacy ? legacy : exact).readerOfStored(type), tree);
     }
 
     /// Whether any class that was deserialized declares a field of this name as ignored.
@@ -93,18 +110,13 @@ public final class SagaJson {
         return ignoredNames.values().stream().anyMatch(it -> it.test(name));
     }
 
-    public List<Difference> differences(Object given, Object copy) {
-        return roundTrip.differences(given, copy);
+    /// Whether an enum that was deserialized has this text in a `@JsonAlias`.
+    boolean isEnumAlias(String text) {
+        return enumAliases.contains(text);
     }
 
-    /// Logs a warning once for a problem that may be harmless.
-    ///
-    /// @throws IllegalArgumentException if the problem is a loss of data, or in strict mode
-    void report(String problem, boolean isLoss) {
-        if (isLoss || strict) {
-            throw new IllegalArgumentException(problem);
-        }
-        warnings.once(problem);
+    public List<Difference> differences(Object given, Object copy) {
+        return exact.differences(given, copy);
     }
 
     private static final class IncludeAll extends NopAnnotationIntrospector {
@@ -114,7 +126,8 @@ public final class SagaJson {
         }
     }
 
-    /// Overrides `@JsonIgnoreProperties(ignoreUnknown = true)`, which would hide a renamed field.
+    /// Overrides `@JsonIgnoreProperties(ignoreUnknown = true)`, which would hide a renamed field, and notes the
+    /// old names that a class declares.
     private final class ReportUnknown extends ValueDeserializerModifier {
         @Override
         public BeanDeserializerBuilder updateBuilder(
@@ -122,6 +135,19 @@ public final class SagaJson {
             builder.setIgnoreUnknownProperties(false);
             ignoredNames.put(bean.getBeanClass(), builder::hasIgnorable);
             return builder;
+        }
+
+        @Override
+        public ValueDeserializer<?> modifyEnumDeserializer(
+                DeserializationConfig config,
+                JavaType type,
+                BeanDescription.Supplier bean,
+                ValueDeserializer<?> reader) {
+            for (var constant : bean.getClassInfo().fields()) {
+                Optional.ofNullable(constant.getAnnotation(JsonAlias.class))
+                        .ifPresent(alias -> enumAliases.addAll(List.of(alias.value())));
+            }
+            return reader;
         }
     }
 }

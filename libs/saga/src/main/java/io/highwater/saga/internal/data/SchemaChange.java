@@ -1,7 +1,7 @@
 package io.highwater.saga.internal.data;
 
+import io.highwater.outbox.internal.json.BeanProperty;
 import io.highwater.outbox.internal.json.JsonValues;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -10,17 +10,30 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /// Detects how a class differs from the one that stored a JSON document, by serializing the data again.
 ///
 /// @param data the object that was deserialized from the document
-/// @param unknown the fields that the class did not read, including those that its getters compute
-record SchemaChange(SagaJson json, JsonNode document, Object data, UnknownFields unknown) {
-    /// Reports stored values that the class lacks or has changed, for example by rounding or dropping duplicates.
+/// @param fields the unknown fields include those that the class's getters compute
+record SchemaChange(SagaJson json, JsonNode document, Object data, UnmatchedFields fields) {
+    /// Refuses a document with a field that the class lacks, if the class also has a field that the document lacks.
     ///
-    /// @param isLegacy whether the application's mapper wrote the document, and may have omitted fields
-    /// @param refuses whether a renamed field or a lost fraction is an error
-    void report(String type, boolean isLegacy, boolean refuses) {
+    /// @param mayOmit whether the document's mapper has omitted nulls as the application's does
+    void refuseRenamed(String type, boolean mayOmit) {
+        var added = fields.absent.stream()
+                .filter(it -> !(mayOmit && it.isOmittedIfUnset()))
+                .map(BeanProperty::name)
+                .toList();
+        if (!added.isEmpty() && hasRemoved()) {
+            throw new IllegalArgumentException(
+                    "%s has no field for a saga's stored %s, and no value for its new %s. Name the old field in @JsonAlias or @JsonIgnoreProperties, or use migrateData"
+                            .formatted(type, removed(), added));
+        }
+    }
+
+    /// Refuses a document with a value that the class changes, for example by rounding.
+    void refuseAltered(String type) {
         var rewritten = tree(json.allFields);
         if (document.equals(rewritten)) {
             return;
@@ -28,50 +41,34 @@ record SchemaChange(SagaJson json, JsonNode document, Object data, UnknownFields
         var before = JsonValues.of(document);
         var after = JsonValues.of(rewritten);
         var settable = JsonValues.of(tree(json.settableFields));
-        var removed = removed(before, after, Set.of());
-        if (!removed.isEmpty()) {
-            var expected = isLegacy ? JsonValues.of(tree(json.declaredFields)) : settable;
-            var added = settable.fields(field -> !before.has(field) && expected.has(field));
-            json.report(
-                    "%s has no field for a saga's stored %s%s. Name the old field in @JsonAlias or @JsonIgnoreProperties, or use migrateData"
-                            .formatted(type, removed, added.isEmpty() ? "" : ", and no value for its new " + added),
-                    refuses
-                            && !added.isEmpty()
-                            && !removed(before, after, unknown.besideUnwrapped).isEmpty());
-        }
-        Predicate<String> isComputed = name -> unknown.names.contains(name) || json.ignores(name);
+        var again = JsonValues.of(tree(json.allFields)); // An encrypted value differs each time that it is written.
+        Predicate<String> isComputed = name -> fields.unknown.contains(name) || json.ignores(name);
         var altered =
                 after.fields(field -> (settable.has(field) || field.stream().noneMatch(isComputed))
+                        && after.at(field).equals(again.at(field))
                         && (after.lacksElementsOf(before, field) || isLost(before.at(field), after.at(field))));
         if (!altered.isEmpty()) {
-            var truncated = settable.fields(field -> isTruncated(before.at(field), settable.at(field)));
-            json.report(
-                    "%s reads a saga's stored %s as another value".formatted(type, altered),
-                    refuses && !truncated.isEmpty());
+            throw new IllegalArgumentException(
+                    "%s reads a saga's stored %s as another value. Restore the field's type, or use migrateData"
+                            .formatted(type, altered));
         }
     }
 
     boolean hasRemoved() {
-        return !unknown.names.isEmpty()
-                && !removed(JsonValues.of(document), JsonValues.of(tree(json.allFields)), Set.of())
-                        .isEmpty();
+        return !fields.unknown.isEmpty() && !removed().isEmpty();
     }
 
-    private List<String> removed(JsonValues before, JsonValues after, Set<String> except) {
-        return before.fields(field -> !before.at(field).isEmpty()
-                && isUnknown(field, after)
-                && field.stream().noneMatch(except::contains));
+    private List<String> removed() {
+        var before = JsonValues.of(document);
+        var after = JsonValues.of(tree(json.allFields));
+        return before.fields(field -> !before.at(field).isEmpty() && isUnknown(field, after));
     }
 
     /// Whether a stored value is missing after the round trip. An empty object is exempt, as it may gain fields.
-    private static boolean isLost(Set<Object> before, Set<Object> after) {
-        return before.stream().anyMatch(it -> !(it instanceof ObjectNode) && !after.contains(it));
-    }
-
-    private static boolean isTruncated(Set<Object> before, Set<Object> after) {
-        return before.stream().anyMatch(it -> it instanceof BigDecimal number && number.scale() > 0)
-                && !after.isEmpty()
-                && after.stream().allMatch(it -> it instanceof BigDecimal number && number.scale() <= 0);
+    private boolean isLost(Set<Object> before, Set<Object> after) {
+        return before.stream()
+                .filter(it -> !(it instanceof StringNode text && json.isEnumAlias(text.stringValue())))
+                .anyMatch(it -> !(it instanceof ObjectNode) && !after.contains(it));
     }
 
     /// Adds the fields that the class lacks to the document's next state, because during a rolling upgrade they
@@ -88,7 +85,7 @@ record SchemaChange(SagaJson json, JsonNode document, Object data, UnknownFields
             stored.forEachEntry((name, value) -> {
                 if (rewritten.has(name) && object.has(name)) {
                     object.set(name, merge(value, rewritten.get(name), object.get(name)));
-                } else if (!rewritten.has(name) && unknown.names.contains(name)) {
+                } else if (!rewritten.has(name) && fields.unknown.contains(name)) {
                     object.putIfAbsent(name, value);
                 }
             });
@@ -110,6 +107,6 @@ record SchemaChange(SagaJson json, JsonNode document, Object data, UnknownFields
         return IntStream.range(0, field.size())
                 .filter(index -> !known.has(field.subList(0, index + 1)))
                 .limit(1)
-                .anyMatch(index -> unknown.names.contains(field.get(index)));
+                .anyMatch(index -> fields.unknown.contains(field.get(index)));
     }
 }

@@ -82,7 +82,6 @@ public final class MessageTypeRegistry {
     }
 
     private static Stream<Class<?>> records(Collection<Class<?>> types) {
-        return types.stream()
-                .flatMap(type -> type.isSealed() ? records(List.of(type.getPermittedSubclasses())) : Stream.of(type));
+        return types.stream().flatMap(MessageTypes::classesOf);
     }
 }

@@ -41,6 +41,7 @@ public final class SagaDefinitionRegistry {
             }
         }
         messageTypes = new MessageTypeRegistry(all());
+        definitions.forEach(json::requireStorable);
     }
 
     public MessageTypeRegistry messageTypes() {

@@ -35,31 +35,23 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-@ExtendWith(OutputCaptureExtension.class)
 class DataCodecTest {
     private static final ZonedDateTime TOKYO = ZonedDateTime.parse("2030-05-02T07:30:00.123456789+09:00[Asia/Tokyo]");
-    private static final SagaJson STRICT = new SagaJson(JsonMapper.shared(), true);
-    private static final SagaJson LOSSY_SETTINGS = new SagaJson(
-            JsonMapper.builder()
-                    .defaultTimeZone(TimeZone.getTimeZone("America/Lima"))
-                    .enable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
-                    .propertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE)
-                    .changeDefaultPropertyInclusion(it -> it.withValueInclusion(JsonInclude.Include.NON_EMPTY))
-                    .build(),
-            true);
-
-    private final SagaJson json = new SagaJson(JsonMapper.shared(), false);
+    private static final SagaJson JSON = new SagaJson(JsonMapper.shared());
+    private static final SagaJson LOSSY_SETTINGS = new SagaJson(JsonMapper.builder()
+            .defaultTimeZone(TimeZone.getTimeZone("America/Lima"))
+            .enable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
+            .propertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE)
+            .changeDefaultPropertyInclusion(it -> it.withValueInclusion(JsonInclude.Include.NON_EMPTY))
+            .build());
 
     record Times(
             ZonedDateTime zoned, OffsetDateTime offset, Instant instant, Duration duration, Optional<String> note) {}
@@ -126,7 +118,7 @@ class DataCodecTest {
 
     static class Priced {
         public final long cents;
-        private final Comparable<String> label;
+        private final String label;
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
         Priced(long cents) {
@@ -134,7 +126,7 @@ class DataCodecTest {
             this.label = cents + " cents";
         }
 
-        public Comparable<String> getLabel() {
+        public String getLabel() {
             return label;
         }
     }
@@ -179,7 +171,7 @@ class DataCodecTest {
     @ParameterizedTest
     @MethodSource("data")
     void dataComesBackAsItWas(Object data) {
-        for (var mapper : List.of(STRICT, LOSSY_SETTINGS)) {
+        for (var mapper : List.of(JSON, LOSSY_SETTINGS)) {
             var codec = new DataCodec<>(mapper, data.getClass());
 
             Object loaded = codec.read(codec.write(data).stored());
@@ -194,12 +186,12 @@ class DataCodecTest {
                 .mapToObj(price -> new Basket().with(price))
                 .collect(Collectors.toSet());
         baskets.forEach(basket -> basket.scratch = "ignored");
-        var codec = new DataCodec<>(STRICT, Cart.class);
+        var codec = new DataCodec<>(JSON, Cart.class);
 
         var loaded = codec.read(codec.write(new Cart(baskets)).stored());
 
         assertThat(loaded.baskets()).flatMap(Basket::getCents).hasSize(9).contains(8L);
-        assertThat(new DataCodec<>(STRICT, Priced.class)
+        assertThat(new DataCodec<>(JSON, Priced.class)
                         .write(new Priced(3))
                         .copy()
                         .getLabel())
@@ -214,20 +206,18 @@ class DataCodecTest {
         assertThatThrownBy(() -> write(counter)).hasMessageContaining("Counter.count");
         assertThatThrownBy(() -> write(new Cart(Set.of(new GiftBasket()))))
                 .hasMessageContainingAll("Cart.baskets[0]", "GiftBasket");
-        assertThatThrownBy(() -> write(new Unreadable(List.of(() -> {})))).hasMessageContaining("tasks.0");
+        assertThatThrownBy(() -> write(new Unreadable(List.of(() -> {})))).hasMessageContaining("tasks[]");
     }
 
     @Test
-    void whatMayBeACacheGetsOneWarningUnlessThatIsStrict(CapturedOutput log) {
-        var counter = new Counter();
-        counter.lookups();
+    void dataBeyondTheLimitIsRefusedUnlessItWasAlreadyStored() {
+        var codec = new DataCodec<>(JSON, Line.class);
+        var huge = new Line("x".repeat(10_000_000));
 
-        write(counter);
-        write(counter);
-
-        assertThat(log).containsOnlyOnce("Counter.cached");
-        assertThatThrownBy(() -> new DataCodec<>(STRICT, Counter.class).write(counter))
-                .hasMessageContaining("Counter.cached");
+        assertThatThrownBy(() -> codec.write(huge)).hasMessageContaining("10000000 bytes");
+        assertThat(codec.update(stored("{'sku': '%s'}".formatted(huge.sku())), huge)
+                        .json())
+                .hasSize(10_000_010);
     }
 
     @JsonIgnoreProperties(value = "obsolete", ignoreUnknown = true)
@@ -242,7 +232,7 @@ class DataCodecTest {
                 "{'code': 'A', 'voucher': null}"
             })
     void addedAliasedAndIgnoredFieldsNeedNoMigration(String stored) {
-        assertThat(new DataCodec<>(STRICT, Bill.class).read(stored(stored)).code())
+        assertThat(new DataCodec<>(JSON, Bill.class).read(stored(stored)).code())
                 .isEqualTo("A");
     }
 
@@ -255,24 +245,23 @@ class DataCodecTest {
         {'code': 'A', 'nights': 9999999999, 'lines': []}        | nights
         """)
     void aStoredValueThatTheClassCannotTakeIsRefused(String stored, String field) {
-        assertThatThrownBy(() -> new DataCodec<>(json, Bill.class).read(stored(stored)))
+        assertThatThrownBy(() -> new DataCodec<>(JSON, Bill.class).read(stored(stored)))
                 .hasMessageContaining(field);
     }
 
     @Test
-    void aFieldThatTheClassLacksGetsAWarningAndStaysStored(CapturedOutput log) {
-        var codec = new DataCodec<>(json, Bill.class);
+    void aFieldThatTheClassLacksStaysStored() {
+        var codec = new DataCodec<>(JSON, Bill.class);
         var stored = stored("{'code': 'A', 'nights': 1, 'lines': [{'sku': 'a', 'size': 'XL'}], 'tip': 1.50}");
 
         var next = codec.update(stored, new Bill("B", 1, codec.read(stored).lines()));
 
-        assertThat(log).contains("[lines.size, tip]");
         assertThat(next.json()).contains("\"B\"", "XL", "1.50");
     }
 
     @Test
     void onlyDataThatJsonbWouldChangeIsStoredTwice() {
-        var codec = new DataCodec<>(json, Untyped.class);
+        var codec = new DataCodec<>(JSON, Untyped.class);
 
         assertThat(Stream.of("plain", 1e10, 5L, "\0", Map.of("a", 1, "b", 2)))
                 .map(value -> codec.fitsJsonb(
@@ -282,6 +271,8 @@ class DataCodecTest {
 
     static class Indexed {
         public final String name;
+
+        @JsonIgnore
         private final Set<String> index = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
         @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
@@ -296,14 +287,14 @@ class DataCodecTest {
     }
 
     @Test
-    void aComputedFinalFieldStaysAndABadValueOfAnotherIsRefused() {
-        assertThat(new DataCodec<>(STRICT, Indexed.class)
+    void anIgnoredFinalFieldStaysAndABadValueOfAnotherIsRefused() {
+        assertThat(new DataCodec<>(JSON, Indexed.class)
                         .write(new Indexed("a"))
                         .copy()
                         .getIndex())
                 .isInstanceOf(TreeSet.class);
-        assertThatThrownBy(() -> new DataCodec<>(json, Basket.class).read(stored("{'cents': [1, 'two']}")))
-                .hasMessageContaining("cents.1");
+        assertThatThrownBy(() -> new DataCodec<>(JSON, Basket.class).read(stored("{'cents': [1, 'two']}")))
+                .hasMessageContaining("cents[]");
     }
 
     record Login(
@@ -311,14 +302,14 @@ class DataCodecTest {
             String password) {}
 
     @Test
-    void aDeclaredLossAComparatorAndASetInAnObjectGetAWarning(CapturedOutput log) {
-        write(new Login("secret"));
-        write(new Untyped(new TreeMap<>(String.CASE_INSENSITIVE_ORDER)));
-        write(new Untyped(Map.of("tags", Set.of("a"))));
-
-        assertThat(log)
-                .contains("Login.password", "Untyped.values is TreeMap", "values[tags]")
-                .doesNotContain("secret");
+    void aDeclaredLossAComparatorAndASetInAnObjectAreRefused() {
+        assertThatThrownBy(() -> write(new Login("secret")))
+                .hasMessageContaining("Login.password")
+                .hasMessageNotContaining("secret");
+        assertThatThrownBy(() -> write(new Untyped(new TreeMap<>(String.CASE_INSENSITIVE_ORDER))))
+                .hasMessageContaining("Untyped.values is TreeMap");
+        assertThatThrownBy(() -> write(new Untyped(Map.of("tags", Set.of("a")))))
+                .hasMessageContaining("Untyped.values.*");
     }
 
     record Extended(String code, List<String> extras) {
@@ -329,11 +320,11 @@ class DataCodecTest {
 
     @Test
     void aGetterThatThrowsForAnAddedFieldNeitherStrandsNorHidesARename() {
-        var codec = new DataCodec<>(json, Extended.class);
+        var codec = new DataCodec<>(JSON, Extended.class);
 
         assertThat(codec.read(stored("{'code': 'A'}")).code()).isEqualTo("A");
         assertThatThrownBy(() -> codec.read(stored("{'voucher': 'A'}"))).hasMessageContaining("[voucher]");
-        assertThat(codec.readMessage("{\"code\": \"A\", \"gone\": 1}").code()).isEqualTo("A");
+        assertThatThrownBy(() -> codec.readMessage("{\"voucher\": \"A\"}")).hasMessageContaining("[voucher]");
     }
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -342,12 +333,10 @@ class DataCodecTest {
 
     @Test
     void dataOfAnEarlierReleaseIsReadAsThatDid() {
-        var inTokyo = new SagaJson(
-                JsonMapper.builder()
-                        .defaultTimeZone(TimeZone.getTimeZone(TOKYO.getZone()))
-                        .build(),
-                false);
-        var text = stored("{'arrival': '%s', 'price': 19.90, 'gone': 1}".formatted(TOKYO.toOffsetDateTime()))
+        var inTokyo = new SagaJson(JsonMapper.builder()
+                .defaultTimeZone(TimeZone.getTimeZone(TOKYO.getZone()))
+                .build());
+        var text = stored("{'arrival': '%s', 'price': 19.9, 'gone': 1}".formatted(TOKYO.toOffsetDateTime()))
                 .json();
 
         assertThat(new DataCodec<>(inTokyo, Stay.class).read(new ExactData(text, Map.of(), true)))
@@ -358,7 +347,7 @@ class DataCodecTest {
     void aRecordInAnObjectIsFoundOnAThreadWithAnotherClassLoader() throws Exception {
         var data = new Untyped(Map.of("line", new Line("a")));
         var copying = new FutureTask<>(
-                () -> new DataCodec<>(json, Untyped.class).write(data).copy());
+                () -> new DataCodec<>(JSON, Untyped.class).write(data).copy());
         var thread = new Thread(copying);
         thread.setContextClassLoader(ClassLoader.getPlatformClassLoader());
 
@@ -368,7 +357,7 @@ class DataCodecTest {
     }
 
     private void write(Object data) {
-        new DataCodec<>(json, data.getClass()).write(data);
+        new DataCodec<>(JSON, data.getClass()).write(data);
     }
 
     private static ExactData stored(String singleQuoted) {

@@ -3,6 +3,7 @@ package io.highwater.saga.internal.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -13,22 +14,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Tests saga data in enums with labels, and in classes that are not plain records.
-@ExtendWith(OutputCaptureExtension.class)
 class OrdinaryClassesTest {
-    private static final SagaJson STRICT = new SagaJson(JsonMapper.shared(), true);
-
-    private final SagaJson lenient = new SagaJson(JsonMapper.shared(), false);
+    private static final SagaJson JSON = new SagaJson(JsonMapper.shared());
 
     enum Currency {
         CAD("$"),
@@ -53,7 +48,7 @@ class OrdinaryClassesTest {
     @EnumSource
     void aConstantIsKeptWhateverItsLabel(Currency currency) {
         var invoice = new Invoice(currency, Map.of(Currency.CAD, 1, Currency.USD, 2), currency);
-        var codec = new DataCodec<>(STRICT, Invoice.class);
+        var codec = new DataCodec<>(JSON, Invoice.class);
 
         assertThat(codec.read(codec.write(invoice).stored())).isEqualTo(invoice);
     }
@@ -62,7 +57,7 @@ class OrdinaryClassesTest {
     void storedLabelsAreReadAsBefore() {
         var stored = stored("{'currency': '€', 'rates': {'$': 1}, 'untyped': 0}");
 
-        assertThat(new DataCodec<>(STRICT, Invoice.class).read(stored))
+        assertThat(new DataCodec<>(JSON, Invoice.class).read(stored))
                 .isEqualTo(new Invoice(Currency.EUR, Map.of(Currency.CAD, 1), 0));
     }
 
@@ -81,7 +76,7 @@ class OrdinaryClassesTest {
 
     @Test
     void aValueThatOnlyPrintsTheSameIsFound() {
-        var codec = new DataCodec<>(STRICT, Rule.class);
+        var codec = new DataCodec<>(JSON, Rule.class);
 
         assertThatThrownBy(() -> codec.write(new Rule(List.of(Unit.values()), Pattern.compile("a"))))
                 .hasMessageContaining("Rule.units[1]");
@@ -95,12 +90,22 @@ class OrdinaryClassesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{'tags': ['a', 'a'], 'lines': []}", "{'tags': [], 'lines': [{'sku': 'a'}, {'sku': 'a'}]}"})
-    void aStoredListWhoseDuplicatesASetDropsIsFound(String stored, CapturedOutput log) {
-        new DataCodec<>(lenient, Basket.class).read(stored(stored));
+    void aStoredListWhoseDuplicatesASetDropsIsRefused(String stored) {
+        assertThatThrownBy(() -> new DataCodec<>(JSON, Basket.class).read(stored(stored)))
+                .hasMessageContaining("loses its duplicates");
+    }
 
-        assertThat(log).contains("as another value");
-        assertThatThrownBy(() -> new DataCodec<>(STRICT, Basket.class).read(stored(stored)))
-                .hasMessageContaining("as another value");
+    enum Size {
+        @JsonAlias("BIG")
+        LARGE
+    }
+
+    record Shirt(Size size) {}
+
+    @Test
+    void aRenamedConstantIsReadByItsAlias() {
+        assertThat(new DataCodec<>(JSON, Shirt.class).read(stored("{'size': 'BIG'}")))
+                .isEqualTo(new Shirt(Size.LARGE));
     }
 
     record Patient(String patient) {}
@@ -168,27 +173,18 @@ class OrdinaryClassesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {WithSetter.class, UnwrappedInClass.class, UnwrappedInBuilder.class})
+    @ValueSource(
+            classes = {
+                WithSetter.class,
+                UnwrappedInClass.class,
+                UnwrappedInBuilder.class,
+                WithBuilder.class,
+                UnwrappedInRecord.class,
+                UnwrappedBuilder.class
+            })
     void aRenamedFieldIsRefused(Class<?> type) {
-        assertThatThrownBy(() -> new DataCodec<>(lenient, type).read(stored("{'name': 'ann'}")))
+        assertThatThrownBy(() -> new DataCodec<>(JSON, type).read(stored("{'name': 'ann'}")))
                 .hasMessageContainingAll("[name]", "[patient]");
-    }
-
-    @ParameterizedTest
-    @ValueSource(classes = {WithBuilder.class, UnwrappedInRecord.class, UnwrappedBuilder.class})
-    void aRenamedFieldThatEarlierReleasesTookGetsAWarningAndStaysStored(Class<?> type, CapturedOutput log) {
-        var renamed = stored("{'name': 'ann', 'age': 7}");
-        var codec = new DataCodec<>(lenient, type);
-        var strict = new DataCodec<>(STRICT, type);
-
-        assertThat(codec.update(renamed, codec.read(renamed)).json()).contains("ann", "7");
-
-        assertThat(log).contains("[name, age]");
-        assertThatThrownBy(() -> strict.read(renamed)).hasMessageContaining("[name, age]");
-        assertThat(strict.write(strict.read(stored("{'patient': 'ann'}")))
-                        .stored()
-                        .json())
-                .contains("ann");
     }
 
     record Labelled(@JsonUnwrapped Patient part) {
@@ -203,7 +199,7 @@ class OrdinaryClassesTest {
     void aComputedFieldBesideAnUnwrappedPartExcusesNoOtherRename() {
         var stored = stored("{'visit': {'patient': 'ann', 'label': 'visit'}, 'client': 'bob'}");
 
-        assertThatThrownBy(() -> new DataCodec<>(lenient, Booking.class).read(stored))
+        assertThatThrownBy(() -> new DataCodec<>(JSON, Booking.class).read(stored))
                 .hasMessageContaining("[client]");
     }
 
@@ -219,15 +215,14 @@ class OrdinaryClassesTest {
 
     @Test
     void whatAClassPassesOverIsStillRead() {
-        assertThat(new DataCodec<>(STRICT, Offer.class).read(stored("{'code': 'a', 'expired': false}")))
+        assertThat(new DataCodec<>(JSON, Offer.class).read(stored("{'code': 'a', 'expired': false}")))
                 .isEqualTo(new Offer("a"));
-        assertThat(new DataCodec<>(lenient, Point.class).read(stored("[1, 2, 3]")))
-                .isEqualTo(new Point(1, 2));
+        assertThat(new DataCodec<>(JSON, Point.class).read(stored("[1, 2]"))).isEqualTo(new Point(1, 2));
     }
 
     @Test
     void aValueThatABuilderAltersIsFound() {
-        assertThatThrownBy(() -> new DataCodec<>(STRICT, WithBuilder.class).read(stored("{'patient': 7}")))
+        assertThatThrownBy(() -> new DataCodec<>(JSON, WithBuilder.class).read(stored("{'patient': 7}")))
                 .hasMessageContaining("[patient] as another value");
     }
 
