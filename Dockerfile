@@ -6,13 +6,13 @@
 
 # Maven needs the poms of all modules, including those that it does not build. If only other files change, the result of
 # this stage stays the same, and the later stages come from the cache.
-FROM maven:3.9-eclipse-temurin-25 AS poms
+FROM maven:3.10-eclipse-temurin-25 AS poms
 COPY . /source
 RUN find /source -type f ! -name pom.xml -delete
 
 # The broker has its own stage, so a change of a service does not compile it again. Downloads are in a cache mount, which
 # is kept between builds. The stages use it one at a time.
-FROM maven:3.9-eclipse-temurin-25 AS build-broker
+FROM maven:3.10-eclipse-temurin-25 AS build-broker
 WORKDIR /source
 ENV MAVEN_ARGS="--batch-mode --no-transfer-progress -Punchecked"
 COPY --from=poms /source ./
@@ -116,7 +116,7 @@ EXPOSE 8080
 ENTRYPOINT ["start", "console"]
 
 # The trace viewer, as its makers publish it.
-FROM maven:3.9-eclipse-temurin-25 AS download-zipkin
+FROM maven:3.10-eclipse-temurin-25 AS download-zipkin
 WORKDIR /zipkin
 RUN --mount=type=cache,target=/root/.m2,sharing=locked \
     mvn --batch-mode --quiet dependency:3.11.0:copy -Dartifact=io.zipkin:zipkin-server:3.6.1:jar:slim -DoutputDirectory=.

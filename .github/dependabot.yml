@@ -15,11 +15,6 @@ updates:
       # A new major version cannot open existing data directories.
       - dependency-name: "io.zonky.test.postgres:*"
         update-types: ["version-update:semver-major"]
-      # Newer ones need a newer Maven than oldest.maven.version.
-      - dependency-name: org.codehaus.mojo:build-helper-maven-plugin
-      - dependency-name: org.codehaus.mojo:buildnumber-maven-plugin
-      - dependency-name: org.codehaus.mojo:flatten-maven-plugin
-      - dependency-name: org.codehaus.mojo:license-maven-plugin
 
   - package-ecosystem: docker
     directory: /

@@ -12,20 +12,20 @@
   <name>Highwater :: Connect Worker</name>
   <description>Apache Kafka's distributed Connect worker with the connectors of the platform</description>
 
-  <!-- Overrides Spring Boot's dependency versions with those that Apache Kafka is built with. -->
+  <!-- Overrides Spring Boot's dependency versions with the lines that Apache Kafka is built with. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
         <groupId>org.glassfish.jersey</groupId>
         <artifactId>jersey-bom</artifactId>
-        <version>3.1.10</version>
+        <version>3.1.12</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.eclipse.jetty</groupId>
         <artifactId>jetty-bom</artifactId>
-        <version>12.0.39</version>
+        <version>12.0.42</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

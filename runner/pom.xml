@@ -14,7 +14,7 @@
 
   <properties>
     <!-- That of Spring Security, which checks the tokens. -->
-    <nimbus.version>10.9.1</nimbus.version>
+    <nimbus.version>10.11.1</nimbus.version>
   </properties>
 
   <dependencies>
@@ -75,7 +75,7 @@
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>3.55.1</version>
+      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

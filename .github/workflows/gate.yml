@@ -37,7 +37,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      # For MinIO and Kubernetes.
+      # For Node.js, MinIO and Kubernetes.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -77,6 +77,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: bash "with space/.ci/maven" >>"$GITHUB_PATH"
       - name: Install the German messages
         if: runner.os == 'Linux'
         run: |

@@ -56,6 +56,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - run: bash .ci/maven >>"$GITHUB_PATH"
       - run: mvn -Pquick -DskipTests deploy -DaltDeploymentRepository="folder::file://$RUNNER_TEMP/$NAME"
       - run: bash build/release/try-libraries "$RUNNER_TEMP/$NAME"
       - run: tar -czf "$NAME.tar.gz" -C "$RUNNER_TEMP" "$NAME"
@@ -84,6 +85,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - run: bash .ci/maven >>"$GITHUB_PATH"
       - run: ./highwater package
       - run: bash build/release/try-archives
       - name: Run the demo in containers, whose layers the next step reuses

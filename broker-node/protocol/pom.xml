@@ -153,7 +153,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${java.executable}</executable>
+              <executable>${java.home}/bin/java</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>

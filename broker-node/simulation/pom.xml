@@ -67,7 +67,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.executable}</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <commandlineArgs>--add-opens java.base/java.lang=ALL-UNNAMED -cp %classpath io.highwater.broker.simulation.Explore ${simulate}</commandlineArgs>
                 </configuration>
               </execution>

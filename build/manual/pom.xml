@@ -13,7 +13,7 @@
   <description>Tests of the Markdown files of the repository</description>
 
   <properties>
-    <commonmark.version>0.24.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
   </properties>
 
   <dependencies>

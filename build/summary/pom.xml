@@ -12,11 +12,6 @@
   <name>Highwater :: Build :: Summary</name>
   <description>Says at the end of a build which tests did not run, and why</description>
 
-  <properties>
-    <!-- It runs inside Maven. -->
-    <java.release>17</java.release>
-  </properties>
-
   <!-- The modules on which no other depends: this one comes after all tests. -->
   <dependencies>
     <dependency>

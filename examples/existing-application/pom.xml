@@ -12,10 +12,6 @@
   <name>Highwater :: Examples :: Existing Application</name>
   <description>An ordinary Spring Boot application to which the outbox and the listeners were added</description>
 
-  <properties>
-    <java.release>${libraries.java.release}</java.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>

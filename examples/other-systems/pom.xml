@@ -16,7 +16,7 @@
     <apicurio.version>3.1.7</apicurio.version>
     <avro.version>1.12.2</avro.version>
     <cloudevents.version>4.0.1</cloudevents.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
   </properties>
 
   <dependencies>
@@ -153,15 +153,14 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <!-- The last version that runs on Maven 3.8. -->
-        <version>3.10.3</version>
+        <version>5.1.14</version>
         <executions>
           <execution>
             <goals>
               <goal>generate</goal>
             </goals>
             <configuration>
-              <protocVersion>${protobuf.version}</protocVersion>
+              <protoc>${protobuf.version}</protoc>
               <ignoreProjectDependencies>true</ignoreProjectDependencies>
             </configuration>
           </execution>

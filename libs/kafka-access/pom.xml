@@ -12,10 +12,6 @@
   <name>Highwater :: Kafka Access</name>
   <description>How every process gets to its Kafka cluster, and what it says when it does not</description>
 
-  <properties>
-    <java.release>${libraries.java.release}</java.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>

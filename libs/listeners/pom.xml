@@ -12,10 +12,6 @@
   <name>Highwater :: Listeners</name>
   <description>Typed Kafka listeners with inbox, retries and dead letters for Spring Boot applications</description>
 
-  <properties>
-    <java.release>${libraries.java.release}</java.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>
@@ -42,7 +38,7 @@
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>3.55.1</version>
+      <version>4.5.0</version>
       <scope>provided</scope>
     </dependency>
     <!-- Optional dependencies, which are used only if the application has them. -->
@@ -129,6 +125,7 @@
           <plugin>
             <groupId>org.jetbrains.kotlin</groupId>
             <artifactId>kotlin-maven-plugin</artifactId>
+            <!-- The version of the standard library that Spring Boot manages. -->
             <version>2.4.21</version>
             <executions>
               <execution>
@@ -141,7 +138,7 @@
                   <sourceDirs>
                     <sourceDir>src/test/kotlin</sourceDir>
                   </sourceDirs>
-                  <jvmTarget>21</jvmTarget>
+                  <jvmTarget>${java.release}</jvmTarget>
                   <!-- The Kotlin daemon would outlive the build by half an hour. -->
                   <useDaemon>false</useDaemon>
                 </configuration>

@@ -13,6 +13,5 @@
   <description>The annotation that names a message, for the starter and for contracts that do without it</description>
 
   <properties>
-    <java.release>${libraries.java.release}</java.release>
   </properties>
 </project>

@@ -13,7 +13,8 @@
   <description>Makes records of the outbox's rows, in the relay and as a transformation of Kafka Connect</description>
 
   <properties>
-    <java.release>${libraries.java.release}</java.release>
+    <!-- A plug-in runs on the JVM of a Connect worker, which its image or its provider has chosen. -->
+    <java.release>21</java.release>
   </properties>
 
   <!-- A Connect worker provides all of these dependencies, so the jar alone is a plug-in. -->

@@ -12,10 +12,6 @@
   <name>Highwater :: Outbox</name>
   <description>A transactional outbox in PostgreSQL for Spring Boot applications</description>
 
-  <properties>
-    <java.release>${libraries.java.release}</java.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

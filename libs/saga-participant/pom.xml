@@ -12,10 +12,6 @@
   <name>Highwater :: Saga Participant</name>
   <description>Carries out the steps of sagas once, and repeats their replies</description>
 
-  <properties>
-    <java.release>${libraries.java.release}</java.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

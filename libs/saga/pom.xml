@@ -12,10 +12,6 @@
   <name>Highwater :: Saga</name>
   <description>Orchestrated sagas for Spring Boot: versioned definitions, compensation, deadlines and operator endpoints</description>
 
-  <properties>
-    <java.release>${libraries.java.release}</java.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>

@@ -14,7 +14,7 @@
 
   <properties>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <xz.version>1.11</xz.version>
+    <xz.version>1.13</xz.version>
   </properties>
 
   <dependencies>

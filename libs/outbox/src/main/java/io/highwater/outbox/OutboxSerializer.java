@@ -99,8 +99,8 @@ public final class OutboxSerializer implements AutoCloseable {
         try {
             var value = ((Serializer<Object>) serializer).serialize(topic, headers, payload);
             var byName = new LinkedHashMap<String, List<byte @Nullable []>>();
-            headers.forEach(header -> byName.computeIfAbsent(header.key(), any -> new ArrayList<>())
-                    .add(header.value()));
+            headers.forEach(header ->
+                    byName.computeIfAbsent(header.key(), _ -> new ArrayList<>()).add(header.value()));
             return new Serialized(value, byName);
         } catch (ClassCastException e) {
             throw new IllegalArgumentException(

@@ -39,7 +39,7 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return of(offset, given, USUAL_BROKERS);
     }
 
-    /// Like [#of(int, Map)], with a broker count. A single broker is `broker`; several are `broker-1` and so on.
+    /// Like [#of(int, Map)], with a broker count. One is named "broker", and several "broker-1" and so on.
     public static Ports of(int offset, Map<String, Integer> given, int brokers) {
         Map<String, Integer> usual = usual(brokers);
         given.keySet().stream()

@@ -22,8 +22,8 @@ public record Command(int exitCode, String output) {
 
     /// Debian's packages for the programs that do not have the name of theirs.
     private static final Map<String, String> PACKAGES = Map.of(
-            "node", "the packages nodejs and npm",
-            "npm", "the packages nodejs and npm",
+            "node", "Node.js 26 with npm",
+            "npm", "Node.js 26 with npm",
             "cc", LIBRDKAFKA,
             "pkg-config", LIBRDKAFKA,
             "kinit", KERBEROS,

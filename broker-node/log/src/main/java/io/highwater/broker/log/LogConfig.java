@@ -18,8 +18,8 @@ import java.util.Map;
 /// @param retentionMs how long records are kept; `retention.ms`
 /// @param retentionBytes how many bytes are kept; `retention.bytes`
 /// @param fileDeleteDelayMs how long a deleted segment stays on disk; `file.delete.delay.ms`
-/// @param deletes whether `cleanup.policy` contains `delete`
-/// @param compacts whether `cleanup.policy` contains `compact`
+/// @param deletes whether `cleanup.policy` contains "delete"
+/// @param compacts whether `cleanup.policy` contains "compact"
 /// @param timestampType whether records carry the producer's or the broker's time; `message.timestamp.type`
 /// @param timestampBeforeMaxMs how far in the past a record's timestamp may be; `message.timestamp.before.max.ms`
 /// @param timestampAfterMaxMs how far in the future a record's timestamp may be; `message.timestamp.after.max.ms`

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// The value types of settings, with their codes in the Kafka protocol.
 public enum Type {
@@ -96,13 +97,8 @@ public enum Type {
 
     /// Splits a list value. An extra comma yields an empty element.
     static List<String> elements(String value) {
-        if (value.isBlank()) {
-            return List.of();
-        }
-        var elements = new ArrayList<String>();
-        for (String element : value.split(",", -1)) {
-            elements.add(element.strip());
-        }
-        return elements;
+        return value.isBlank()
+                ? List.of()
+                : Stream.of(value.split(",", -1)).map(String::strip).toList();
     }
 }

@@ -12,8 +12,7 @@ import java.util.TreeMap;
 
 /// Prints a build's test counts, one line per skip reason, and the tests that are left to the full tier.
 public final class Summary {
-    private static final String FORMAT_NOT_CHECKED =
-            "This build left out the formatter. It runs with Maven on JDK 25: ./highwater mvn spotless:check\n";
+    private static final String FORMAT_NOT_CHECKED = "This build left out the formatter: mvn spotless:check\n";
 
     private static final String LINT_NOT_CHECKED =
             "This build left out Error Prone's default checks: mvn -Pfull -DskipTests clean package\n";

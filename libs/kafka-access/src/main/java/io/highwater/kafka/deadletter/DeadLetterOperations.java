@@ -44,7 +44,7 @@ public record DeadLetterOperations(Scan scan, Admin admin, Map<String, Ledger> l
 
     /// Returns the current state of a topic's dead letters.
     public Ledger ledgerOf(String topic) {
-        return ledgers.computeIfAbsent(topic, any -> new Ledger(List.of(topic))).catchUp(scan);
+        return ledgers.computeIfAbsent(topic, _ -> new Ledger(List.of(topic))).catchUp(scan);
     }
 
     /// Makes a dry run. It changes nothing.
@@ -103,9 +103,9 @@ public record DeadLetterOperations(Scan scan, Admin admin, Map<String, Ledger> l
         var groups = Futures.get(
                         admin.listGroups(ListGroupsOptions.forConsumerGroups()).all())
                 .stream()
-                .collect(Collectors.toMap(GroupListing::groupId, any -> new ListConsumerGroupOffsetsSpec()));
+                .collect(Collectors.toMap(GroupListing::groupId, _ -> new ListConsumerGroupOffsetsSpec()));
         if (groups.isEmpty()) {
-            return Set.of();
+            return new TreeSet<>();
         }
         return Futures.get(admin.listConsumerGroupOffsets(groups).all()).entrySet().stream()
                 .filter(group -> group.getValue().keySet().stream()

@@ -52,7 +52,7 @@ public record DeadLetterPurge(Scan scan, Admin admin, Producer<byte[], byte[]> p
         var isComplete = scan.readAll(whole, record -> {
             var partition = new TopicPartition(topic, record.partition());
             var letter = new DeadLetter(record);
-            var start = first.computeIfAbsent(partition, any -> letter).record().offset();
+            var start = first.computeIfAbsent(partition, _ -> letter).record().offset();
             if (ledger.isSettled(letter)) {
                 settled.put(partition, new Scan.Range(start, record.offset() + 1));
             }

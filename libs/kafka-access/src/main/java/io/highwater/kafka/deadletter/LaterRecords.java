@@ -35,7 +35,7 @@ final class LaterRecords {
 
     /// Looks for a key from this offset on. Must be called before [#catchUp].
     void watch(long keyHash, long offset) {
-        var key = keys.computeIfAbsent(keyHash, any -> new Key());
+        var key = keys.computeIfAbsent(keyHash, _ -> new Key());
         key.firstOffset = Math.min(key.firstOffset, offset);
         nextOffset = Math.min(nextOffset, Math.max(0, offset));
     }

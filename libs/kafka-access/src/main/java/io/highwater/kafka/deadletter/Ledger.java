@@ -154,7 +154,7 @@ public final class Ledger {
     }
 
     private State stateOf(DeadLetterId id) {
-        return states.computeIfAbsent(id, any -> new State());
+        return states.computeIfAbsent(id, _ -> new State());
     }
 
     /// Whether the dead letter was redriven or discarded, so that it waits no more.

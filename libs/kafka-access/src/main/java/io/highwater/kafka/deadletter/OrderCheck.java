@@ -42,8 +42,7 @@ final class OrderCheck {
     OrderCheck(String origin, List<Entry> entries, WaitingLetters waiting) {
         for (var entry : entries) {
             if (entry.hasKey() && !entry.group().isEmpty()) {
-                missing.computeIfAbsent(Source.of(entry), any -> new HashSet<>())
-                        .add(entry.originalOffset());
+                missing.computeIfAbsent(Source.of(entry), _ -> new HashSet<>()).add(entry.originalOffset());
                 later.computeIfAbsent(
                                 Source.of(entry),
                                 source -> new LaterRecords(
@@ -61,7 +60,7 @@ final class OrderCheck {
         }
         var key = new SourceKey(source, DeadLetterId.hash(record.key()));
         if (record.offset() > Objects.requireNonNull(later.get(source)).firstOffsetOf(key.hash())) {
-            laterLetters.computeIfAbsent(key, any -> new TreeSet<>()).add(record.offset());
+            laterLetters.computeIfAbsent(key, _ -> new TreeSet<>()).add(record.offset());
         }
         return false;
     }

@@ -90,7 +90,7 @@ public final class RedriveReader {
                 keys.put(request, DeadLetterId.hash(record.key()));
             }
         });
-        var later = new LaterRecords(partition, any -> true);
+        var later = new LaterRecords(partition, _ -> true);
         keys.forEach((request, key) -> later.watch(key, request.checkedUpTo()));
         later.catchUp(scan);
         requireComplete(keys.isEmpty() || later.isComplete(), partition.topic());

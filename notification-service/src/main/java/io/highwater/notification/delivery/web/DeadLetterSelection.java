@@ -11,6 +11,7 @@ import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -94,6 +95,6 @@ record DeadLetterSelection(
             throw new RefusedRequestException(
                     HttpStatus.UNPROCESSABLE_CONTENT, "selection", "must have either deliveryIds or other criteria");
         }
-        return new LinkedHashSet<>(deliveryIds);
+        return Collections.unmodifiableSet(new LinkedHashSet<>(deliveryIds));
     }
 }

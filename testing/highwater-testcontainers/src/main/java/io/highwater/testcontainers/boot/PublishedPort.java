@@ -33,6 +33,7 @@ final class PublishedPort {
                                 () -> unpublished(service, "port %s or %s".formatted(OWN_LISTENER, ONLY_LISTENER)));
     }
 
+    @SuppressWarnings("removal") // Its successor is missing in Spring Boot 4.2.0 and in early releases of 4.1.
     private static OptionalInt published(ConnectionPorts ports, int port) {
         try {
             return OptionalInt.of(ports.get(port));

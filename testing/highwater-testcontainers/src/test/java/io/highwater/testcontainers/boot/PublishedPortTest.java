@@ -71,7 +71,13 @@ class PublishedPortTest {
 
     private record Published(Map<Integer, Integer> ports) implements ConnectionPorts {
         @Override
+        @SuppressWarnings("removal")
         public int get(int containerPort) {
+            return getTcp(containerPort);
+        }
+
+        @Override
+        public int get(int containerPort, String protocol) {
             if (!ports.containsKey(containerPort)) {
                 throw new IllegalStateException("No host port mapping found for container port " + containerPort);
             }

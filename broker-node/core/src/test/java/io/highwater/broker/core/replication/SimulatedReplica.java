@@ -61,7 +61,7 @@ final class SimulatedReplica {
         if (leader != null && state.leaderEpoch() == leaderEpoch) {
             var effects = new ArrayList<>(leader.on(new ReplicationEvent.Decided(state, nowMs)));
             effects.addAll(leader.on(new ReplicationEvent.Brokers(image.living(), nowMs)));
-            return effects;
+            return List.copyOf(effects);
         }
         if (state.leaderEpoch() != leaderEpoch) {
             changeRole(image, nowMs);

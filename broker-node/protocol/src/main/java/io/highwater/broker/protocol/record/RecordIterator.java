@@ -3,6 +3,7 @@ package io.highwater.broker.protocol.record;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -93,7 +94,7 @@ public final class RecordIterator implements Iterator<Record> {
             var key = in.readString(require(Varint.readInt(in)), StandardCharsets.UTF_8);
             headers.add(new Header(key, readBytes()));
         }
-        return headers;
+        return Collections.unmodifiableList(headers);
     }
 
     private @Nullable ByteBuf readBytes() {

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -204,7 +205,7 @@ public final class MessageWriter {
             parts.add(out.retainedSlice(position, out.writerIndex() - position));
         }
         out.release();
-        return parts;
+        return Collections.unmodifiableList(parts);
     }
 
     /// Releases the buffer of a message that will not be sent.

@@ -82,7 +82,7 @@ public final class ListenerHooks {
     @SuppressWarnings("unchecked") // RecordView supplies the classes that the interceptor expects.
     private Optional<Interception> batchInterceptor() {
         var bean = context.shared()
-                .filter(any -> listener.any(ListenerMethod::takesList))
+                .filter(_ -> listener.any(ListenerMethod::takesList))
                 .flatMap(ContainerBeans::batchInterceptor);
         return Optional.ofNullable((BatchInterceptor<Object, Object>) (Object) container.batchInterceptorOfWorkers())
                 .or(() -> bean)
@@ -94,7 +94,7 @@ public final class ListenerHooks {
         var bean = context.shared().flatMap(ContainerBeans::recordInterceptor);
         return Optional.ofNullable((RecordInterceptor<Object, Object>) (Object) container.getRecordInterceptor())
                 .or(() -> bean)
-                .filter(any -> !listener.any(ListenerMethod::takesList))
+                .filter(_ -> !listener.any(ListenerMethod::takesList))
                 .map(it -> Interception.ofRecords(
                         it, viewFor(it, RecordInterceptor.class, bean.orElse(null)), invokerOf(it)));
     }

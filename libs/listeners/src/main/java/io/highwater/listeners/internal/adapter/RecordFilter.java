@@ -91,7 +91,7 @@ final class RecordFilter {
         }
         if (!isShared) {
             records.forEach(
-                    record -> verdicts.computeIfAbsent(RecordFailure.position(record), any -> passesUndecoded(record)));
+                    record -> verdicts.computeIfAbsent(RecordFailure.position(record), _ -> passesUndecoded(record)));
         }
         return verdicts;
     }

@@ -37,9 +37,9 @@ record MappedRecordDecoder(
     public Optional<Delivery> decode(ConsumerRecord<byte[], byte[]> record) {
         var event = CloudEventRecord.of(unwrap(record));
         var isCloudEvent = CloudEventRecord.isCloudEvent(record);
-        var eventType = event.type().filter(any -> isCloudEvent);
+        var eventType = event.type().filter(_ -> isCloudEvent);
         var type = mapping.typeOf(event.record())
-                .filter(any -> !mapping.assumesHeader() || eventType.isEmpty())
+                .filter(_ -> !mapping.assumesHeader() || eventType.isEmpty())
                 .or(() -> eventType);
         if (record.value() == null && (!isCloudEvent || CloudEventRecord.isTombstone(record))) {
             return decodeTombstone(record, event.record(), type);
@@ -104,7 +104,7 @@ record MappedRecordDecoder(
             String type,
             Object payload) {
         var isCloudEvent = CloudEventRecord.isCloudEvent(record);
-        var id = namedIdOf(unwrapped, payload).or(() -> PositionIds.of(record).filter(any -> goesByPosition(record)));
+        var id = namedIdOf(unwrapped, payload).or(() -> PositionIds.of(record).filter(_ -> goesByPosition(record)));
         if (id.isEmpty() && !isCloudEvent) {
             throw new UndecodableMessageException("the record has no id in the "
                     + mapping.idField()
@@ -127,7 +127,7 @@ record MappedRecordDecoder(
         return fromHeader
                 .map(RecordIds::of)
                 .or(() -> mapping.idField()
-                        .filter(any -> record.value() != null)
+                        .filter(_ -> record.value() != null)
                         .flatMap(path -> RecordIds.ofField(
                                 deserializer.isPresent() ? payload : Records.parse(record.value(), "the value"),
                                 path)));

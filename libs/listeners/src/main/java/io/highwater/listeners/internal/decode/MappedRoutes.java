@@ -85,7 +85,7 @@ public final class MappedRoutes {
         }
         var route = ownTypes.isEmpty()
                 ? findByClass(topic, type.get(), isDeserialized)
-                : first.filter(any -> ownTypes.contains(type.get()));
+                : first.filter(_ -> ownTypes.contains(type.get()));
         if (route.isEmpty() && isNew(type.get())) {
             LOG.info("The listener {} skips the type {}. It takes {}.", listener, LogText.of(type.get()), types(topic));
         }

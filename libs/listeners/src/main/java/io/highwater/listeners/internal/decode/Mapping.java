@@ -26,7 +26,7 @@ record Mapping(
         var idField = resolve(annotation.idField(), placeholders);
         return new Mapping(
                 resolve(annotation.idHeader(), placeholders)
-                        .or(() -> Optional.of(DebeziumOutbox.ID).filter(any -> isDebezium && idField.isEmpty())),
+                        .or(() -> Optional.of(DebeziumOutbox.ID).filter(_ -> isDebezium && idField.isEmpty())),
                 idField,
                 resolve(annotation.typeHeader(), placeholders)
                         .map(List::of)

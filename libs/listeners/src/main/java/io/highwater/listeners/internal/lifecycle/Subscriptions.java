@@ -113,8 +113,7 @@ public final class Subscriptions implements SmartLifecycle {
 
     @Override
     public synchronized void start() {
-        // A platform thread: it waits inside monitors, where a virtual thread of Java 21 would pin its carrier. It also
-        // keeps an application without a web server alive while no listener is running.
+        // A platform thread, because it keeps an application without a web server alive while no listener is running.
         starter = Thread.ofPlatform()
                 .daemon(containers.get().isEmpty())
                 .name("subscriptions")

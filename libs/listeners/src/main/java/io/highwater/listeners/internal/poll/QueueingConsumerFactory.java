@@ -56,7 +56,7 @@ public record QueueingConsumerFactory(
         }
         var group = Objects.requireNonNullElse(groupId, setting(ConsumerConfig.GROUP_ID_CONFIG, overrides));
         var policy = ResetPolicy.parse(setting(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, overrides))
-                .filter(any -> !group.isEmpty());
+                .filter(_ -> !group.isEmpty());
         if (policy.isPresent()) {
             overrides.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         }

@@ -60,7 +60,7 @@ final class StallDetector {
         });
         unmovedSince.keySet().retainAll(behind.keySet());
         behind.keySet()
-                .removeIf(position -> waited.minus(unmovedSince.computeIfAbsent(position, any -> waited))
+                .removeIf(position -> waited.minus(unmovedSince.computeIfAbsent(position, _ -> waited))
                                 .compareTo(limit)
                         < 0);
         behind.forEach((position, sentence) -> {

@@ -109,7 +109,7 @@ public final class StallMonitor {
 
     private void check(Access access, List<Member> readers, Set<MessageListenerContainer> restarts)
             throws ExecutionException, InterruptedException {
-        var admin = admins.computeIfAbsent(access, any -> Admin.create(access.adminSettings()));
+        var admin = admins.computeIfAbsent(access, _ -> Admin.create(access.adminSettings()));
         var ends = endsOf(readers, admin, access.isolation());
         for (var member : readers) {
             for (var partition : member.detector().check(ends)) {

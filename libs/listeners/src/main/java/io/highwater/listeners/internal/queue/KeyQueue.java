@@ -481,6 +481,6 @@ public final class KeyQueue {
     }
 
     private PartitionQueue partitionOrNew(TopicPartition partition) {
-        return partitions.computeIfAbsent(partition, any -> new PartitionQueue());
+        return partitions.computeIfAbsent(partition, _ -> new PartitionQueue());
     }
 }

@@ -56,7 +56,7 @@ public final class Workers {
         this.failures = failures;
         this.timeout = timeout;
         this.isRunning = isRunning;
-        // Platform threads: on Java 21, a handler that waits inside a monitor would block other virtual threads.
+        // Platform threads: a handler that computes, or waits in native code, would block other virtual threads.
         // They are daemons, so that a handler that hangs cannot keep the JVM alive.
         this.factory = Thread.ofPlatform().daemon().name(group + "-worker-", 1).factory();
     }
@@ -101,7 +101,7 @@ public final class Workers {
             error = e instanceof Error fatal ? fatal : new AssertionError("a worker has failed", e);
         } finally {
             handler.leaveThread();
-            update(unused -> {
+            update(_ -> {
                 turns.remove(Thread.currentThread());
                 threads.remove(Thread.currentThread());
                 turnHasEnded.signalAll();
@@ -187,7 +187,7 @@ public final class Workers {
 
     /// Replaces each worker whose handler has ignored its timeout. The new worker ends the turn, so its key goes on.
     public void replaceStuck(TurnHandler handler) {
-        update(unused -> Map.copyOf(turns)
+        update(_ -> Map.copyOf(turns)
                 .forEach((stuck, turn) -> timeout.abandonIfStuck(stuck).ifPresent(call -> {
                     turns.remove(stuck);
                     threads.remove(stuck);

@@ -127,7 +127,7 @@ public final class DeadLetterCleanup implements Cleanup {
         reader.forEachWaiting(topic, (letter, record) -> {
             for (var handler : handlers) {
                 if (letter.group().isEmpty() || letter.group().equals(handler.group())) {
-                    var ids = idsByGroup.computeIfAbsent(handler.group(), any -> new ArrayList<>());
+                    var ids = idsByGroup.computeIfAbsent(handler.group(), _ -> new ArrayList<>());
                     handler.identityOf(record).ifPresent(ids::add);
                     if (ids.size() == IDS_PER_STATEMENT) {
                         renew(handler.group(), ids);

@@ -32,7 +32,7 @@ public final class EnumNames extends NopAnnotationIntrospector {
                     && Stream.of(constant.getDeclaringClass().getEnumConstants())
                             .map(String::valueOf)
                             .noneMatch(constant.name()::equals)
-                    && constant.equals(copyOf(constant, with(json, any -> true)));
+                    && constant.equals(copyOf(constant, with(json, _ -> true)));
         } catch (RuntimeException unreadable) {
             return false;
         }

@@ -91,7 +91,7 @@ public final class StrictJson {
         return Stream.concat(
                         check.unreadable().stream(),
                         check.untyped().stream()
-                                .filter(any -> isRaw && !javaType.isContainerType())
+                                .filter(_ -> isRaw && !javaType.isContainerType())
                                 .map("%s would arrive as a map: declare the type arguments"::formatted))
                 .findFirst();
     }

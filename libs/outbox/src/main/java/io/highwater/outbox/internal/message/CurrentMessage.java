@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /// Holds the message that the current thread is handling. Messages that a handler appends to the [Outbox] inherit its
 /// correlation id, and carry its id as their causation id.
 public final class CurrentMessage {
-    private static final ThreadLocal<Scope> CURRENT = ThreadLocal.withInitial(() -> new Scope(null, false));
+    private static final ScopedValue<Scope> CURRENT = ScopedValue.newInstance();
+    private static final Scope NONE = new Scope(null, false);
 
     private record Scope(@Nullable Envelope message, boolean isList) {}
 
@@ -15,31 +16,21 @@ public final class CurrentMessage {
 
     /// Returns the message being handled, or empty outside a listener and in a listener method that takes a list.
     public static Optional<Envelope> get() {
-        return Optional.ofNullable(CURRENT.get().message());
+        return Optional.ofNullable(CURRENT.orElse(NONE).message());
     }
 
     /// Whether the thread is in a listener method that takes a list, where no single message is the current one.
     public static boolean isList() {
-        return CURRENT.get().isList();
+        return CURRENT.orElse(NONE).isList();
     }
 
     /// Runs `work` with `message` as the current message.
     public static void during(Envelope message, Runnable work) {
-        during(new Scope(message, false), work);
-    }
-
-    private static void during(Scope scope, Runnable work) {
-        var outer = CURRENT.get();
-        CURRENT.set(scope);
-        try {
-            work.run();
-        } finally {
-            CURRENT.set(outer);
-        }
+        ScopedValue.where(CURRENT, new Scope(message, false)).run(work);
     }
 
     /// Runs `work` as the handler of a list of messages.
     public static void duringList(Runnable work) {
-        during(new Scope(null, true), work);
+        ScopedValue.where(CURRENT, new Scope(null, true)).run(work);
     }
 }

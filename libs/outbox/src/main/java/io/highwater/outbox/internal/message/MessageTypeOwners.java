@@ -18,7 +18,7 @@ public final class MessageTypeOwners {
     /// @throws SetupException if another class has the type
     void claimForReading(Class<?> message) {
         MessageTypes.of(message)
-                .filter(any -> !message.isAnnotationPresent(MessageType.class))
+                .filter(_ -> !message.isAnnotationPresent(MessageType.class))
                 .flatMap(type -> claim(type, message))
                 .ifPresent(clash -> {
                     throw new SetupException(clash + ".");
@@ -27,7 +27,7 @@ public final class MessageTypeOwners {
 
     /// Returns a description of the clash, if another class has the type.
     Optional<String> claim(String type, Class<?> message) {
-        var owner = owners.computeIfAbsent(type, any -> message);
+        var owner = owners.computeIfAbsent(type, _ -> message);
         return owner == message
                 ? Optional.empty()
                 : Optional.of("%s and %s both have the type %s: give each its own @MessageType"

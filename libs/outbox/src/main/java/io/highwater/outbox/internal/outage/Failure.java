@@ -64,7 +64,7 @@ public enum Failure {
         return switch (cause) {
             case DataAccessResourceFailureException failure -> !exceedsALimit(failure.getMostSpecificCause());
             // A commit also fails for an invalid entity or a deferred constraint, so inspect the cause.
-            case TransactionSystemException ignored -> cause.getCause() == null || hasNoState(cause.getCause());
+            case TransactionSystemException _ -> cause.getCause() == null || hasNoState(cause.getCause());
             case SQLException sql -> isTransient(sql.getSQLState());
             default ->
                 cause.getClass().getName().equals(HIBERNATE_TRANSACTION)

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/// A saga's data, including the details that the `jsonb` column `data` loses: `jsonb` sorts the keys of maps, expands
+/// A saga's data, including the details that the column `data` loses: its type, jsonb, sorts the keys of maps, expands
 /// exponents, and cannot hold a NUL.
 ///
 /// @param json the JSON exactly as it was written

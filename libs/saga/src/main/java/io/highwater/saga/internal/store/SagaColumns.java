@@ -75,7 +75,7 @@ public final class SagaColumns {
         return text.replace('\0', '\uFFFD');
     }
 
-    /// Replaces escaped NUL characters in JSON, which `jsonb` rejects.
+    /// Replaces escaped NUL characters in JSON, which PostgreSQL rejects.
     static String json(String json) {
         return JSON_ESCAPE.matcher(json).replaceAll(escape -> escape.group(1).length() > 1 ? "\uFFFD" : "$0");
     }

@@ -117,7 +117,7 @@ public final class MetadataLog implements RaftLog {
         var found = new ArrayList<VotersAt>();
         RecordBatches.of(whole).forEach(batch -> QuorumRecords.voters(batch).ifPresent(found::add));
         tellsVoters |= !found.isEmpty();
-        return found;
+        return List.copyOf(found);
     }
 
     @Override
