@@ -62,6 +62,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Of unit and integration tests alike; Failsafe alone heeds only skipITs. -->
     <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <!-- What programs answer to version; buildnumber-maven-plugin knows the commit. -->
     <build.version>${project.version} (commit ${buildNumber}, Apache Kafka ${kafka.spec.version})</build.version>
 
@@ -750,7 +751,6 @@
         <configuration>
           <!-- Not the packaged jar, because Spring Boot's jar cannot be used as a class path. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-          <skipTests>${skipTests}</skipTests>
           <excludedGroups>${failsafe.excluded.tags}</excludedGroups>
           <argLine>${test.jvm.arguments}</argLine>
           <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>

@@ -40,6 +40,7 @@ class NamesIT {
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
         loans      | loan-service | Order      | Outbox     | loan-service.Order
         a+b/c %ü?  | a.b, (c$)"d  | it's \\ ü? | it's, "x"  | "a.b, (c$)""d"."it's \\ ü?"
+        quotes     | "a''b        | a``b"      | outbox_3   | \"""a''b"."a``b""\"
         capitals   | loans        | events     | outbox_2   | LOANS.EVENTS
         """)
     void rowsArrive(String name, String schema, String table, String publication, String setting) throws Exception {
@@ -85,10 +86,12 @@ class NamesIT {
     @Test
     void aNameThatDebeziumWouldMisreadIsRefused() throws SQLException {
         var database = server.another(trial.name());
-        rename(database, "loans", "a''b");
+        rename(database, "loans", "\"a\"");
 
         Trial.awaitWaiting(
-                trial.relay(database, directory, Map.of("table", "loans.a''b")), BlockedComponent.OUTBOX, "rename");
+                trial.relay(database, directory, Map.of("table", "loans." + quoted("\"a\""))),
+                BlockedComponent.OUTBOX,
+                "rename");
     }
 
     /// Renames the table, and creates a view with the usual name for inserts.
