@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param wakeAt when the saga's next timer fires; null if it only waits for input
 /// @param detail why the saga compensates, or empty
 /// @param signals the message types that its wait steps accept; null if there are none
+/// @param ranAfterSkip the skipped steps that have run after all; null if there are none
 public record Saga(
         UUID sagaId,
         String service,
@@ -32,7 +33,8 @@ public record Saga(
         @Nullable Awaiting awaiting,
         List<Step> steps,
         List<Entry> timeline,
-        @Nullable List<String> signals) {
+        @Nullable List<String> signals,
+        @Nullable List<String> ranAfterSkip) {
     public static final List<String> STATES =
             List.of("RUNNING", "WAITING", "COMPENSATING", "SUSPENDED", "NEEDS_OPERATOR", "COMPLETED", "REJECTED");
 
@@ -127,7 +129,7 @@ public record Saga(
 
     /// Returns the service whose reply is pending, or null if the saga has ended or is at a wait or local step.
     public @Nullable String awaitedService() {
-        return awaiting == null || awaiting.topic == null ? null : serviceOf(awaiting.topic);
+        return awaiting == null || awaiting.topic == null || hasRunAfterSkip() ? null : serviceOf(awaiting.topic);
     }
 
     /// Returns the time until the saga resends or abandons its command or ends its wait, or null if no timer runs.
@@ -140,6 +142,10 @@ public record Saga(
 
     public boolean takesSignals() {
         return signals != null && !signals.isEmpty();
+    }
+
+    public boolean hasRunAfterSkip() {
+        return ranAfterSkip != null && !ranAfterSkip.isEmpty();
     }
 
     public boolean isSuspended() {

@@ -24,7 +24,7 @@ public record Order(
             List.of("PENDING", "CONFIRMED", "SHIPPED", "REJECTED", "RETURNING", "RETURNED", "RETURN_REJECTED");
 
     /// The outcome of a cancellation request.
-    public record Cancellation(String outcome) {}
+    public record Cancellation(String outcome, @Nullable Boolean byOperator) {}
 
     public record Line(String sku, int quantity) {}
 

@@ -20,8 +20,8 @@ public interface OrderClient {
     /// The request body for placing an order.
     record NewOrder(String userId, List<Order.Line> lines) {}
 
-    /// Why an order is cancelled or returned, in at most 500 characters.
-    record ReasonRequest(String reason) {}
+    /// Why an order is cancelled or returned, in at most 500 characters. With `operator`, the customer does not see it.
+    record ReasonRequest(String reason, String operator) {}
 
     /// @param userId empty for all users
     /// @param cursor empty for the first page

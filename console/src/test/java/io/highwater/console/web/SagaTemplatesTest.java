@@ -37,8 +37,8 @@ class SagaTemplatesTest {
         assertThat(form(false)).contains("name=\"step\" value=\"book-hotel\"");
     }
 
-    private static String form(boolean isSkip) throws Exception {
-        var action = Map.of("label", "", "effect", "", "isSkip", isSkip);
+    private static String form(boolean isForOneCommand) throws Exception {
+        var action = Map.of("label", "", "effect", "", "isForOneCommand", isForOneCommand);
         return render("attention/saga", Map.of("action", action, "others", "", "saga", AT_ELEMENTS));
     }
 

@@ -9,6 +9,8 @@ import io.highwater.listeners.internal.endpoint.ContainerBeans;
 import io.highwater.listeners.internal.handle.HandlerContext;
 import io.highwater.listeners.internal.handle.MessageMdc;
 import io.highwater.listeners.internal.handle.OutageProbe;
+import io.highwater.listeners.internal.handle.Participant;
+import io.highwater.listeners.internal.handle.SagaCommands;
 import io.highwater.listeners.internal.handle.SkippedRecordMetrics;
 import io.highwater.listeners.internal.lifecycle.HandlerWatchdog;
 import io.highwater.listeners.internal.lifecycle.Subscriptions;
@@ -86,6 +88,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.transaction.KafkaAwareTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.interceptor.MethodRollbackEvent;
+import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Auto-configuration for typed listeners. They have their own container factory and Kafka clients,
@@ -214,6 +217,7 @@ public final class ListenersAutoConfiguration {
             ConfigurableListableBeanFactory beans,
             ObjectProvider<ObservationRegistry> observations,
             ObjectProvider<MeterRegistry> registries,
+            ObjectProvider<Participant> participant,
             ListenerSettings settings,
             Environment environment) {
         if (transactionManager instanceof KafkaAwareTransactionManager) {
@@ -233,7 +237,9 @@ public final class ListenersAutoConfiguration {
                 settings.waitForOtherServers(),
                 observations.getIfUnique(() -> ObservationRegistry.NOOP),
                 new MessageMdc(settings.logFields(), settings.correlationLogKey()),
-                new SkippedRecordMetrics(registries.getIfUnique(() -> Metrics.globalRegistry)));
+                new SkippedRecordMetrics(registries.getIfUnique(() -> Metrics.globalRegistry)),
+                new SagaCommands(
+                        inbox, SingletonSupplier.of(() -> participant.getIfAvailable(() -> Participant.NONE))));
     }
 
     @Bean

@@ -583,7 +583,8 @@ class BatchesIT {
                 true,
                 surroundings.observations(),
                 surroundings.logKeys(),
-                surroundings.skipped());
+                surroundings.skipped(),
+                surroundings.commands());
         var factory = new Factories(application, limited, limitedConsumers()).create("attempts=1");
         var member = factory.createContainer(new NoteReceiver(topic, topic, Note.class, _ -> handler.run()));
         members.add(member);

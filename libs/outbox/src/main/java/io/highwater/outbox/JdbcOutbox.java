@@ -71,6 +71,11 @@ public final class JdbcOutbox implements Outbox {
         return scheduler.cancel(Objects.requireNonNull(name, "the name is null"));
     }
 
+    @Override
+    public void validate(OutboxMessage message) {
+        factory.encoder().validate(message);
+    }
+
     static void requireScheduling(boolean isScheduling) {
         if (!isScheduling) {
             throw new IllegalStateException("this outbox takes no scheduled messages: set"

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataIntegrityViolationException;
 
 /// Encodes the key, payload and headers of a message: with a matching serializer, as raw bytes, or as JSON.
 ///
@@ -77,6 +78,18 @@ final class MessageEncoder {
         return options.hasTextKey() && options.contentType() == null
                 ? new Encoded(type, Content.json(message.topic(), message.key(), text), HeaderColumn.of(headers))
                 : binary(message, type, text.getBytes(UTF_8), JSON_CONTENT_TYPE, headers);
+    }
+
+    /// See [Outbox#validate].
+    void validate(OutboxMessage message) {
+        try {
+            encode(message, typeOf(message));
+        } catch (RuntimeException e) {
+            if (e instanceof DataIntegrityViolationException
+                    || serializers.find(message.topic(), message.payload()).isEmpty()) {
+                throw e;
+            }
+        }
     }
 
     private static Encoded serialize(

@@ -42,4 +42,8 @@ public interface Outbox {
     default CancelResult cancel(String name) {
         throw new UnsupportedOperationException(getClass().getName() + " does not schedule messages");
     }
+
+    /// Throws what [#append(OutboxMessage)] would throw for the message's key, payload or headers, but stores nothing
+    /// and leaves the transaction intact. A serializer's other failures, such as an outage, are left to `append`.
+    default void validate(OutboxMessage message) {}
 }

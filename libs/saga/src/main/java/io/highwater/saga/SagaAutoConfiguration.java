@@ -123,8 +123,11 @@ public final class SagaAutoConfiguration {
 
     @Bean
     SagaDefinitionRegistry highwaterSagaDefinitions(
-            ObjectProvider<SagaDefinition<?>> beans, ObjectProvider<JsonMapper> json) {
-        return new SagaDefinitionRegistry(beans.stream().toList(), new SagaJson(json.getIfUnique(JsonMapper::shared)));
+            ObjectProvider<SagaDefinition<?>> beans, ObjectProvider<JsonMapper> json, Outbox outbox) {
+        return new SagaDefinitionRegistry(
+                beans.stream().toList(),
+                new SagaJson(json.getIfUnique(JsonMapper::shared)),
+                command -> outbox.validate(DecisionPublisher.messageOf(command)));
     }
 
     /// Checks for stranded sagas before the listeners start. Skipped with `highwater.schema.mode=none`.
@@ -210,11 +213,12 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
-    SagaMessageRouter highwaterSagaRouter(SagaDefinitionRegistry definitions, Sagas sagas, SagaInputQueue inputQueue) {
+    SagaMessageRouter highwaterSagaRouter(
+            SagaDefinitionRegistry definitions, Sagas sagas, SagaInputQueue inputQueue, SagaExecutor executor) {
         var newTransactions =
                 new TransactionTemplate(Objects.requireNonNull(transactions.getTransactionManager()), transactions);
         newTransactions.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        return new SagaMessageRouter(definitions, sagas, inputQueue, newTransactions);
+        return new SagaMessageRouter(definitions, sagas, inputQueue, executor, newTransactions);
     }
 
     @Bean

@@ -102,7 +102,7 @@ public final class SagaRecovery {
             store.delete(stored.id());
         }
         var row = executor.firstRow(definition, saga, data.stored(), moved.state(), "");
-        if (!store.add(row)) {
+        if (!store.add(row, definitions.codec(definition).digest(logged.data()))) {
             return new Decision.Refused("another saga has just started for " + saga.businessKey());
         }
         executor.store(row, moved);

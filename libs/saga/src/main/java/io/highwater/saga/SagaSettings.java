@@ -36,7 +36,7 @@ public record SagaSettings(
         @DefaultValue("businessKey") String businessKeyName,
         @DefaultValue("true") boolean logBusinessKey,
         @DefaultValue("2m") Duration maxDeadlineDelay,
-        @DefaultValue("10m") Duration keepEarly,
+        @DefaultValue("14d") Duration keepEarly,
         @DefaultValue("4") int localThreads) {
     public SagaSettings {
         Expiry.requireLongerThanInbox("highwater.saga.keep", keep);

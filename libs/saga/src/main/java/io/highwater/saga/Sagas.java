@@ -6,6 +6,7 @@ import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.EndedSaga;
 import io.highwater.saga.engine.Operation;
 import io.highwater.saga.engine.SagaDefinition;
+import io.highwater.saga.engine.SagaEvent.CancelRequested;
 import io.highwater.saga.engine.SagaEvent.Replied;
 import io.highwater.saga.engine.SagaState;
 import io.highwater.saga.engine.SagaStatus;
@@ -27,8 +28,6 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -38,14 +37,19 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 ///
 /// Thread-safety: any thread, and any number of instances on one database.
 public final class Sagas {
-    private static final Logger LOG = LoggerFactory.getLogger(Sagas.class);
-
     private final SagaDefinitionRegistry definitions;
     private final SagaInputQueue inputQueue;
     private final SagaExecutor executor;
     private final SagaTracing trace;
     private final TransactionOperations transactions;
     private final TransactionGuard guard;
+
+    /// The saga that has a business key after a start.
+    private record KeyHolder(StoredSaga saga, boolean isNew) {
+        StartResult toResult() {
+            return new StartResult(saga.id(), isNew, saga.state().status());
+        }
+    }
 
     Sagas(
             SagaDefinitionRegistry definitions,
@@ -62,31 +66,31 @@ public final class Sagas {
         this.guard = guard;
     }
 
-    /// Starts a saga under the highest version of its type. If a saga with this type and key exists, running or
-    /// ended, the call is only recorded in its timeline. A warning is logged if that saga has ended or is
-    /// compensating, because the caller cannot detect this. [#startIfAbsent] and [#startIfNotRunning] report it.
+    /// Starts a saga under the highest version of its type. Repeating the call with equal data is harmless, while
+    /// the saga runs and after it has completed.
     ///
     /// @param businessKey identifies the saga's subject, such as an order; 1 to 64 characters
     /// @param data the data from which the saga's commands are built; stored as JSON
-    /// @return the id of the new or existing saga
+    /// @return the id of the new saga, or of the one that the same call has started before
     /// @throws IllegalArgumentException if the type is not defined, the key is invalid, the data has the wrong
     ///     class, or a part of the data would be lost in JSON
+    /// @throws IllegalStateException if the key's saga has started with other data, or has begun to compensate. A
+    ///     caller that catches it can still commit its transaction
     public UUID start(String type, String businessKey, Object data) {
-        var result = startIfAbsent(type, businessKey, data);
-        if (!result.started() && (result.status().isFinal() || result.status() == SagaStatus.COMPENSATING)) {
-            LOG.warn(
-                    "start has started nothing, because the saga {} of the type {} has that key and is {}. Use"
-                            + " startIfNotRunning to reuse the key of an ended saga, or startIfAbsent if this is expected",
-                    result.sagaId(),
-                    type,
-                    result.status());
+        var holder = start(type, businessKey, data, false);
+        var saga = holder.saga();
+        if (!holder.isNew() && saga.state().outcome() == SagaStatus.REJECTED) {
+            throw startedNothing(saga, saga.state().hasEnded() ? "was compensated" : "is being compensated");
         }
-        return result.sagaId();
+        if (!holder.isNew() && !executor.startedWith(saga.id(), data)) {
+            throw startedNothing(saga, "has started with other data");
+        }
+        return saga.id();
     }
 
-    /// Starts a saga like [#start], but reports whether it was started, and logs no warning.
+    /// Starts a saga like [#start] unless one has this key, whatever its data and state, and reports which it was.
     public StartResult startIfAbsent(String type, String businessKey, Object data) {
-        return start(type, businessKey, data, false);
+        return start(type, businessKey, data, false).toResult();
     }
 
     /// Starts a saga like [#startIfAbsent], and also if the saga with this key has ended. The ended saga keeps its
@@ -94,7 +98,7 @@ public final class Sagas {
     ///
     /// This call is not idempotent: repeated after the new saga has ended, it starts another one.
     public StartResult startIfNotRunning(String type, String businessKey, Object data) {
-        return start(type, businessKey, data, true);
+        return start(type, businessKey, data, true).toResult();
     }
 
     /// Requests that a saga compensates. Once the pivot is sent, the request is only recorded in the timeline. If
@@ -104,15 +108,16 @@ public final class Sagas {
     /// @return the saga's state after the call; empty if there is no such saga
     public Optional<SagaState> cancel(String type, String businessKey, String reason) {
         var address = Address.of(type, businessKey);
+        var request = new CancelRequested(reason);
         return inTransaction(() -> {
             var hanging = inputQueue.findBlockedInLocalStep(address);
             if (hanging.isPresent()) {
-                inputQueue.park(ParkedInput.cancellation(address, reason));
+                inputQueue.park(ParkedInput.cancellation(address, request));
                 return hanging.map(StoredSaga::state);
             }
             return inputQueue
                     .open(address)
-                    .map(saga -> inputQueue.cancel(saga, reason).state());
+                    .map(saga -> inputQueue.cancel(saga, request).state());
         });
     }
 
@@ -139,12 +144,22 @@ public final class Sagas {
         if (operator.isBlank() || reason.isBlank()) {
             throw new IllegalArgumentException("a signal needs an operator and a reason");
         }
-        return intervene(sagaId, "SIGNAL", running -> running.signal(message, operator, reason));
+        return intervene(
+                sagaId,
+                "SIGNAL",
+                saga -> saga.state().hasEnded()
+                        ? EndedSaga.REFUSAL
+                        : executor.running(saga).signal(message, operator, reason));
     }
 
     /// Applies an operator's action if the saga's state allows it. Returns empty if there is no such saga.
     public Optional<Decision> operate(UUID sagaId, Operation operation) {
-        return intervene(sagaId, operation.action().name(), running -> running.operate(operation));
+        return intervene(
+                sagaId,
+                operation.action().name(),
+                saga -> saga.state().hasEnded()
+                        ? EndedSaga.operate(saga.state(), operation, executor.now())
+                        : executor.running(saga).operate(operation));
     }
 
     /// Returns the message classes that the saga's current and later waits accept, by message type name. The map is
@@ -167,7 +182,7 @@ public final class Sagas {
         return transactions.execute(transaction -> change.get());
     }
 
-    private StartResult start(String type, String businessKey, Object data, boolean reusesKey) {
+    private KeyHolder start(String type, String businessKey, Object data, boolean reusesKey) {
         if (!BusinessKeys.isValid(businessKey)) {
             throw new IllegalArgumentException("the business key of a saga must have 1 to %s characters, and no NUL"
                     .formatted(BusinessKeys.MAX_CHARS));
@@ -183,9 +198,9 @@ public final class Sagas {
         return inTransaction(() -> startOrFind(definition, businessKey, data, reusesKey));
     }
 
-    private StartResult startOrFind(SagaDefinition<?> definition, String businessKey, Object data, boolean reusesKey) {
-        Supplier<Optional<StartResult>> start = () ->
-                executor.start(definition, businessKey, data, trace.current()).map(saga -> resultOf(saga, true));
+    private KeyHolder startOrFind(SagaDefinition<?> definition, String businessKey, Object data, boolean reusesKey) {
+        Supplier<Optional<KeyHolder>> start = () ->
+                executor.start(definition, businessKey, data, trace.current()).map(saga -> new KeyHolder(saga, true));
         return start.get()
                 .or(() -> keyHolder(Address.of(definition.type(), businessKey), reusesKey))
                 .or(start)
@@ -193,19 +208,21 @@ public final class Sagas {
     }
 
     /// Returns the saga that holds the business key, or empty if it has released the key or was just deleted.
-    private Optional<StartResult> keyHolder(Address address, boolean reusesKey) {
+    private Optional<KeyHolder> keyHolder(Address address, boolean reusesKey) {
         var busy = reusesKey ? inputQueue.findBlockedInLocalStep(address) : inputQueue.findLockedInLocalStep(address);
         var known = busy.or(() -> inputQueue.open(address));
-        if (reusesKey && known.filter(saga -> saga.state().status().isFinal()).isPresent()) {
+        if (reusesKey && known.filter(saga -> saga.state().hasEnded()).isPresent()) {
             executor.releaseKey(known.get());
             return Optional.empty();
         }
         known.ifPresent(executor::noteRepeatedStart);
-        return known.map(saga -> resultOf(saga, false));
+        return known.map(saga -> new KeyHolder(saga, false));
     }
 
-    private static StartResult resultOf(StoredSaga saga, boolean started) {
-        return new StartResult(saga.id(), started, saga.state().status());
+    private static IllegalStateException startedNothing(StoredSaga saga, String why) {
+        return new IllegalStateException(("no saga has started, because the saga %s of the type %s has this key and %s."
+                        + " Use startIfAbsent if that is expected, or startIfNotRunning to reuse the key of an ended saga")
+                .formatted(saga.id(), saga.type(), why));
     }
 
     private boolean deliver(Address address, Object message) {
@@ -225,8 +242,7 @@ public final class Sagas {
                 .isPresent();
     }
 
-    private Optional<Decision> intervene(
-            UUID sagaId, String action, Function<SagaExecutor.Running<?>, Decision> operation) {
+    private Optional<Decision> intervene(UUID sagaId, String action, Function<StoredSaga, Decision> operation) {
         return inTransaction(() -> inputQueue
                 .findBlockedInLocalStep(Address.of(sagaId))
                 .<Decision>map(saga -> new Decision.Refused(LocalStepKey.of(saga) + " is still running"))
@@ -243,12 +259,10 @@ public final class Sagas {
         return decision;
     }
 
-    private Decision decide(StoredSaga saga, Function<SagaExecutor.Running<?>, Decision> operation) {
-        if (saga.state().status().isFinal()) {
-            return EndedSaga.REFUSAL;
-        }
+    private static Decision decide(StoredSaga saga, Function<StoredSaga, Decision> operation) {
+
         try {
-            return operation.apply(executor.running(saga));
+            return operation.apply(saga);
         } catch (StrandedSagaException e) {
             return new Decision.Refused(String.valueOf(e.getMessage()));
         }

@@ -56,7 +56,7 @@ class ForEachIT extends BareApplication {
         });
 
         application(TOUR).run(app -> {
-            var id = app.getBean(Sagas.class).start("tour", "a", Tour.through());
+            var id = app.getBean(Sagas.class).start("tour", "a", Tour.through("Rome", "Rome", "\0"));
             answer(app, id, "BookStay.v1", "\"index\":2,\"town\":\"\\u0000\"", new StayBooked("r2"));
             answer(app, id, "Order.v1", "bus", new Done());
             answer(app, id, "BookStay.v1", "\"index\":0", new StayBooked("r0"));

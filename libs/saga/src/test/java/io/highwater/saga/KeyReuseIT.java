@@ -4,12 +4,17 @@ import static io.highwater.saga.engine.SagaStatus.COMPLETED;
 import static io.highwater.saga.engine.SagaStatus.REJECTED;
 import static io.highwater.saga.engine.SagaStatus.RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.saga.engine.TimelineEntry.What;
+import io.highwater.saga.engine.TripSaga;
 import io.highwater.saga.engine.TripSaga.Paid;
 import io.highwater.saga.engine.TripSaga.Sorry;
+import io.highwater.saga.engine.TripSaga.Trip;
 import io.highwater.saga.store.SagaViews;
 import io.highwater.saga.store.SagaViews.Summary;
 import java.time.Duration;
@@ -18,15 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.event.EventListener;
 
-@ExtendWith(OutputCaptureExtension.class)
 class KeyReuseIT extends BareApplication {
     @Test
-    void aCallerLearnsWhatAStartHasDone(CapturedOutput log) {
+    void aCallerLearnsWhatAStartHasDone() {
         application(paying("trip")).run(app -> {
             var sagas = app.getBean(Sagas.class);
             var first = sagas.startIfAbsent("trip", "a", ADA);
@@ -37,9 +38,58 @@ class KeyReuseIT extends BareApplication {
             assertThat(sagas.start("trip", "a", ADA)).isEqualTo(id);
             reply(app, id, new Paid());
             assertThat(sagas.startIfAbsent("trip", "a", ADA)).isEqualTo(new StartResult(id, false, COMPLETED));
-            assertThat(log).doesNotContain("start has started nothing");
+
             assertThat(sagas.start("trip", "a", ADA)).isEqualTo(id);
-            assertThat(log).contains("start has started nothing, because the saga " + id);
+        });
+    }
+
+    @Test
+    void aStartWithOtherDataOrAfterACompensationThrowsAndLeavesTheTransactionUsable() {
+        application(paying("trip")).run(app -> {
+            var sagas = app.getBean(Sagas.class);
+            var id = sagas.start("trip", "a", ADA);
+
+            transactions(app).executeWithoutResult(_ -> {
+                assertThatIllegalStateException()
+                        .isThrownBy(() -> sagas.start("trip", "a", new Trip("bob")))
+                        .withMessageContainingAll("other data", "startIfAbsent", "startIfNotRunning");
+                sagas.start("trip", "b", ADA);
+            });
+            deliver(app, "", commandOf(id), List.of(new Sorry("a")));
+
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> sagas.start("trip", "a", ADA))
+                    .withMessageContaining("was compensated");
+            assertThat(app.getBean(SagaViews.class).get("trip", "b")).isPresent();
+        });
+    }
+
+    @Test
+    void aRepeatedStartIsHarmlessAfterTheDataHasChanged() {
+        application(TripSaga.version(1, TripSaga.TIMING)
+                        .step(TripSaga.remembered(TripSaga.seat()))
+                        .build())
+                .run(app -> {
+                    var sagas = app.getBean(Sagas.class);
+                    var id = sagas.start("trip", "a", ADA);
+                    reply(app, id, new TripSaga.SeatBooked());
+
+                    assertThat(saga(app, id).data()).contains("ada+seat");
+                    assertThat(sagas.start("trip", "a", ADA)).isEqualTo(id);
+                });
+    }
+
+    @Test
+    void aMessageThatWouldStartASagaWithOtherDataIsRefused() {
+        var started = TripSaga.version(1, TripSaga.TIMING)
+                .startedBy("trip_replies", TripSaga.Approved.class, _ -> "a", it -> new Trip(it.by()))
+                .step(TripSaga.pay());
+        application(started.build()).run(app -> {
+            deliver(app, "", "", List.of(new TripSaga.Approved("ada"), new TripSaga.Approved("ada")));
+
+            assertThatThrownBy(() -> deliver(app, "", "", List.of(new TripSaga.Approved("bob"))))
+                    .isInstanceOf(UndecodableMessageException.class)
+                    .hasMessageContaining("other data");
         });
     }
 

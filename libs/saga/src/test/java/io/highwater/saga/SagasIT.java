@@ -149,7 +149,7 @@ class SagasIT extends BareApplication {
         });
 
         application(V2).run(app -> {
-            var id = app.getBean(Sagas.class).start("trip", "a", ADA);
+            var id = app.getBean(Sagas.class).startIfAbsent("trip", "a", ADA).sagaId();
             reply(app, id, new SeatBooked());
 
             assertThat(app.getBean(SagaViews.class).timeline(id))

@@ -53,7 +53,7 @@ public class Order extends Aggregate<UUID> {
     @Embedded
     private OrderStateColumns state;
 
-    /// The customer's request to cancel; null when there was none.
+    /// The request to cancel; null when there was none.
     @Embedded
     private @Nullable Cancellation cancellation;
 
@@ -155,11 +155,12 @@ public class Order extends Aggregate<UUID> {
     // ---- customer requests
 
     /// Records a request to cancel. The saga may already be past the point where it can compensate.
-    public RequestResult cancel(String reason, Instant now, UUID eventId) {
+    public RequestResult cancel(Requester requester, Instant now, UUID eventId) {
         return switch (state()) {
             case Pending _
             when cancellation == null -> {
-                cancellation = new Cancellation(reason, now, eventId);
+                cancellation = new Cancellation(
+                        requester.publicReason(), now, eventId, requester.operator(), requester.note());
                 yield new RequestResult.Accepted(this);
             }
             case Pending _ -> new RequestResult.Duplicate(this);
@@ -256,7 +257,7 @@ public class Order extends Aggregate<UUID> {
         return history().getLast();
     }
 
-    /// Returns the customer's request to cancel, if there was one.
+    /// Returns the request to cancel, if there was one.
     public Optional<Cancellation> cancelled() {
         return Optional.ofNullable(cancellation);
     }
@@ -291,7 +292,8 @@ public class Order extends Aggregate<UUID> {
 
     /// Returns the event that requests the saga to compensate.
     public OrderEvent eventOf(Cancellation request) {
-        return new CancellationRequested(id, userId, request.reason(), request.requestedAt());
+        return new CancellationRequested(
+                id, userId, request.reason(), request.requestedAt(), request.operator(), request.note());
     }
 
     private List<OrderLine> contractLines() {

@@ -77,7 +77,8 @@ public class OrderRepairService {
     private static boolean apply(Order order, OrderEvent event, UUID id) {
         return switch (event) {
             case OrderPlaced _ -> false;
-            case CancellationRequested it -> order.restore(new Cancellation(it.reason(), it.requestedAt(), id));
+            case CancellationRequested it ->
+                order.restore(new Cancellation(it.reason(), it.requestedAt(), id, it.operator(), it.note()));
             case OrderRejected it -> isChange(order.reject(it.reason(), it.detail(), it.rejectedAt(), id));
             case OrderConfirmed it -> {
                 order.withdrawRejection();

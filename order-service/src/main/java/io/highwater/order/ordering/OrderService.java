@@ -61,16 +61,15 @@ public class OrderService {
 
     /// Requests that the order's saga compensates.
     ///
-    /// @param reason the customer's free text; may be empty
     /// @return empty if there is no such order
     @Transactional
-    public Optional<RequestResult> cancel(UUID id, String reason) {
+    public Optional<RequestResult> cancel(UUID id, Requester requester) {
         return orders.findForUpdate(id).map(order -> {
-            var result = order.cancel(reason, clock.instant(), UuidV7.next(clock));
+            var result = order.cancel(requester, clock.instant(), UuidV7.next(clock));
             if (result instanceof RequestResult.Accepted) {
                 var request = order.cancelled().orElseThrow();
                 events.publish(request.eventId(), order.eventOf(request));
-                AfterCommit.run(() -> LOG.info("{} asks to cancel the order", order.userId()));
+                AfterCommit.run(() -> LOG.info("{} asks to cancel the order", requester.nameFor(order)));
             }
             return result;
         });
@@ -78,17 +77,16 @@ public class OrderService {
 
     /// Starts the return saga.
     ///
-    /// @param why the customer's free text; may be empty
     /// @return empty if there is no such order
     @Transactional
-    public Optional<RequestResult> requestReturn(UUID id, String why) {
+    public Optional<RequestResult> requestReturn(UUID id, Requester requester) {
         return orders.findForUpdate(id).map(order -> {
-            var result = order.requestReturn(why, clock.instant(), UuidV7.next(clock));
+            var result = order.requestReturn(requester.publicReason(), clock.instant(), UuidV7.next(clock));
             if (result instanceof RequestResult.Accepted) {
                 var change = order.latestChange();
                 events.publish(change.eventId(), order.eventOf(change));
                 reviews.cancel(id);
-                AfterCommit.run(() -> LOG.info("{} asks to return the order", order.userId()));
+                AfterCommit.run(() -> LOG.info("{} asks to return the order", requester.nameFor(order)));
             }
             return result;
         });

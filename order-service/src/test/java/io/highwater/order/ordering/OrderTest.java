@@ -123,26 +123,28 @@ class OrderTest {
     @Test
     void aPendingOrderNotesTheWishToCancelOnce() {
         assertThat(alternative(order.requestReturn("", T2, E0))).isEqualTo(Alternative.CANCEL);
-        assertThat(order.cancel("too slow", T1, E1)).isEqualTo(new Accepted(order));
+        assertThat(order.cancel(Requester.customer("too slow"), T1, E1)).isEqualTo(new Accepted(order));
 
         assertThat(order.eventOf(order.cancelled().orElseThrow()))
                 .isEqualTo(new CancellationRequested(id, "alice", "too slow", T1));
-        assertThat(order.cancel("", T2, E2)).isEqualTo(new Duplicate(order));
+        assertThat(order.cancel(Requester.customer(""), T2, E2)).isEqualTo(new Duplicate(order));
     }
 
     @Test
     void whatACustomerHearsDependsOnHowFarTheOrderIs() {
-        assertThat(alternative(confirmed().cancel("", T2, E0))).isEqualTo(Alternative.RETURN_ONCE_SHIPPED);
+        assertThat(alternative(confirmed().cancel(Requester.customer(""), T2, E0)))
+                .isEqualTo(Alternative.RETURN_ONCE_SHIPPED);
         assertThat(order.ship("HW1", T2, E2)).isInstanceOf(Changed.class);
-        assertThat(alternative(order.cancel("", T2, E0))).isEqualTo(Alternative.RETURN);
+        assertThat(alternative(order.cancel(Requester.customer(""), T2, E0))).isEqualTo(Alternative.RETURN);
         assertThat(order.requestReturn("", T2, E0)).isEqualTo(new Accepted(order));
-        assertThat(alternative(order.cancel("", T2, E0))).isEqualTo(Alternative.NONE);
+        assertThat(alternative(order.cancel(Requester.customer(""), T2, E0))).isEqualTo(Alternative.NONE);
         assertThat(order.requestReturn("", T2, E2)).isEqualTo(new Duplicate(order));
     }
 
     @Test
     void nothingIsLeftToDoWithARejectedOrder() {
-        assertThat(alternative(rejected().cancel("", T2, E0))).isEqualTo(Alternative.NONE);
+        assertThat(alternative(rejected().cancel(Requester.customer(""), T2, E0)))
+                .isEqualTo(Alternative.NONE);
         assertThat(alternative(order.requestReturn("", T2, E0))).isEqualTo(Alternative.NONE);
     }
 

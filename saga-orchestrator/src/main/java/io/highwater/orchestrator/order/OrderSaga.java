@@ -37,6 +37,7 @@ import io.highwater.saga.engine.Exchange.Ask;
 import io.highwater.saga.engine.Failure;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.Timing;
+import java.util.Objects;
 
 /// Defines the order saga's steps and commands. To change the steps, add a version, because running sagas need this
 /// one.
@@ -48,7 +49,12 @@ public final class OrderSaga {
     static SagaDefinition<PlacedOrder> definition(Timing timing) {
         return SagaDefinition.of(TYPE, 1, PlacedOrder.class)
                 .startedBy(ORDERS_EVENTS, OrderPlaced.class, OrderParticipant::orderId, PlacedOrder::of)
-                .cancelledBy(ORDERS_EVENTS, CancellationRequested.class, OrderParticipant::orderId, OrderSaga::why)
+                .cancelledBy(
+                        ORDERS_EVENTS,
+                        CancellationRequested.class,
+                        OrderParticipant::orderId,
+                        OrderSaga::why,
+                        OrderSaga::who)
                 .step(compensatable(
                         "reserve-stock",
                         ask(INVENTORY_COMMANDS, OrderSaga::reserveStock, StockReserved.class)
@@ -127,6 +133,12 @@ public final class OrderSaga {
     }
 
     static String why(CancellationRequested request) {
-        return "cancelled by the customer" + (request.reason().isEmpty() ? "" : ": " + request.reason());
+        return request.note() != null
+                ? request.note()
+                : "cancelled by the customer" + (request.reason().isEmpty() ? "" : ": " + request.reason());
+    }
+
+    private static String who(CancellationRequested request) {
+        return Objects.requireNonNullElse(request.operator(), "");
     }
 }

@@ -43,20 +43,19 @@ public record SagaRepairService(Sagas sagas, SagaViews views, SagaRecovery recov
                 UUID.fromString(saga.businessKey()),
                 saga.id(),
                 state.status().name(),
-                state.status().isFinal()
-                        ? ""
-                        : state.awaitingByUrgency().getFirst().step(),
+                state.status().isFinal() ? "" : state.openByUrgency().getFirst().step(),
                 !state.failure().equals(Failure.NONE),
                 state.awaitedCommands(saga.id()));
     }
 
     public boolean ofOrder(SagaRepair repair, String operator, String reason) {
-        var cancellation = first(repair, CancellationRequested.class).map(OrderSaga::why);
+        var cancellation = first(repair, CancellationRequested.class)
+                .map(request -> request.operator() == null
+                        ? new Failure(Failure.CANCELLED, OrderSaga.why(request))
+                        : Failure.BY_OPERATOR);
         // A compensation command carries no failure reason, so the reason is inferred.
         var presumed = has(repair, ReleaseStock.class) || has(repair, VoidPayment.class)
-                ? cancellation
-                        .map(why -> new Failure(Failure.CANCELLED, why))
-                        .orElse(new Failure(Failure.TIMED_OUT, "it was being compensated before a restore"))
+                ? cancellation.orElse(new Failure(Failure.TIMED_OUT, "it was being compensated before a restore"))
                 : Failure.NONE;
         var failure = first(repair, OrderRejected.class)
                 .map(it -> new Failure(it.reason(), it.detail()))
@@ -69,7 +68,7 @@ public record SagaRepairService(Sagas sagas, SagaViews views, SagaRecovery recov
                 operator,
                 reason);
         if (changed && !hasEnded) {
-            cancellation.ifPresent(why -> sagas.cancel(OrderSaga.TYPE, repair.key(), why));
+            cancellation.ifPresent(why -> sagas.cancel(OrderSaga.TYPE, repair.key(), why.detail()));
         }
         return changed;
     }

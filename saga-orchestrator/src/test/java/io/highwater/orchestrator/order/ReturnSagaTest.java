@@ -62,6 +62,8 @@ class ReturnSagaTest {
     @Test
     void nothingButARefusedRefundStopsAReturn() {
         assertThat(tester.runUnderEveryFailure())
+                .filteredOn(outcome -> outcome.faults().stream()
+                        .noneMatch(fault -> fault instanceof Fault.Skipped || fault instanceof Fault.SkippedTooLate))
                 .allMatch(outcome -> outcome.sent(CompleteReturn.class)
                         == outcome.faults().stream().noneMatch(Fault.Refused.class::isInstance));
     }

@@ -12,14 +12,25 @@ record SagaAction(String path, String label, String effect) {
             new SagaAction(
                     "compensate",
                     "Compensate",
-                    "Undoes all steps, and ends the saga as rejected. Not possible once its pivot step has been sent."),
-            new SagaAction("skip-step", "Skip step", "Goes on without the answer, for a step that was done by hand."),
+                    "Undoes all steps, and ends the saga as rejected. Not possible once its pivot step has been sent."
+                            + " Only operators see your reason."),
+            new SagaAction(
+                    "skip-step",
+                    "Skip step",
+                    "Goes on without the answer, for a step that you have done by hand. Its command is withdrawn, so its service"
+                            + " will not do or record the work, not even when it is back. If the service has done it after all,"
+                            + " the saga asks for an operator."),
+            new SagaAction(
+                    "resolve",
+                    "Resolve",
+                    "Confirms that you have dealt with a skipped step that ran after all, for example by undoing what"
+                            + " was done twice. At a wait, it discards the early messages that cannot be applied."),
             new SagaAction("suspend", "Suspend", "Sends no command until the saga is resumed. Answers still count."),
             new SagaAction("resume", "Resume", "Lets a suspended saga go on."));
 
-    /// Whether this is `skip-step`, which applies to one element because it replaces a single command.
-    boolean isSkip() {
-        return path.equals("skip-step");
+    /// Whether this applies to one element of a step, because it is about a single command.
+    boolean isForOneCommand() {
+        return path.equals("skip-step") || path.equals("resolve");
     }
 
     static SagaAction at(String path) {

@@ -107,7 +107,7 @@ final class OrderController {
                 operator,
                 "Return order " + id,
                 new Reason(reason),
-                () -> orders.sendBack(operator, id, new OrderClient.ReasonRequest(reason)));
+                () -> orders.sendBack(operator, id, new OrderClient.ReasonRequest(reason, operator.name())));
         return "redirect:/orders/" + id;
     }
 
@@ -117,7 +117,7 @@ final class OrderController {
                 operator,
                 "Cancel order " + id,
                 new Reason(reason),
-                () -> orders.cancel(operator, id, new OrderClient.ReasonRequest(reason)));
+                () -> orders.cancel(operator, id, new OrderClient.ReasonRequest(reason, operator.name())));
         return "redirect:/orders/" + id;
     }
 

@@ -13,7 +13,6 @@ import io.highwater.examples.trips.Messages.Charged;
 import io.highwater.examples.trips.Messages.Declined;
 import io.highwater.examples.trips.Messages.Reply;
 import io.highwater.examples.trips.Messages.SoldOut;
-import io.highwater.outbox.consume.EveryDelivery;
 import io.highwater.outbox.participant.SagaSteps;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -24,7 +23,6 @@ import org.springframework.stereotype.Component;
 /// The participants: the airline, the hotel, the car rental and the bank. Each would be a service with a topic and a
 /// database of its own. [SagaSteps] keeps the hotels of one trip apart, although they share the step name `hotel`.
 @Component
-@EveryDelivery
 @KafkaListener(groupId = "partners", topics = COMMANDS)
 class ParticipantListener {
     private static final long CREDIT_CENTS = 500_000;

@@ -10,7 +10,6 @@ import io.highwater.contracts.inventory.StockLine;
 import io.highwater.contracts.orders.OrderShipped;
 import io.highwater.inventory.stock.ReservationRequest;
 import io.highwater.inventory.stock.ReservationService;
-import io.highwater.outbox.consume.EveryDelivery;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
@@ -28,20 +27,17 @@ class InventoryListener {
     }
 
     @KafkaHandler
-    @EveryDelivery
     void on(ReserveStock command) {
         var quantities = command.lines().stream().collect(toMap(StockLine::sku, StockLine::quantity, Math::addExact));
         reservationService.reserve(command.sagaId(), command.orderId(), new ReservationRequest(quantities));
     }
 
     @KafkaHandler
-    @EveryDelivery
     void on(ReleaseStock command) {
         reservationService.release(command.sagaId(), command.orderId());
     }
 
     @KafkaHandler
-    @EveryDelivery
     void on(ReturnStock command) {
         reservationService.restock(command.sagaId(), command.orderId());
     }

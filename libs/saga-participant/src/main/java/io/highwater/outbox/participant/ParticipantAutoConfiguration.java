@@ -1,5 +1,6 @@
 package io.highwater.outbox.participant;
 
+import io.highwater.listeners.internal.handle.Participant;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.housekeeping.Expiry;
@@ -43,6 +44,11 @@ public final class ParticipantAutoConfiguration {
                 outbox,
                 json.getIfUnique(JsonMapper::shared),
                 clock.getIfUnique(Clock::systemUTC));
+    }
+
+    @Bean
+    Participant highwaterStoredSteps(DataSource dataSource, Tables tables, Outbox outbox) {
+        return new StoredSteps(JdbcClient.create(dataSource), tables, outbox);
     }
 
     @Bean

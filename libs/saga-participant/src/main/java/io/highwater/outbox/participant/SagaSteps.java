@@ -1,12 +1,17 @@
 package io.highwater.outbox.participant;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.highwater.outbox.Envelope;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
+import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.housekeeping.Expiry;
-import io.highwater.outbox.internal.json.StrictJson;
 import io.highwater.outbox.internal.message.CurrentMessage;
+import io.highwater.outbox.internal.message.PayloadReader;
+import io.highwater.outbox.internal.message.PayloadWriter;
 import io.highwater.outbox.internal.schema.Catalog;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Tables;
@@ -26,8 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
 /// Makes a saga participant idempotent: executes each step of a saga once, and stores its reply.
 ///
 /// A saga that gets no reply resends the command with the same message id. The step is then not executed again. Its
-/// stored reply is resent with the original id, so a consumer that has already read it ignores it. The command listener
-/// therefore needs `@EveryDelivery`.
+/// stored reply is resent with the original id, so a consumer that has already read it ignores it. A
+/// command that the saga
+/// has withdrawn, because an operator skipped its step, is not executed.
 ///
 /// While a command for one element of a `ForEach` step is handled, the element's index is appended to the step name
 /// (`book-hotel[3]`), so each element is executed and compensated once. The name then has at most 53 characters. The
@@ -38,8 +44,12 @@ public class SagaSteps {
     static final Schema SCHEMA = new Schema(
             "saga steps",
             "saga_step",
-            List.of("io/highwater/outbox/schema/1-saga-steps.sql"),
-            List.of(new Schema.Mark(1, "saga_step", "saga_id", "step", "reply_id", "reply_type", "reply", "done_at")));
+            List.of(
+                    "io/highwater/outbox/schema/1-saga-steps.sql",
+                    "io/highwater/outbox/schema/2-saga-step-commands.sql"),
+            List.of(
+                    new Schema.Mark(1, "saga_step", "saga_id", "step", "reply_id", "reply_type", "reply", "done_at"),
+                    new Schema.Mark(2, "saga_step", "command_id", "reply_topic")));
 
     private static final String DEFAULT_TOPIC = "saga_replies";
 
@@ -52,14 +62,16 @@ public class SagaSteps {
     private final JdbcClient jdbc;
     private final Tables tables;
     private final Outbox outbox;
-    private final StrictJson json;
+    private final PayloadWriter writer;
+    private final PayloadReader reader;
     private final Clock clock;
 
     public SagaSteps(JdbcClient jdbc, Tables tables, Outbox outbox, JsonMapper json, Clock clock) {
         this.jdbc = jdbc;
         this.tables = tables;
         this.outbox = outbox;
-        this.json = new StrictJson(json);
+        this.writer = new PayloadWriter(json);
+        this.reader = new PayloadReader(json);
         this.clock = clock;
     }
 
@@ -109,6 +121,7 @@ public class SagaSteps {
     /// @param step the name passed to `executeOnce`; at most 59 characters
     /// @param replies a sealed interface of the replies to the step and to its compensation
     /// @param undo undoes the step; receives its stored reply, which may be a refusal
+    /// @throws IllegalStateException if the stored reply no longer fits its class. The message names the field
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void compensate(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Consumer<? super R> undo, R reply) {
@@ -116,7 +129,7 @@ public class SagaSteps {
         requireName(name, MAX_STEP_CHARS - COMPENSATION.length());
         executeOnce(replyTopic, sagaId, COMPENSATION + step, replies, () -> {
             // If the step has no row yet, this inserts one without a reply, which blocks the step.
-            if (!claim(sagaId, name)) {
+            if (!claim(sagaId, name, replyTopic)) {
                 stored(sagaId, name).ifPresent(stored -> undo.accept(read(stored, replies)));
             }
             return reply;
@@ -142,13 +155,16 @@ public class SagaSteps {
 
     private <R> void execute(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
-        if (claim(sagaId, step)) {
+        if (claim(sagaId, step, replyTopic)) {
             var reply = action.get();
             var id = UuidV7.next(clock);
             send(replyTopic, sagaId, id, reply);
             store(sagaId, step, id, reply);
         } else {
-            stored(sagaId, step).ifPresent(stored -> send(replyTopic, sagaId, stored.replyId(), read(stored, replies)));
+            stored(sagaId, step).ifPresent(stored -> {
+                send(replyTopic, sagaId, stored.replyId(), read(stored, replies));
+                noteCommand(sagaId, step, replyTopic);
+            });
         }
     }
 
@@ -168,16 +184,42 @@ public class SagaSteps {
         }
     }
 
-    /// Inserts the step's row, and returns false if it exists. Waits for a concurrent insert of the same step.
-    private boolean claim(UUID sagaId, String step) {
-        return jdbc.sql(tables.in("INSERT INTO saga_step (saga_id, step) VALUES (:saga, :step) ON CONFLICT DO NOTHING"))
+    /// Inserts the step's row, and returns false if it exists or the current command is withdrawn. Waits for a
+    /// concurrent insert of the same step.
+    private boolean claim(UUID sagaId, String step, String replyTopic) {
+        return jdbc.sql(tables.in("""
+            INSERT INTO saga_step (saga_id, step, command_id, reply_topic) SELECT :saga, :step, :command, :topic
+            WHERE NOT EXISTS (SELECT FROM saga_step WHERE saga_id = :saga AND step = :withdrawal)
+            ON CONFLICT DO NOTHING\
+            """))
                         .param("saga", sagaId)
                         .param("step", step)
+                        .param("command", currentCommandId())
+                        .param("topic", replyTopic)
+                        .param("withdrawal", StoredSteps.withdrawalOf(currentCommandId()))
                         .update()
                 == 1;
     }
 
+    /// Links a restored or older step to its command, whose next repetition the inbox will keep from the handler.
+    private void noteCommand(UUID sagaId, String step, String replyTopic) {
+        jdbc.sql(tables.in("""
+            UPDATE saga_step SET command_id = :command, reply_topic = :topic
+            WHERE saga_id = :saga AND step = :step AND command_id IS DISTINCT FROM :command\
+            """))
+                .param("saga", sagaId)
+                .param("step", step)
+                .param("command", currentCommandId())
+                .param("topic", replyTopic)
+                .update();
+    }
+
+    private static String currentCommandId() {
+        return CurrentMessage.get().map(Envelope::id).orElse("");
+    }
+
     private void store(UUID sagaId, String step, UUID replyId, Object reply) {
+        var type = MessageTypes.of(reply.getClass()).orElseThrow();
         jdbc.sql(tables.in("""
             INSERT INTO saga_step (saga_id, step, reply_id, reply_type, reply) VALUES (:saga, :step, :id, :type, :reply)
             ON CONFLICT (saga_id, step) DO UPDATE
@@ -186,8 +228,8 @@ public class SagaSteps {
                 .param("saga", sagaId)
                 .param("step", step)
                 .param("id", replyId)
-                .param("type", MessageTypes.of(reply.getClass()).orElseThrow())
-                .param("reply", json.mapper().writeValueAsString(reply))
+                .param("type", type)
+                .param("reply", writer.write(reply, type))
                 .update();
     }
 
@@ -213,8 +255,13 @@ public class SagaSteps {
                 .findAny()
                 .orElseThrow(() -> new IllegalStateException("the stored reply %s is not %s, nor permitted by it"
                         .formatted(stored.replyType(), replies.getSimpleName())));
-        var reader = json.readerOfStored(type);
-        return replies.cast(StrictJson.read(reader, reader.createParser(stored.reply())));
+        try {
+            return replies.cast(reader.read(stored.reply().getBytes(UTF_8), stored.replyType(), type));
+        } catch (UndecodableMessageException e) {
+            // The command is in order, so it must be retried like any other whose handler fails.
+            throw new IllegalStateException(
+                    "the stored reply no longer fits %s: %s".formatted(type.getSimpleName(), e.getMessage()));
+        }
     }
 
     private record Stored(UUID replyId, String replyType, String reply) {}

@@ -132,6 +132,31 @@ class SagaStepsIT {
         assertThat(sent).isEmpty();
     }
 
+    @Test
+    void aWithdrawnCommandIsNotExecutedAndNotUndone() {
+        new StoredSteps(JdbcClient.create(DATABASE), TABLES, this::append).withdrawn(saga.toString(), "first");
+
+        inOneTransaction(asCommand("first", this::book), asCommand("second", this::cancel));
+
+        assertThat(bookings).isZero();
+        assertThat(undone).isEmpty();
+        assertThat(sent).extracting(OutboxMessage::payload).containsExactly(new Cancelled());
+    }
+
+    @MessageType("Booked.v1")
+    record BookedSuite(String suite) {}
+
+    @Test
+    void aStoredReplyThatNoLongerFitsStopsTheCompensationAndNamesTheField() {
+        inOneTransaction(() -> steps.executeOnce(saga, "book", BookedSuite.class, () -> new BookedSuite("royal")));
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> inOneTransaction(this::cancel))
+                .withMessageContaining("room is missing");
+
+        assertThat(sent).hasSize(1);
+    }
+
     private Runnable asElement(int index, Runnable handler) {
         return asCommand("00000000-0000-8000-%s000%s".formatted(saga.toString().substring(19, 32), index), handler);
     }

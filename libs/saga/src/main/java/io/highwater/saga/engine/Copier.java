@@ -18,4 +18,7 @@ public interface Copier<D> {
     default Object copyMessage(Object message) {
         return message;
     }
+
+    /// Throws if the outbox would refuse the command, for example for its size.
+    default void requireSendable(Decision.Command command) {}
 }

@@ -13,22 +13,25 @@ public sealed interface Decision {
     /// @param timeline the entries to append to the saga's timeline, in order
     /// @param changed the saga with its new data or replies; null if they are unchanged
     /// @param thrown exceptions from the definition's functions; each has a `CODE_FAILED` timeline entry
+    /// @param withdrawals the earlier commands that their participants must block
     record Moved(
             SagaState state,
             List<Command> commands,
             List<TimelineEntry> timeline,
             @Nullable Saga<?> changed,
-            List<Throwable> thrown)
+            List<Throwable> thrown,
+            List<Withdrawal> withdrawals)
             implements Decision {
         public Moved {
+            withdrawals = List.copyOf(withdrawals);
             commands = List.copyOf(commands);
             timeline = List.copyOf(timeline);
             thrown = List.copyOf(thrown);
         }
 
-        /// Creates a decision without exceptions.
+        /// Creates a decision without exceptions or withdrawals.
         public Moved(SagaState state, List<Command> commands, List<TimelineEntry> timeline, @Nullable Saga<?> changed) {
-            this(state, commands, timeline, changed, List.of());
+            this(state, commands, timeline, changed, List.of(), List.of());
         }
 
         /// Creates a decision that leaves the data and the replies unchanged.
@@ -51,4 +54,7 @@ public sealed interface Decision {
     /// @param id the message id; unchanged when the command is resent, so that participants can detect duplicates
     /// @param step the name of the command's step, or [SagaDefinition#REJECTION]
     record Command(UUID id, String topic, UUID sagaId, Leg leg, String step, Object message) {}
+
+    /// A request to the participant on this topic not to execute a command.
+    record Withdrawal(UUID commandId, String topic) {}
 }

@@ -3,6 +3,7 @@ package io.highwater.saga.engine;
 import io.highwater.saga.engine.Decision.Command;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.SagaState.Awaiting;
+import io.highwater.saga.engine.SagaState.Withdrawn;
 import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class DecisionBuilder<D> {
     private final List<Command> commands = new ArrayList<>();
     private final List<TimelineEntry> timeline = new ArrayList<>();
     private final List<Throwable> thrown = new ArrayList<>();
+    private final List<Decision.Withdrawal> withdrawals = new ArrayList<>();
     private final boolean isStart;
 
     private Saga<D> saga;
@@ -34,6 +36,7 @@ final class DecisionBuilder<D> {
     private Failure failure;
     private final Instant startedAt;
     private Instant expiresAt;
+    private final List<Withdrawn> withdrawn;
 
     DecisionBuilder(SagaDefinition<D> definition, Copier<D> copier, Saga<D> saga, SagaState state, Instant now) {
         this.definition = definition;
@@ -47,6 +50,7 @@ final class DecisionBuilder<D> {
         this.failure = state.failure();
         this.startedAt = state.startedAt();
         this.expiresAt = state.expiresAt();
+        this.withdrawn = new ArrayList<>(state.withdrawn());
     }
 
     SagaDefinition<D> definition() {
@@ -226,8 +230,24 @@ final class DecisionBuilder<D> {
         expiresAt = from.plus(definition.timing().deadline());
     }
 
+    /// @throws RuntimeException if the command cannot be sent, so that only its own step fails
     void send(Command command) {
+        copier.requireSendable(command);
         commands.add(command);
+    }
+
+    /// Tells the participant to block a command that may be under way, and watches for its reply.
+    void withdraw(Leg leg, String step) {
+        if (withdrawn.stream().noneMatch(it -> it.leg() == leg && it.step().equals(step))) {
+            withdrawn.add(new Withdrawn(leg, step, false));
+            withdrawals.add(new Decision.Withdrawal(
+                    definition.commandId(saga.id(), leg, step),
+                    definition.exchange(leg, step).topic()));
+        }
+    }
+
+    boolean ranAfterSkip(String step) {
+        return withdrawn.stream().anyMatch(it -> it.hasRun() && it.step().equals(step));
     }
 
     void note(What what, String step, String detail) {
@@ -248,10 +268,11 @@ final class DecisionBuilder<D> {
 
     Moved moved() {
         return new Moved(
-                new SagaState(steps.toStates(), awaited(), suspended, failure, startedAt, expiresAt),
+                new SagaState(steps.toStates(), awaited(), suspended, failure, startedAt, expiresAt, withdrawn),
                 commands,
                 timeline,
                 sagaChanged ? saga : null,
-                thrown);
+                thrown,
+                withdrawals);
     }
 }

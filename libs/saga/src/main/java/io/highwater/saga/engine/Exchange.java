@@ -90,7 +90,8 @@ public record Exchange<D>(
         return new Exchange<>(topic, command, success, refusals, whyNotSkipped, updates, otherCommand);
     }
 
-    /// Returns a copy that an operator may skip without a reply, after doing the work manually.
+    /// Returns a copy that an operator may skip without a reply, after doing the work manually. The command
+    /// is then withdrawn.
     public Exchange<D> skippable() {
         return new Exchange<>(topic, command, success, refusals, "", updates, withoutReply);
     }

@@ -20,6 +20,10 @@ public record Failure(String reason, String detail) {
     /// A local step, or a function that begins a step, threw at every attempt, or a `ForEach` list is too long.
     public static final String FAILED = "FAILED";
 
+    /// The failure after an operator's cancellation. Customers may read it, so the operator's name and reason are only
+    /// in the timeline.
+    public static final Failure BY_OPERATOR = new Failure(CANCELLED, "cancelled by an operator");
+
     boolean isNone() {
         return equals(NONE);
     }

@@ -8,7 +8,9 @@ public sealed interface Input {
     record Start(String businessKey, Object data) implements Input {}
 
     /// A request to cancel the saga with this business key.
-    record Cancel(String businessKey, String reason) implements Input {}
+    ///
+    /// @param operator the operator who asks; empty for anyone else
+    record Cancel(String businessKey, String reason, String operator) implements Input {}
 
     /// A reply that is addressed by saga id.
     record ReplyTo(UUID sagaId) implements Input {}

@@ -3,7 +3,6 @@ package io.highwater.saga.engine;
 import io.highwater.saga.engine.Exchange.Ask;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,15 +18,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Thread-safety: immutable.
 public final class Local<D> implements Step<D> {
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
+
     private final String name;
     private final Function<Ask<D>, D> code;
     private final @Nullable Consumer<Ask<D>> compensation;
     private final ReplyTypes<D> exceptions;
     private final boolean skippable;
-    private final @Nullable Duration timeout;
+    private final Duration timeout;
 
     Local(String name, Function<Ask<D>, D> code) {
-        this(name, code, null, ReplyTypes.of(null), false, null);
+        this(name, code, null, ReplyTypes.of(null), false, DEFAULT_TIMEOUT);
     }
 
     private Local(
@@ -36,7 +37,7 @@ public final class Local<D> implements Step<D> {
             @Nullable Consumer<Ask<D>> compensation,
             ReplyTypes<D> exceptions,
             boolean skippable,
-            @Nullable Duration timeout) {
+            Duration timeout) {
         this.name = name;
         this.code = code;
         this.compensation = compensation;
@@ -61,7 +62,8 @@ public final class Local<D> implements Step<D> {
     }
 
     /// Returns a copy in which an attempt of the code or its compensation fails after this time: its transaction is
-    /// rolled back, and its thread is interrupted. There is no timeout by default.
+    /// rolled back, and its thread is interrupted. The default is one minute. The saga's deadline ends
+    /// an attempt too.
     ///
     /// @throws IllegalArgumentException unless the limit is positive
     public Local<D> timeout(Duration limit) {
@@ -81,9 +83,9 @@ public final class Local<D> implements Step<D> {
         return StepKind.LOCAL;
     }
 
-    /// Returns the limit set by [#timeout(Duration)], or empty if there is none.
-    public Optional<Duration> timeout() {
-        return Optional.ofNullable(timeout);
+    /// Returns the limit of one attempt; see [#timeout(Duration)].
+    public Duration timeout() {
+        return timeout;
     }
 
     /// Runs the code or its compensation, and returns the saga's new data.

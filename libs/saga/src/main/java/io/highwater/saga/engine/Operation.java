@@ -6,7 +6,7 @@ package io.highwater.saga.engine;
 ///     any. Among parallel steps, only this one is retried or skipped. A [ForEach] step stands for all its awaited
 ///     elements, and `book-hotel[3]` for one
 /// @param operator the name of the operator
-/// @param reason the justification, which is recorded in the timeline
+/// @param reason the justification, which is recorded in the timeline and nowhere else
 public record Operation(Action action, String step, String operator, String reason) {
     public Operation {
         if (operator.isBlank() || reason.isBlank()) {
@@ -24,11 +24,15 @@ public record Operation(Action action, String step, String operator, String reas
         RETRY,
         /// Starts compensation. Only allowed until the pivot is sent.
         COMPENSATE,
-        /// Continues without the awaited reply, because the step was done manually. See [Exchange#skippable].
+        /// Continues without the awaited reply, because the step was done manually, and withdraws its command. See
+        /// [Exchange#skippable].
         SKIP_STEP,
         /// Stops sending commands until the saga is resumed. Replies are still applied.
         SUSPEND,
         /// Resumes a suspended saga.
-        RESUME
+        RESUME,
+        /// Confirms that a skipped step that ran after all has been dealt with, or discards the early messages for
+        /// which a wait's function throws.
+        RESOLVE
     }
 }

@@ -14,11 +14,13 @@ final class OperationHandler<D> {
     private final SagaDefinition<D> definition;
     private final DecisionBuilder<D> decision;
     private final StepSequencer<D> sequencer;
+    private final EarlyMessageHandler<D> early;
 
     OperationHandler(DecisionBuilder<D> decision) {
         this.definition = decision.definition();
         this.decision = decision;
         this.sequencer = new StepSequencer<>(decision);
+        this.early = new EarlyMessageHandler<>(decision);
     }
 
     Decision operated(Operation operation) {
@@ -26,6 +28,9 @@ final class OperationHandler<D> {
                 .filter(awaited -> List.of("", awaited.step(), definition.stepName(awaited.step()))
                         .contains(operation.step()))
                 .toList();
+        if (meant.isEmpty() && decision.ranAfterSkip(operation.step())) {
+            return new Refused(operation.step() + " was skipped, but has run after all: resolve it");
+        }
         if (meant.isEmpty()) {
             return new Refused("the saga waits for %s, not for %s".formatted(awaitedSteps(), operation.step()));
         }
@@ -35,6 +40,7 @@ final class OperationHandler<D> {
             case SKIP_STEP -> skip(meant, operation);
             case SUSPEND -> suspend(operation);
             case RESUME -> resume(operation);
+            case RESOLVE -> discardEarlyMessages(meant, operation);
         };
     }
 
@@ -80,7 +86,7 @@ final class OperationHandler<D> {
         }
         decision.setSuspended(false);
         decision.note(What.OPERATOR_COMPENSATED, awaited.step(), operation);
-        sequencer.abort(awaited.step(), new Failure(Failure.CANCELLED, operation.reason()));
+        sequencer.abort(awaited.step(), Failure.BY_OPERATOR);
         return decision.moved();
     }
 
@@ -89,14 +95,40 @@ final class OperationHandler<D> {
             return new Refused("the saga waits for %s: name the step to skip".formatted(awaitedSteps()));
         }
         var awaited = meant.getFirst();
-        var whyNot = whyNotSkipped(awaited);
+        var whyNot = definition.whyNotSkipped(awaited.leg(), awaited.step());
         if (!whyNot.isEmpty()) {
             return new Refused(awaited.step() + " " + whyNot + (isWaiting(awaited) ? "" : ": retry it"));
         }
         decision.note(What.OPERATOR_SKIPPED, awaited.step(), operation);
         decision.restartDeadline(decision.now());
-        var mayStillHappen = awaited.leg() == Leg.ACTION && !awaited.isHeld() && !decision.failedToBegin(awaited);
-        sequencer.advancePast(awaited, mayStillHappen ? StepStatus.SKIPPED : StepStatus.SETTLED);
+        var hasBegun = !awaited.isHeld() && !decision.failedToBegin(awaited);
+        if (definition.sendsCommand(awaited.step())) {
+            withdraw(awaited, hasBegun);
+        }
+        sequencer.advancePast(
+                awaited, awaited.leg() == Leg.ACTION && hasBegun ? StepStatus.SKIPPED : StepStatus.SETTLED);
+        return decision.moved();
+    }
+
+    /// A skipped compensation takes its action with it: that may be under way too, and nothing would undo it.
+    private void withdraw(Awaiting skipped, boolean wasSent) {
+        if (skipped.leg() == Leg.COMPENSATION) {
+            decision.withdraw(Leg.ACTION, skipped.step());
+        }
+        if (wasSent) {
+            decision.withdraw(skipped.leg(), skipped.step());
+        }
+    }
+
+    private Decision discardEarlyMessages(List<Awaiting> meant, Operation operation) {
+        var stuck = early.stuckAmong(meant);
+        if (stuck.isEmpty()) {
+            return new Refused(
+                    "no skipped step has run, and no early message is unusable: there is nothing to resolve");
+        }
+        stuck.forEach(wait -> decision.note(What.OPERATOR_RESOLVED, wait, operation));
+        stuck.forEach(early::discardUnusable);
+        early.beginAgain(stuck);
         return decision.moved();
     }
 
@@ -125,13 +157,15 @@ final class OperationHandler<D> {
     /// Restarts the steps with their first attempt, and restarts the saga's deadline. Running waits are unchanged.
     private void proceed(List<Awaiting> meant, Predicate<Awaiting> failedToBegin) {
         var notBegun = meant.stream().filter(failedToBegin).toList();
+        var stuck = early.stuckAmong(meant);
         meant.stream().filter(awaited -> !isWaiting(awaited)).forEach(awaited -> {
             decision.restartDeadline(decision.now());
-            if (!notBegun.contains(awaited)) {
+            if (!notBegun.contains(awaited) && !stuck.contains(awaited.step())) {
                 beginAgain(awaited);
             }
         });
-        sequencer.reachAgain(notBegun, attempt -> 1);
+        sequencer.reachAgain(notBegun, _ -> 1);
+        early.beginAgain(stuck);
     }
 
     /// Restarts a step. A wait that continues on timeout is due at once: its time has already elapsed, and the
@@ -149,16 +183,6 @@ final class OperationHandler<D> {
         return definition.waitOf(awaited.step()).isPresent()
                 && awaited.dueAt() != null
                 && !decision.failedToBegin(awaited);
-    }
-
-    private String whyNotSkipped(Awaiting awaited) {
-        var step = awaited.step();
-        return definition
-                .waitOf(step)
-                .map(Wait::isSkippable)
-                .or(() -> definition.localOf(step).map(Local::isSkippable))
-                .map(skippable -> skippable ? "" : Exchange.NOT_SKIPPABLE)
-                .orElseGet(() -> definition.exchange(awaited.leg(), step).whyNotSkipped());
     }
 
     private String awaitedSteps() {

@@ -2,12 +2,12 @@ package io.highwater.saga.engine;
 
 import io.highwater.saga.engine.internal.ElementValues;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /// One running saga.
 ///
@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 ///     `ACTION/book-hotel`. The engine also keeps the elements of a [ForEach] here
 public record Saga<D>(UUID id, String businessKey, D data, Map<String, Object> replies) {
     private static final String MOVE = "MOVE/";
+    private static final String UNUSABLE = "UNUSABLE/";
     private static final String INDEX = "INDEX";
 
     public Saga {
@@ -38,26 +39,40 @@ public record Saga<D>(UUID id, String businessKey, D data, Map<String, Object> r
     }
 
     Saga<D> withoutReply(Leg leg, String step) {
-        var fewer = new HashMap<>(replies);
-        fewer.remove(leg + "/" + step);
-        return new Saga<>(id, businessKey, data, fewer);
+        return without(leg + "/" + step);
     }
 
-    /// Returns the `movedBy` messages that are kept until the current stage ends, in arrival order.
-    List<Object> earlyMoves() {
-        return Stream.iterate(0, number -> replies.containsKey(MOVE + number), number -> number + 1)
-                .map(number -> Objects.requireNonNull(replies.get(MOVE + number)))
-                .toList();
+    /// Returns the early message for which this wait's `onMessage` has thrown.
+    Optional<Object> unusable(String wait) {
+        return Optional.ofNullable(replies.get(UNUSABLE + wait));
+    }
+
+    Saga<D> withUnusable(String wait, Object message) {
+        return with(UNUSABLE + wait, message);
+    }
+
+    Saga<D> withoutUnusable(String wait) {
+        return without(UNUSABLE + wait);
+    }
+
+    /// Returns the `movedBy` messages that are not applied yet, numbered in arrival order.
+    SortedMap<Integer, Object> earlyMoves() {
+        var moves = new TreeMap<Integer, Object>();
+        replies.forEach((key, message) -> {
+            if (key.startsWith(MOVE)) {
+                moves.put(Integer.valueOf(key.substring(MOVE.length())), message);
+            }
+        });
+        return moves;
     }
 
     Saga<D> withEarlyMove(Object message) {
-        return with(MOVE + earlyMoves().size(), message);
+        var moves = earlyMoves();
+        return with(MOVE + (moves.isEmpty() ? 0 : moves.lastKey() + 1), message);
     }
 
-    Saga<D> withoutEarlyMoves() {
-        var fewer = new HashMap<>(replies);
-        fewer.keySet().removeIf(key -> key.startsWith(MOVE));
-        return new Saga<>(id, businessKey, data, fewer);
+    Saga<D> withoutEarlyMove(int number) {
+        return without(MOVE + number);
     }
 
     ElementValues elements(String step) {
@@ -84,6 +99,12 @@ public record Saga<D>(UUID id, String businessKey, D data, Map<String, Object> r
         var more = new HashMap<>(replies);
         more.put(key, value);
         return new Saga<>(id, businessKey, data, more);
+    }
+
+    private Saga<D> without(String key) {
+        var fewer = new HashMap<>(replies);
+        fewer.remove(key);
+        return new Saga<>(id, businessKey, data, fewer);
     }
 
     Saga<D> withData(D changed) {

@@ -203,6 +203,19 @@ public final class SagaDefinition<D> {
         };
     }
 
+    /// Whether an operator may skip this leg of a step.
+    public boolean isSkippable(Leg leg, String step) {
+        return whyNotSkipped(leg, step).isEmpty();
+    }
+
+    String whyNotSkipped(Leg leg, String step) {
+        return waitOf(step)
+                .map(Wait::isSkippable)
+                .or(() -> localOf(step).map(Local::isSkippable))
+                .map(skippable -> skippable ? "" : Exchange.NOT_SKIPPABLE)
+                .orElseGet(() -> exchange(leg, step).whyNotSkipped());
+    }
+
     /// Whether the saga with this id has a command with that id, sent or not.
     public boolean hasCommand(UUID sagaId, UUID commandId) {
         return CommandIds.contain(commandId, sagaId, steps.stream().map(Step::name));
@@ -435,10 +448,26 @@ public final class SagaDefinition<D> {
         /// Cancels the saga that such a message names, unless its pivot or a retriable step has begun.
         public <M> Builder<D> cancelledBy(
                 String topic, Class<M> messageType, Function<M, String> businessKey, Function<M, String> reason) {
+            return cancelledBy(topic, messageType, businessKey, reason, _ -> "");
+        }
+
+        /// Cancels like [#cancelledBy(String, Class, Function, Function)], for a message that an operator may have
+        /// caused. Only the timeline then has the name and the reason, and the saga fails with
+        /// [Failure#BY_OPERATOR].
+        ///
+        /// @param operator returns the operator's name, of at most 128 characters, or an empty string for
+        /// anyone else
+        public <M> Builder<D> cancelledBy(
+                String topic,
+                Class<M> messageType,
+                Function<M, String> businessKey,
+                Function<M, String> reason,
+                Function<M, String> operator) {
             requests.add(Route.of(
                     topic,
                     messageType,
-                    (key, message) -> new Input.Cancel(businessKey.apply(message), reason.apply(message))));
+                    (_, message) -> new Input.Cancel(
+                            businessKey.apply(message), reason.apply(message), operator.apply(message))));
             return this;
         }
 

@@ -23,7 +23,16 @@ public sealed interface SagaEvent {
     /// A request to cancel the saga, which compensates unless its pivot or a retriable step has begun.
     ///
     /// @param reason a human-readable explanation
-    record CancelRequested(String reason) implements SagaEvent {}
+    /// @param operator the operator who asks, whose reason then stays in the timeline; empty for anyone else
+    record CancelRequested(String reason, String operator) implements SagaEvent {
+        public CancelRequested(String reason) {
+            this(reason, "");
+        }
+
+        boolean isByOperator() {
+            return !operator.isEmpty();
+        }
+    }
 
     /// A start was requested for a saga that already exists.
     record StartedAgain() implements SagaEvent {}

@@ -69,10 +69,10 @@ final class SagaEventHandler<D> {
                 .filter(step -> takes(leg, step, reply))
                 .toList();
         if (fitting.size() > 1) {
-            decision.ignore(reply, "it names no command, and fits " + String.join(" and ", fitting));
+            throw new AmbiguousReplyException(reply, String.join(" and ", fitting));
         } else if (fitting.stream()
                 .anyMatch(step -> definition.elementStep(step).isPresent())) {
-            decision.ignore(reply, "it names no command, and fits every element of " + fitting.getFirst());
+            throw new AmbiguousReplyException(reply, "every element of " + fitting.getFirst());
         } else {
             take(
                     reply,
@@ -151,14 +151,18 @@ final class SagaEventHandler<D> {
     }
 
     void cancelRequested(SagaEvent.CancelRequested request) {
+        var step = decision.first().step();
+        var actor = request.isByOperator() ? request.operator() : TimelineEntry.SAGA;
         if (decision.first().leg() != Leg.ACTION) {
-            decision.note(What.CANCEL_IGNORED, "", "the saga has turned back already");
+            decision.note(What.CANCEL_IGNORED, "", actor, "the saga has turned back already");
         } else if (!decision.canCompensate()) {
-            decision.note(
-                    What.CANCEL_IGNORED, decision.first().step(), "too late: from here on the saga only goes forward");
+            decision.note(What.CANCEL_IGNORED, step, actor, "too late: from here on the saga only goes forward");
+        } else if (request.isByOperator()) {
+            decision.note(What.OPERATOR_COMPENSATED, step, actor, request.reason());
+            sequencer.abort(step, Failure.BY_OPERATOR);
         } else {
-            decision.note(What.CANCEL_ACCEPTED, decision.first().step(), request.reason());
-            sequencer.abort(decision.first().step(), new Failure(Failure.CANCELLED, request.reason()));
+            decision.note(What.CANCEL_ACCEPTED, step, request.reason());
+            sequencer.abort(step, new Failure(Failure.CANCELLED, request.reason()));
         }
     }
 }

@@ -40,17 +40,25 @@ public final class SagaMachine<D> {
 
     /// Applies one event. An event that does not fit the state is only recorded in the timeline. If a reply's
     /// update function throws, the exception is propagated and the reply is not applied.
+    ///
+    /// @throws AmbiguousReplyException if a reply fits several commands, and names none
     public Moved on(Saga<D> saga, SagaState state, SagaEvent event, Instant now) {
-        if (state.status().isFinal()) {
-            return EndedSaga.on(state, event, now);
+        if (state.hasEnded()) {
+            return EndedSaga.on(definition, saga.id(), state, event, now);
+        }
+        var late = event instanceof SagaEvent.Replied reply
+                ? new WithdrawnCommands(state, now).replied(definition, saga.id(), reply)
+                : Optional.<Moved>empty();
+        if (late.isPresent()) {
+            return late.get();
         }
         var decision = new DecisionBuilder<>(definition, copier, saga, state, now);
         var handler = new SagaEventHandler<>(decision);
         switch (event) {
             case SagaEvent.Replied reply -> handler.replied(reply);
-            case SagaEvent.DeadlinePassed ignored -> handler.deadlinesPassed(now);
+            case SagaEvent.DeadlinePassed _ -> handler.deadlinesPassed(now);
             case SagaEvent.CancelRequested request -> handler.cancelRequested(request);
-            case SagaEvent.StartedAgain ignored -> handler.startedAgain();
+            case SagaEvent.StartedAgain _ -> handler.startedAgain();
         }
         return decision.moved();
     }
@@ -67,6 +75,13 @@ public final class SagaMachine<D> {
     /// [SagaEvent.DeadlinePassed], and then calls [#ran] or [#failed] with the same arguments.
     public Optional<Supplier<D>> dueCode(Saga<D> saga, SagaState state, Instant now) {
         return new LocalStepHandler<>(new DecisionBuilder<>(definition, copier, saga, state, now)).dueCode();
+    }
+
+    /// Returns when the saga expires, or empty if it can no longer compensate.
+    public Optional<Instant> deadline(Saga<D> saga, SagaState state, Instant now) {
+        return new DecisionBuilder<>(definition, copier, saga, state, now).canCompensate()
+                ? Optional.of(state.expiresAt())
+                : Optional.empty();
     }
 
     /// Completes the due local step with the data that its code returned.
@@ -89,15 +104,21 @@ public final class SagaMachine<D> {
 
     /// Applies an operator's action, or refuses it if the state does not allow it.
     public Decision operate(Saga<D> saga, SagaState state, Operation operation, Instant now) {
-        return state.status().isFinal()
-                ? EndedSaga.REFUSAL
+        if (state.hasEnded()) {
+            return EndedSaga.operate(state, operation, now);
+        }
+        var resolved = operation.action() == Operation.Action.RESOLVE
+                ? new WithdrawnCommands(state, now).resolved(operation)
+                : Optional.<Moved>empty();
+        return resolved.isPresent()
+                ? resolved.get()
                 : new OperationHandler<>(new DecisionBuilder<>(definition, copier, saga, state, now))
                         .operated(operation);
     }
 
     /// Applies an operator's message for a [Wait]. Refuses it if it would be ignored, or its function throws.
     public Decision signal(Saga<D> saga, SagaState state, Object message, String operator, String reason, Instant now) {
-        return state.status().isFinal()
+        return state.hasEnded()
                 ? EndedSaga.REFUSAL
                 : new OperationHandler<>(new DecisionBuilder<>(definition, copier, saga, state, now))
                         .signalled(message, operator, reason);
@@ -135,6 +156,6 @@ public final class SagaMachine<D> {
                 .map(step -> new StepState(step.name(), StepStatus.PENDING))
                 .toList();
         var expiresAt = now.plus(definition.timing().deadline());
-        return new SagaState(steps, List.of(), false, Failure.NONE, startedAt, expiresAt);
+        return new SagaState(steps, List.of(), false, Failure.NONE, startedAt, expiresAt, List.of());
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The state of a saga, which either awaits the steps of one stage or has ended.
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 ///   RUNNING ⇄ WAITING                        waits for a time or a signal; can end in the same ways as RUNNING
 ///   RUNNING, COMPENSATING ⇄ NEEDS_OPERATOR   out of attempts and cannot compensate; a reply or a retry continues
+///   any ⇄ NEEDS_OPERATOR                     a skipped step has run after all; the other steps go on
 ///   RUNNING, COMPENSATING ⇄ SUSPENDED        by an operator: replies are applied, but nothing is sent
 /// ```
 ///
@@ -31,14 +33,17 @@ import org.jspecify.annotations.Nullable;
 /// @param suspended whether an operator has suspended the saga
 /// @param failure why the saga compensates, or [Failure#NONE]
 /// @param expiresAt the saga's deadline, at which it compensates unless the pivot is sent
+/// @param withdrawn the commands that were under way when an operator skipped their step
 public record SagaState(
         List<StepState> steps,
         List<Awaiting> awaiting,
         boolean suspended,
         Failure failure,
         Instant startedAt,
-        Instant expiresAt) {
+        Instant expiresAt,
+        List<Withdrawn> withdrawn) {
     public SagaState {
+        withdrawn = List.copyOf(withdrawn);
         steps = List.copyOf(steps);
         awaiting = List.copyOf(awaiting);
     }
@@ -67,10 +72,33 @@ public record SagaState(
 
     public record StepState(String name, StepStatus status) {}
 
+    /// A command that its participant was told to block.
+    ///
+    /// @param hasRun whether the participant has reported success nevertheless, which an operator must resolve
+    public record Withdrawn(Leg leg, String step, boolean hasRun) {}
+
+    /// Whether no step is left. The [#status] is still `NEEDS_OPERATOR` while a skipped step [has run][#ranAfterSkip].
+    public boolean hasEnded() {
+        return awaiting.isEmpty();
+    }
+
+    /// Returns how the saga ends if nothing more fails: `COMPLETED` or `REJECTED`.
+    public SagaStatus outcome() {
+        return failure.isNone() ? SagaStatus.COMPLETED : SagaStatus.REJECTED;
+    }
+
+    /// Returns the commands that took effect although an operator had done their work by hand.
+    public List<Withdrawn> ranAfterSkip() {
+        return withdrawn.stream().filter(Withdrawn::hasRun).toList();
+    }
+
     /// Returns the status that summarizes this state.
     public SagaStatus status() {
-        if (awaiting.isEmpty()) {
-            return failure.isNone() ? SagaStatus.COMPLETED : SagaStatus.REJECTED;
+        if (!ranAfterSkip().isEmpty()) {
+            return SagaStatus.NEEDS_OPERATOR;
+        }
+        if (hasEnded()) {
+            return outcome();
         }
         if (suspended) {
             return SagaStatus.SUSPENDED;
@@ -91,6 +119,14 @@ public record SagaState(
                 .toList();
     }
 
+    /// Returns what an operator should look at, in this order: the steps that [#ranAfterSkip], and the awaited ones.
+    public List<Awaiting> openByUrgency() {
+        return Stream.concat(
+                        ranAfterSkip().stream().map(it -> new Awaiting(it.leg(), it.step(), 1, null)),
+                        awaitingByUrgency().stream())
+                .toList();
+    }
+
     /// Returns when the next [SagaEvent.DeadlinePassed] is due, or empty if no timer is running.
     public Optional<Instant> wakeUp() {
         Instant earliest = null;
@@ -105,16 +141,23 @@ public record SagaState(
     /// Returns the ids of the awaited commands, which their replies carry as the causation id.
     public Set<UUID> awaitedCommands(UUID sagaId) {
         return awaiting.stream()
-                .map(awaited -> ElementName.parse(awaited.step())
-                        .filter(element ->
-                                steps.stream().noneMatch(step -> step.name().equals(awaited.step())))
-                        .map(element -> CommandIds.of(sagaId, awaited.leg(), element))
-                        .orElseGet(() -> CommandIds.of(sagaId, awaited.leg(), awaited.step())))
+                .map(awaited -> commandId(sagaId, awaited.leg(), awaited.step()))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /// Checks a command id like [SagaDefinition#hasCommand], but without needing the definition.
     public boolean hasCommand(UUID sagaId, UUID commandId) {
         return CommandIds.contain(commandId, sagaId, steps.stream().map(StepState::name));
+    }
+
+    UUID commandId(UUID sagaId, Leg leg, String name) {
+        return ElementName.parse(name)
+                .filter(_ -> steps.stream().noneMatch(step -> step.name().equals(name)))
+                .map(element -> CommandIds.of(sagaId, leg, element))
+                .orElseGet(() -> CommandIds.of(sagaId, leg, name));
+    }
+
+    SagaState withWithdrawn(List<Withdrawn> commands) {
+        return new SagaState(steps, awaiting, suspended, failure, startedAt, expiresAt, commands);
     }
 }

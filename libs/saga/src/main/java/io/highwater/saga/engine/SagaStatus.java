@@ -11,7 +11,7 @@ public enum SagaStatus {
     /// The saga is in a [Wait] of its definition. This does not indicate a problem.
     WAITING;
 
-    /// Whether the saga has ended, so that its status never changes again.
+    /// Whether the saga has ended. Only a skipped step that runs after all can still change its status.
     public boolean isFinal() {
         return this == COMPLETED || this == REJECTED;
     }

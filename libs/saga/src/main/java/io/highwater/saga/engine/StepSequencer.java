@@ -60,33 +60,8 @@ final class StepSequencer<D> {
             var begun = stage.names().stream()
                     .filter(wait -> decision.status(wait) == StepStatus.WAITING)
                     .toList();
-            begun.forEach(this::dropUnusableMessage);
-            begun.forEach(this::takeEarlyMessage);
+            new EarlyMessageHandler<>(decision).deliverTo(begun);
         }
-    }
-
-    /// Drops an early message whose update throws, so that it does not fail the event that began its wait. The
-    /// sender can then send a corrected message.
-    private void dropUnusableMessage(String wait) {
-        var replies = definition.replies(Leg.ACTION, wait);
-        decision.saga().reply(Leg.ACTION, wait).ifPresent(message -> {
-            try {
-                decision.dataAfter(replies, message);
-            } catch (RuntimeException e) {
-                decision.change(decision.saga().withoutReply(Leg.ACTION, wait));
-                decision.note(
-                        What.CODE_FAILED,
-                        wait,
-                        "the early %s is dropped: %s"
-                                .formatted(message.getClass().getSimpleName(), e));
-            }
-        });
-    }
-
-    private void takeEarlyMessage(String wait) {
-        decision.saga()
-                .reply(Leg.ACTION, wait)
-                .ifPresent(message -> decision.awaited(wait).ifPresent(awaited -> answered(awaited, message)));
     }
 
     /// @param message the success or a refusal of a command or a wait

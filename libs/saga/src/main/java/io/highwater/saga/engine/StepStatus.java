@@ -10,7 +10,7 @@ public enum StepStatus {
     SUCCEEDED(true),
     /// The step was refused and had no effect, so there is nothing to undo.
     REFUSED(false),
-    /// An operator skipped the step without a reply. The action may have taken effect, or may still do so.
+    /// An operator skipped the step without a reply. The action may have taken effect before its withdrawal.
     SKIPPED(true),
     COMPENSATING(true),
     COMPENSATED(false),

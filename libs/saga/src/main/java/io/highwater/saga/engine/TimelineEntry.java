@@ -47,6 +47,8 @@ public record TimelineEntry(Instant at, What what, String actor, String step, St
         CODE_FAILED,
         OPERATOR_SIGNALLED,
         /// The saga's state was rebuilt from its commands and replies after a database restore.
-        REBUILT
+        REBUILT,
+        /// An operator has dealt with a skipped step that ran after all, or has discarded an unusable early message.
+        OPERATOR_RESOLVED
     }
 }

@@ -27,6 +27,7 @@ final class WaitMover<D> {
             update(wait, signal.message());
             decision.awaited().stream()
                     .filter(awaited -> !decision.failedToBegin(awaited))
+                    .filter(awaited -> !new EarlyMessageHandler<>(decision).hasUnusable(awaited.step()))
                     .forEach(awaited -> move(awaited, signal.message()));
         } else {
             decision.change(decision.saga().withEarlyMove(signal.message()));
@@ -34,21 +35,18 @@ final class WaitMover<D> {
         }
     }
 
-    /// Applies the kept messages; call it between two stages. A message whose update throws is dropped, so that it
-    /// does not fail the event that ended the stage.
+    /// Applies the kept messages; call it between two stages. A message whose update throws is kept for the next call,
+    /// so that it does not fail the event that ended the stage.
     void applyEarlyMoves() {
-        var messages = decision.saga().earlyMoves();
-        if (!messages.isEmpty()) {
-            decision.change(decision.saga().withoutEarlyMoves());
-        }
-        for (var message : messages) {
-            waitMovedBy(message)
-                    .ifPresent(wait -> decision.succeeds(
-                            wait.name(),
-                            () -> "the early %s is dropped"
-                                    .formatted(message.getClass().getSimpleName()),
-                            () -> update(wait, message)));
-        }
+        decision.saga().earlyMoves().forEach((number, message) -> {
+            var isDone = waitMovedBy(message)
+                    .map(wait -> decision.succeeds(
+                            wait.name(), () -> EarlyMessageHandler.cannotApply(message), () -> update(wait, message)))
+                    .orElse(true);
+            if (isDone) {
+                decision.change(decision.saga().withoutEarlyMove(number));
+            }
+        });
     }
 
     /// Returns the first current or future wait that this message moves.

@@ -43,4 +43,11 @@ public sealed interface Fault {
 
     /// The reply, or the message of a wait, arrives twice.
     record ReplyRepeated(Leg leg, String step) implements Fault {}
+
+    /// An operator skips a skippable step just after it has begun, and the participant blocks its command.
+    record Skipped(Leg leg, String step) implements Fault {}
+
+    /// An operator skips a skippable step, but the participant has executed its command before it learns of that.
+    /// The operator then resolves the saga.
+    record SkippedTooLate(Leg leg, String step) implements Fault {}
 }

@@ -1,6 +1,7 @@
 package io.highwater.saga.testing;
 
 import io.highwater.outbox.MessageTypes;
+import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Decision.Command;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.Input;
@@ -16,6 +17,7 @@ import io.highwater.saga.engine.TimelineEntry;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,6 +48,7 @@ final class SimulatedRun<D> {
     private final Set<Task> begun = new LinkedHashSet<>();
     private final Queue<Task> underWay = new ArrayDeque<>();
     private final Set<Task> unread = new LinkedHashSet<>();
+    private final Set<Task> blocked = new HashSet<>();
     private final Map<Task, Command> sent = new LinkedHashMap<>();
     private final List<TimelineEntry> timeline = new ArrayList<>();
     private Instant now = START;
@@ -97,7 +100,9 @@ final class SimulatedRun<D> {
                 machine.dueCode(saga, state, now).ifPresentOrElse(this::run, () -> on(new SagaEvent.DeadlinePassed()));
             } else if (!unread.isEmpty()) {
                 participantsComeBack();
-            } else if (!state.status().isFinal()) {
+            } else if (!state.ranAfterSkip().isEmpty()) {
+                operate(Operation.Action.RESOLVE, "");
+            } else if (!state.hasEnded()) {
                 retry();
             } else {
                 return this;
@@ -108,7 +113,7 @@ final class SimulatedRun<D> {
 
     /// Simulates an operator who retries the saga, and has the missing signals sent again.
     private void retry() {
-        apply((Moved) machine.operate(saga, state, new Operation(Operation.Action.RETRY, "test", "stuck"), now));
+        operate(Operation.Action.RETRY, "");
         awaited().filter(task -> task.kindIn(definition) == StepKind.WAIT).forEach(underWay::add);
     }
 
@@ -116,8 +121,30 @@ final class SimulatedRun<D> {
         if (happensOnce(Fault.Cancelled.class, task)) {
             on(new SagaEvent.CancelRequested("cancelled by the test"));
         }
+        if (happensOnce(Fault.Skipped.class, task) && skip(task)) {
+            blocked.add(task);
+            blocked.add(new Task(Leg.ACTION, task.step()));
+        } else if (happensOnce(Fault.SkippedTooLate.class, task)) {
+            skip(task);
+        }
         move(task);
         answer(task);
+    }
+
+    /// Skips a task, and returns false if the saga has already left it.
+    private boolean skip(Task task) {
+        var isAwaited = awaited().anyMatch(task::equals);
+        if (isAwaited) {
+            operate(Operation.Action.SKIP_STEP, task.step());
+        }
+        return isAwaited;
+    }
+
+    private void operate(Operation.Action action, String step) {
+        switch (machine.operate(saga, state, new Operation(action, step, "test", "by the test"), now)) {
+            case Moved moved -> apply(moved);
+            case Decision.Refused(var why) -> throw new IllegalStateException(why);
+        }
     }
 
     /// Delivers the registered messages that move this wait. Each is sent once, even if several waits accept it.
@@ -128,6 +155,9 @@ final class SimulatedRun<D> {
     }
 
     private void answer(Task task) {
+        if (blocked.contains(task)) {
+            return;
+        }
         if (ahead(Fault.Down.class, task).isPresent()) {
             unread.add(task);
             return;

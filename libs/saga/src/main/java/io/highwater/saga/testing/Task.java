@@ -65,6 +65,10 @@ record Task(Leg leg, String step) {
         if (leg == Leg.ACTION) {
             faults.add(new Fault.Cancelled(step));
         }
+        if (definition.isSkippable(leg, step)) {
+            faults.add(new Fault.Skipped(leg, step));
+            definition.topicOf(leg, step).ifPresent(_ -> faults.add(new Fault.SkippedTooLate(leg, step)));
+        }
         return faults;
     }
 }

@@ -171,6 +171,12 @@ class SagaController {
         return operate(sagaId, request.operation(Action.RESUME, login));
     }
 
+    @PostMapping("/{sagaId}/resolve")
+    SagaResource resolve(
+            @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
+        return operate(sagaId, request.operation(Action.RESOLVE, login));
+    }
+
     @ExceptionHandler
     ProblemDetail refused(InvalidRequestException refusal) {
         return refusal.problem();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.highwater.saga.engine.Leg;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaState.StepState;
+import io.highwater.saga.engine.SagaState.Withdrawn;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.Step;
 import io.highwater.saga.engine.StepKind;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param traceId the trace in which the saga started; empty if it was not traced
 /// @param awaiting the command whose reply is awaited, the most urgent of several; absent if the saga has ended
 /// @param alongside the other awaited commands, if steps run in parallel
+/// @param ranAfterSkip the skipped steps that have run after all. They come first in `awaiting`, even after the end
 /// @param signals the message types that the saga's current and later waits accept
 record SagaResource(
         UUID sagaId,
@@ -42,6 +44,7 @@ record SagaResource(
         String traceId,
         @Nullable AwaitingResource awaiting,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AwaitingResource> alongside,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ranAfterSkip,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> signals,
         List<StepResource> steps,
         List<TimelineEntry> timeline) {
@@ -73,7 +76,7 @@ record SagaResource(
             List<TimelineEntry> timeline,
             String businessKeyName) {
         var state = saga.state();
-        var awaited = state.awaitingByUrgency().stream()
+        var awaited = state.openByUrgency().stream()
                 .map(it -> new AwaitingResource(
                         it.step(), it.leg().name(), it.attempt(), topic(definition, it.leg(), it.step())))
                 .toList();
@@ -101,6 +104,7 @@ record SagaResource(
                 traceId(saga.traceparent()),
                 awaited.isEmpty() ? null : awaited.getFirst(),
                 awaited.stream().skip(1).toList(),
+                state.ranAfterSkip().stream().map(Withdrawn::step).toList(),
                 signals,
                 steps,
                 timeline);

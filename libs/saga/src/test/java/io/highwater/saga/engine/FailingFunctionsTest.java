@@ -122,6 +122,37 @@ class FailingFunctionsTest {
         assertThat(saga.operated(Action.RETRY).state.wakeUp()).contains(saga.now);
     }
 
+    @Test
+    void anEarlyMessageThatThrowsIsKeptForAnOperatorsRetry() {
+        var saga = approvedEarly();
+        assertThat(saga.operated(Action.RETRY).state.status()).isEqualTo(SagaStatus.NEEDS_OPERATOR);
+
+        broken = false;
+
+        assertThat(saga.operated(Action.RETRY).takeSent()).containsExactly(new Pay("ada+boss"));
+    }
+
+    @Test
+    void anEarlyMessageThatThrowsCanBeReplacedOrDiscardedAndHindersNoCancellation() {
+        assertThat(approvedEarly().operated(Action.RESOLVE).state.status()).isEqualTo(SagaStatus.WAITING);
+        assertThat(approvedEarly().operated(Action.COMPENSATE).state.status()).isEqualTo(SagaStatus.COMPENSATING);
+        var saga = approvedEarly();
+
+        broken = false;
+
+        assertThat(saga.signalled(new Approved("deputy")).takeSent()).containsExactly(new Pay("ada+deputy"));
+    }
+
+    private SagaDriver approvedEarly() {
+        var approval = Step.<Trip>waitFor("approval", Approved.class, Duration.ofDays(3))
+                .onMessage(Approved.class, (trip, approved) -> unlessBroken(trip.plus(approved.by())));
+        var saga = of(PAUSE, approval, TripSaga.pay())
+                .signalled(new Approved("boss"))
+                .silentFor(1);
+        assertThat(saga.state.status()).isEqualTo(SagaStatus.NEEDS_OPERATOR);
+        return saga;
+    }
+
     private <T> T unlessBroken(T result) {
         if (broken) {
             throw new NoSuchFieldError("no country");

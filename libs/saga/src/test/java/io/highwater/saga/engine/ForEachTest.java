@@ -5,6 +5,7 @@ import static io.highwater.saga.engine.TourSaga.stays;
 import static io.highwater.saga.engine.TripSaga.TIMING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.saga.engine.Decision.Command;
 import io.highwater.saga.engine.Decision.Moved;
@@ -145,10 +146,11 @@ class ForEachTest {
         book(0);
 
         book(0, 2);
-        apply(machine.on(saga, state, new Replied(new StayBooked("x"), Replied.UNSTATED), now));
 
         assertThat(state.awaiting()).extracting(Awaiting::step).containsExactly("stay[1]");
-        assertThat(timeline.getLast().detail()).contains("names no command, and fits every element of stay");
+        assertThatThrownBy(() -> machine.on(saga, state, new Replied(new StayBooked("x"), Replied.UNSTATED), now))
+                .isInstanceOf(AmbiguousReplyException.class)
+                .hasMessageContaining("fits every element of stay");
     }
 
     @Test
@@ -301,6 +303,8 @@ class ForEachTest {
                 .flatExtracting(Outcome::faults)
                 .contains(new Fault.Refused("stay[1]", Sorry.class), new Fault.Down(Leg.COMPENSATION, "stay[0]"));
         assertThat(outcomes)
+                .filteredOn(it ->
+                        it.timeline().stream().noneMatch(entry -> entry.what() == TimelineEntry.What.OPERATOR_SKIPPED))
                 .allMatch(it ->
                         it.status() == SagaStatus.REJECTED || it.messages().contains(new Order("voucher r1")));
     }

@@ -99,13 +99,14 @@ class MovedWaitTest {
     }
 
     @Test
-    void aMessageThatThrowsFailsItselfOrIsDroppedIfItCameEarly() {
+    void aMessageThatThrowsFailsItselfOrNeedsAnOperatorIfItCameEarly() {
         var early = saga(TripSaga.seat(), DEPARTURE).signalled(new Postponed("soon"));
 
         early.signalled(new Postponed("1")).replied(new SeatBooked());
 
         assertThat(early.history()).containsOnlyOnce(What.CODE_FAILED);
-        assertThat(early.state.wakeUp()).contains(day(11));
+        assertThat(early.operated(Action.RETRY).state.status()).isEqualTo(SagaStatus.NEEDS_OPERATOR);
+        assertThat(early.operated(Action.RESOLVE).state.wakeUp()).contains(day(11));
         assertThatThrownBy(() -> early.signalled(new Postponed("soon"))).isInstanceOf(NumberFormatException.class);
     }
 

@@ -54,7 +54,7 @@ class OperationTest {
         trip.operated(Action.COMPENSATE);
 
         assertThat(trip.lastCommand().message()).isEqualTo(new CancelRoom("ada"));
-        assertThat(trip.state.failure()).isEqualTo(new Failure(Failure.CANCELLED, "because"));
+        assertThat(trip.state.failure()).isEqualTo(Failure.BY_OPERATOR);
     }
 
     @Test

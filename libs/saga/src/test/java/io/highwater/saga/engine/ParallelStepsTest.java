@@ -3,6 +3,7 @@ package io.highwater.saga.engine;
 import static io.highwater.saga.engine.Leg.ACTION;
 import static io.highwater.saga.engine.Leg.COMPENSATION;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.saga.engine.Decision.Refused;
 import io.highwater.saga.engine.Operation.Action;
@@ -74,11 +75,12 @@ class ParallelStepsTest {
 
     @Test
     void aReplyThatNamesNoCommandCountsOnlyIfItsTypeTellsTheStep() {
-        trip.repliedWithCause(new CarBooked(), Replied.UNSTATED).repliedWithCause(new Sorry("?"), Replied.UNSTATED);
+        trip.repliedWithCause(new CarBooked(), Replied.UNSTATED);
 
         assertThat(trip.step("car")).isEqualTo(StepStatus.SUCCEEDED);
         assertThat(trip.step("room")).isEqualTo(StepStatus.IN_FLIGHT);
-        assertThat(trip.timeline.getLast().detail()).isEqualTo("Sorry: it names no command, and fits room and car");
+        assertThatThrownBy(() -> trip.repliedWithCause(new Sorry("?"), Replied.UNSTATED))
+                .hasMessage("Sorry fits room and car, so it must name its command in ce_causationid");
     }
 
     @Test

@@ -61,7 +61,7 @@ class SagaDefinitionTest {
         assertThat(definition.inputs("trip_replies", "", new Sorry("7"))).containsExactly(new Input.ReplyAbout("7"));
         assertThat(definition.inputs("wishes", "", "ada"))
                 .containsExactly(new Input.Start("trip-ada", new Trip("ada")));
-        assertThat(definition.inputs("wishes", "", 7)).containsExactly(new Input.Cancel("trip-7", "ill"));
+        assertThat(definition.inputs("wishes", "", 7)).containsExactly(new Input.Cancel("trip-7", "ill", ""));
         assertThat(definition.inputs("wishes", id.toString(), new Paid())).isEmpty();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> definition.inputs("trip_replies", "ada", new Paid()))

@@ -17,6 +17,7 @@ final class SagaDriver {
     Saga<Trip> saga = TripSaga.saga();
     final List<Command> sent = new ArrayList<>();
     final List<TimelineEntry> timeline = new ArrayList<>();
+    final List<UUID> withdrawn = new ArrayList<>();
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
     SagaState state;
 
@@ -135,6 +136,7 @@ final class SagaDriver {
 
     private void remember(Moved moved) {
         sent.addAll(moved.commands());
+        moved.withdrawals().forEach(it -> withdrawn.add(it.commandId()));
         timeline.addAll(moved.timeline());
     }
 }

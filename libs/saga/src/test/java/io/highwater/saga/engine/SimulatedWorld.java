@@ -210,6 +210,10 @@ final class SimulatedWorld {
         saga = moved.sagaAfter(saga);
         state = moved.state();
         moved.commands().forEach(this::send);
+        if (!state.ranAfterSkip().isEmpty()) { // These participants ignore withdrawals.
+            check(operatorsActed && state.status() == SagaStatus.NEEDS_OPERATOR, "a skipped step that runs is shown");
+            operate(Operation.Action.RESOLVE, "");
+        }
         if (state.awaiting().stream().anyMatch(it -> it.step().equals("approval"))) {
             check(!wasApproved, "an approval counts whenever it comes");
             if (!approverHasDecided) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.saga.engine.Leg;
 import io.highwater.saga.engine.SagaStatus;
+import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.engine.TripSaga;
 import io.highwater.saga.engine.TripSaga.Approved;
 import io.highwater.saga.engine.TripSaga.BookCar;
@@ -53,6 +54,8 @@ class EveryKindOfStepTest {
                 .flatExtracting(Outcome::faults)
                 .contains(new Fault.Early("approval"), new Fault.Down(Leg.COMPENSATION, "budget"));
         assertThat(outcomes)
+                .filteredOn(it ->
+                        it.timeline().stream().noneMatch(entry -> entry.what() == TimelineEntry.What.OPERATOR_SKIPPED))
                 .allMatch(it -> it.status() == SagaStatus.COMPLETED
                         ? new Trip("ada+budget+room+car+boss+invoice").equals(it.data())
                         : it.ran(Leg.ACTION, "budget") == it.ran(Leg.COMPENSATION, "budget"));

@@ -51,10 +51,22 @@ class SagaTesterTest {
                 .contains(
                         List.of(),
                         List.of(new Fault.Down(ACTION, "pay")),
+                        List.of(new Fault.Skipped(ACTION, "pay")),
+                        List.of(new Fault.Cancelled("seat"), new Fault.SkippedTooLate(COMPENSATION, "seat")),
                         List.of(new Fault.Cancelled("seat"), new Fault.ReplyLost(COMPENSATION, "seat")));
         assertThat(outcomes)
                 .extracting(outcome -> outcome.failure().reason())
                 .containsOnly("", "NO", Failure.TIMED_OUT, Failure.CANCELLED);
+    }
+
+    @Test
+    void onlyASkipThatComesTooLateNeedsAnOperator() {
+        var tester = tester(trip.step(TripSaga.seat()).step(TripSaga.pay()));
+
+        assertThat(tester.run(new Fault.Skipped(ACTION, "pay")).neededOperator())
+                .isFalse();
+        assertThat(tester.run(new Fault.SkippedTooLate(ACTION, "pay")).neededOperator())
+                .isTrue();
     }
 
     @Test

@@ -31,6 +31,9 @@ public class OrderEventListener {
     @KafkaListener(groupId = "notification-service", topics = Topics.ORDERS_EVENTS)
     @Transactional
     public void handle(OrderEvent event, Envelope envelope) {
+        if (event instanceof CancellationRequested request && request.operator() != null) {
+            return; // The customer has not asked for it, and learns of it from the rejection.
+        }
         deliveries.create(new CustomerEvent(event, event.orderId(), event.userId(), timeOf(event)), envelope);
     }
 

@@ -5,11 +5,12 @@ import io.highwater.order.ordering.Order;
 import io.highwater.order.ordering.OrderStatus;
 import java.time.Instant;
 
-/// The outcome of a customer's request to cancel.
+/// The outcome of a request to cancel.
 ///
+/// @param byOperator whether an operator asked, and not the customer
 /// @param reason the customer's free text; may be empty
 /// @param detail an explanation of the outcome, and of the customer's options
-record CancellationResource(Outcome outcome, String reason, Instant requestedAt, String detail) {
+record CancellationResource(Outcome outcome, boolean byOperator, String reason, Instant requestedAt, String detail) {
     /// The outcome, derived from the order's status: the saga has either compensated or continued.
     enum Outcome {
         REQUESTED,
@@ -19,7 +20,8 @@ record CancellationResource(Outcome outcome, String reason, Instant requestedAt,
 
     static CancellationResource of(Order order, Cancellation request) {
         var outcome = outcomeFor(order.state().status());
-        return new CancellationResource(outcome, request.reason(), request.requestedAt(), detail(outcome, order));
+        return new CancellationResource(
+                outcome, request.operator() != null, request.reason(), request.requestedAt(), detail(outcome, order));
     }
 
     private static Outcome outcomeFor(OrderStatus status) {

@@ -5,6 +5,7 @@ import io.highwater.order.ordering.OrderRepository;
 import io.highwater.order.ordering.OrderService;
 import io.highwater.order.ordering.RequestResult;
 import io.highwater.order.ordering.RequestResult.Alternative;
+import io.highwater.order.ordering.Requester;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.Text;
 import io.highwater.outbox.web.Violation;
@@ -42,12 +43,23 @@ class CustomerController {
     }
 
     /// Optional body of both requests. Generated clients depend on its schema name.
+    ///
+    /// @param operator set by an operator who acts on their own account, so that the customer does not
+    /// see the reason.
+    ///     With tokens, the token's subject replaces it, and a customer's token makes it void
     @Schema(name = "Wish")
     record ReasonRequest(
-            @Text(max = MAX_REASON_CHARS) @Nullable String reason) {
-        static String reasonOf(@Nullable ReasonRequest request, Errors errors) {
+            @Text(max = MAX_REASON_CHARS) @Nullable String reason,
+            @Text(max = 128) @Nullable String operator) {
+        static Requester requesterOf(@Nullable ReasonRequest request, Errors errors) {
             Violations.refuse(errors);
-            return request == null || request.reason() == null ? "" : request.reason();
+            var reason = request == null || request.reason == null ? "" : request.reason;
+            return request == null
+                            || request.operator == null
+                            || request.operator.isBlank()
+                            || Caller.current().customer().isPresent()
+                    ? Requester.customer(reason)
+                    : new Requester(Caller.name(request.operator), reason);
         }
     }
 
@@ -59,7 +71,7 @@ class CustomerController {
             @Valid @RequestBody(required = false) @Nullable ReasonRequest request,
             Errors errors) {
         try (var _ = MDC.putCloseable("orderId", id.toString())) {
-            return respond(id, orderService.cancel(own(id), ReasonRequest.reasonOf(request, errors)));
+            return respond(id, orderService.cancel(own(id), ReasonRequest.requesterOf(request, errors)));
         }
     }
 
@@ -71,7 +83,7 @@ class CustomerController {
             @Valid @RequestBody(required = false) @Nullable ReasonRequest request,
             Errors errors) {
         try (var _ = MDC.putCloseable("orderId", id.toString())) {
-            return respond(id, orderService.requestReturn(own(id), ReasonRequest.reasonOf(request, errors)));
+            return respond(id, orderService.requestReturn(own(id), ReasonRequest.requesterOf(request, errors)));
         }
     }
 

@@ -5,7 +5,6 @@ import io.highwater.contracts.payments.AuthorizePayment;
 import io.highwater.contracts.payments.CapturePayment;
 import io.highwater.contracts.payments.RefundPayment;
 import io.highwater.contracts.payments.VoidPayment;
-import io.highwater.outbox.consume.EveryDelivery;
 import io.highwater.payment.credit.PaymentService;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -13,7 +12,6 @@ import org.springframework.stereotype.Component;
 
 /// Receives saga commands. A repeated command gets the stored reply again.
 @Component
-@EveryDelivery
 @KafkaListener(groupId = "payment-service", topics = Topics.PAYMENT_COMMANDS)
 class PaymentCommandListener {
     private final PaymentService paymentService;

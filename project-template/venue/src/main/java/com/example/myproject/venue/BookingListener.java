@@ -13,7 +13,6 @@ import com.example.myproject.contracts.VenueMessages.Refused;
 import com.example.myproject.contracts.VenueMessages.Reply;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Outbox;
-import io.highwater.outbox.consume.EveryDelivery;
 import io.highwater.outbox.participant.SagaSteps;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -24,7 +23,6 @@ import org.springframework.stereotype.Component;
 
 /// Handles a saga step and its compensation. Each handler runs in one transaction with its event and its reply.
 @Component
-@EveryDelivery
 @KafkaListener(groupId = "${spring.application.name}", topics = COMMANDS)
 class BookingListener {
     private static final Logger LOG = LoggerFactory.getLogger(BookingListener.class);

@@ -4,7 +4,6 @@ import com.example.courier.booking.BookingService;
 import com.example.courier.booking.Messages;
 import io.highwater.contracts.Topics;
 import io.highwater.contracts.orders.OrderShipped;
-import io.highwater.outbox.consume.EveryDelivery;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.stereotype.Component;
@@ -29,13 +28,11 @@ class BookingListener {
 
     /// Bypasses inbox deduplication, because a saga repeats a command to get a missing reply.
     @KafkaHandler
-    @EveryDelivery
     void on(Messages.Book command) {
         bookings.book(command.sagaId(), command.orderId(), command.pieces());
     }
 
     @KafkaHandler
-    @EveryDelivery
     void on(Messages.Cancel command) {
         bookings.cancel(command.sagaId(), command.orderId());
     }

@@ -1,7 +1,6 @@
 package io.highwater.saga.benchmarks.engine;
 
 import io.highwater.contracts.MessageType;
-import io.highwater.outbox.consume.EveryDelivery;
 import io.highwater.outbox.participant.SagaSteps;
 import io.highwater.saga.Sagas;
 import io.highwater.saga.benchmarks.shop.PlacedOrder;
@@ -79,7 +78,6 @@ class HighwaterEngine {
         return order -> sagas.start("order", order.orderId().toString(), order);
     }
 
-    @EveryDelivery
     @KafkaListener(groupId = "inventory", topics = "inventory")
     record Inventory(SagaSteps steps, Shop shop) {
         @KafkaHandler
@@ -91,7 +89,6 @@ class HighwaterEngine {
         }
     }
 
-    @EveryDelivery
     @KafkaListener(groupId = "payments", topics = "payments")
     record Payments(SagaSteps steps, Shop shop) {
         @KafkaHandler
@@ -111,7 +108,6 @@ class HighwaterEngine {
         }
     }
 
-    @EveryDelivery
     @KafkaListener(groupId = "orders", topics = "orders")
     record Orders(SagaSteps steps, Shop shop) {
         @KafkaHandler

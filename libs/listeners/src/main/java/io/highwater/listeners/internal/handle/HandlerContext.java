@@ -19,4 +19,5 @@ public record HandlerContext(
         boolean waitsForOtherServers,
         ObservationRegistry observations,
         MessageMdc logKeys,
-        SkippedRecordMetrics skipped) {}
+        SkippedRecordMetrics skipped,
+        SagaCommands commands) {}

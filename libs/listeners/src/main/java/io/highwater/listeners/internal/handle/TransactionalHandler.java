@@ -41,12 +41,16 @@ public record TransactionalHandler(
         return invoker.listHandler().isPresent() || (preparation.isPresent() && invoker.allowsBatches());
     }
 
-    /// @param records one record, unless the listener [#takesBatches]
+    /// @param fetched one record, unless the listener [#takesBatches]
     /// @return whether a handler was called
     /// @throws RecordFailure if the records have not taken effect
-    public boolean handle(List<ConsumerRecord<byte[], byte[]>> records, Invoker invoker) {
+    public boolean handle(List<ConsumerRecord<byte[], byte[]>> fetched, Invoker invoker) {
         var wasCalled = new AtomicBoolean();
         try {
+            var records = withoutWithdrawals(fetched);
+            if (records.isEmpty()) {
+                return false;
+            }
             decoder.assignIds(records);
             invoker.intercept(records, intercepted -> {
                 var unknown = new ArrayList<ConsumerRecord<byte[], byte[]>>();
@@ -84,6 +88,22 @@ public record TransactionalHandler(
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             return Optional.empty(); // It cannot be decoded, so it has not been handled.
         }
+    }
+
+    /// Stores the withdrawals among these records, each in a transaction of its own, and returns the other records.
+    private List<ConsumerRecord<byte[], byte[]>> withoutWithdrawals(List<ConsumerRecord<byte[], byte[]>> records) {
+        var others = new ArrayList<ConsumerRecord<byte[], byte[]>>();
+        for (var record : records) {
+            SagaCommands.withdrawnBy(record)
+                    .ifPresentOrElse(
+                            id -> context.transactions()
+                                    .execute(
+                                            group,
+                                            "the withdrawal at " + RecordFailure.position(record),
+                                            _ -> context.commands().withdraw(group, record, id)),
+                            () -> others.add(record));
+        }
+        return others;
     }
 
     private List<Delivery> decode(
@@ -159,7 +179,7 @@ public record TransactionalHandler(
         return new RecordFailure(isLikely ? Kind.LIKELY_OUTAGE : Kind.DEFECT, thrown);
     }
 
-    /// Inserts the inbox rows, and returns the deliveries that are new.
+    /// Inserts the inbox rows, and returns the deliveries that are new and not withdrawn.
     private List<Delivery> withoutDuplicates(List<Delivery> deliveries, Consumer<Delivery> onDuplicate) {
         var identities = deliveries.stream()
                 .filter(Delivery::once)
@@ -168,9 +188,12 @@ public record TransactionalHandler(
         var unknown = context.inbox().acceptAll(group, identities);
         var open = new ArrayList<Delivery>();
         for (var delivery : deliveries) {
-            if (!delivery.once() || unknown.remove(Inbox.Identity.of(delivery.envelope()))) {
+            if (context.commands().isWithdrawnAhead(group, delivery.envelope())) {
+                onDuplicate.accept(delivery);
+            } else if (!delivery.once() || unknown.remove(Inbox.Identity.of(delivery.envelope()))) {
                 open.add(delivery);
             } else {
+                context.commands().repeated(delivery.envelope());
                 onDuplicate.accept(delivery);
             }
         }

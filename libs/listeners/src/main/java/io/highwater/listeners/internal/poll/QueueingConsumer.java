@@ -151,6 +151,7 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
 
     private void enqueue(ConsumerRecords<byte[], byte[]> fetched) {
         try {
+            container.listener().noteWithdrawals(fetched);
             container.listener().assignIds(fetched);
         } finally {
             workers.update(queue -> {

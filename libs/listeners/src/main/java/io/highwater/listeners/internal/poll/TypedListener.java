@@ -23,6 +23,11 @@ public record TypedListener(
         String name, TransactionalHandler handler, Invoker.Factory invokers, Object code, int concurrentKeys) {
     private static final Logger LOG = LoggerFactory.getLogger(TypedListener.class);
 
+    /// Notes the commands that a poll withdraws, which may still be waiting for their turn.
+    void noteWithdrawals(ConsumerRecords<byte[], byte[]> fetched) {
+        fetched.forEach(record -> handler.context().commands().fetched(handler.group(), record));
+    }
+
     /// Assigns the ids of a poll with one request to the cluster, where the workers would need one for each record.
     void assignIds(ConsumerRecords<byte[], byte[]> fetched) {
         try {

@@ -138,6 +138,11 @@ public final class DataCodec<D> {
         return decode(stored, new UnmatchedFields());
     }
 
+    /// Returns a digest that is equal for equal data.
+    public String digest(Object data) {
+        return DataDigest.of(data, json);
+    }
+
     /// Whether a `jsonb` column preserves this data exactly.
     public boolean fitsJsonb(ExactData stored) {
         if (!stored.types().isEmpty() || CHANGED_BY_JSONB.matcher(stored.json()).find()) {

@@ -68,7 +68,7 @@ public final class ElementStore {
     public void save(StoredSaga saga, Moved moved) {
         var types = elementTypesOf(saga);
         var changed = moved.changed();
-        if (!types.isEmpty() && moved.state().status().isFinal()) {
+        if (!types.isEmpty() && moved.state().hasEnded()) {
             repository.delete(saga.id());
         } else if (changed != null) {
             types.forEach((step, type) -> {

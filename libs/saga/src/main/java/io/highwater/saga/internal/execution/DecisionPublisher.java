@@ -1,5 +1,6 @@
 package io.highwater.saga.internal.execution;
 
+import io.highwater.listeners.internal.handle.CommandWithdrawn;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
@@ -7,6 +8,7 @@ import io.highwater.outbox.internal.transaction.CommitCheck;
 import io.highwater.saga.SagaEnded;
 import io.highwater.saga.engine.Decision.Command;
 import io.highwater.saga.engine.Decision.Moved;
+import io.highwater.saga.engine.Decision.Withdrawal;
 import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.engine.TimelineEntry.What;
 import io.highwater.saga.internal.store.SagaStore;
@@ -48,20 +50,30 @@ public final class DecisionPublisher {
     void publish(StoredSaga saga, Moved moved) {
         moved.thrown().forEach(cause -> logger.thrown(saga, cause));
         store.note(saga.id(), moved.timeline());
+        moved.withdrawals().forEach(withdrawal -> withdraw(saga, withdrawal));
         moved.commands().forEach(command -> send(saga, command));
         AfterCommit.run(() -> moved.timeline().forEach(entry -> report(saga, entry)));
         var state = moved.state();
         if (moved.timeline().stream().anyMatch(it -> it.what() == What.COMPLETED || it.what() == What.REJECTED)) {
             application.publishEvent(
-                    new SagaEnded(saga.id(), saga.type(), saga.businessKey(), state.status(), state.failure()));
+                    new SagaEnded(saga.id(), saga.type(), saga.businessKey(), state.outcome(), state.failure()));
             commitCheck.register();
         }
     }
 
+    /// Returns the message of a command, without the attributes that come from its saga.
+    public static OutboxMessage messageOf(Command command) {
+        return OutboxMessage.of(command.topic(), command.sagaId().toString(), command.message())
+                .withId(command.id());
+    }
+
     private void send(StoredSaga saga, Command command) {
-        outbox.append(OutboxMessage.of(command.topic(), command.sagaId().toString(), command.message())
-                .withId(command.id())
-                .withSubject(saga.businessKey())
+        outbox.append(messageOf(command).withSubject(saga.businessKey()).withCorrelationId(saga.businessKey()));
+    }
+
+    private void withdraw(StoredSaga saga, Withdrawal withdrawal) {
+        outbox.append(new CommandWithdrawn(withdrawal.commandId())
+                .toMessage(withdrawal.topic(), saga.id())
                 .withCorrelationId(saga.businessKey()));
     }
 

@@ -13,6 +13,7 @@ import io.highwater.saga.engine.SagaEvent;
 import io.highwater.saga.engine.SagaMachine;
 import io.highwater.saga.engine.SagaState;
 import io.highwater.saga.engine.internal.ElementValues;
+import io.highwater.saga.internal.data.DataCodec;
 import io.highwater.saga.internal.element.ElementStore;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
 import io.highwater.saga.internal.registry.StrandedSagaException;
@@ -69,7 +70,7 @@ public final class SagaExecutor {
         var moved =
                 definitions.machine(definition, saga.data(), encoded::stored).start(saga, now());
         var stored = firstRow(definition, saga, encoded.stored(), moved.state(), traceparent);
-        if (!store.add(stored)) {
+        if (!store.add(stored, definitions.codec(definition).digest(data))) {
             return Optional.empty();
         }
         elements.save(stored, moved);
@@ -95,6 +96,23 @@ public final class SagaExecutor {
                 definitions.codec(definition).fitsJsonb(data) ? ExactData.IN_COLUMN : data);
     }
 
+    /// Whether a saga started with this data. Without a digest, only the saga's present data can be compared.
+    public boolean startedWith(UUID sagaId, Object data) {
+        var saga = store.find(sagaId).orElseThrow();
+        var codec = definitions.codec(definitions.newest(saga.type()));
+        return store.startDigestOf(saga.id())
+                .or(() -> digestOfData(saga, codec))
+                .equals(Optional.of(codec.digest(data)));
+    }
+
+    private Optional<String> digestOfData(StoredSaga saga, DataCodec<?> codec) {
+        try {
+            return Optional.of(codec.digest(codec.read(saga.fullData())));
+        } catch (IllegalArgumentException _) { // The data of another version's class is other data.
+            return Optional.empty();
+        }
+    }
+
     /// Records a repeated start. Needs no definition, because running and ended sagas treat it alike.
     public void noteRepeatedStart(StoredSaga saga) {
         publisher.publish(saga, EndedSaga.on(saga.state(), new SagaEvent.StartedAgain(), now()));
@@ -107,8 +125,8 @@ public final class SagaExecutor {
 
     /// Computes the decision for an event without storing it.
     Moved decide(StoredSaga saga, SagaEvent event) {
-        if (saga.state().status().isFinal()) {
-            return EndedSaga.on(saga.state(), event, now());
+        if (saga.state().hasEnded()) {
+            return EndedSaga.on(definitions.of(saga).orElse(null), saga.id(), saga.state(), event, now());
         }
         return (elements.areAwaitedBy(saga) ? runningWithoutData(saga) : running(saga)).on(event);
     }
@@ -223,6 +241,10 @@ public final class SagaExecutor {
 
         Moved callOperator(String why) {
             return machine.callOperator(saga, state, why, now);
+        }
+
+        public Optional<Instant> deadline() {
+            return machine.deadline(saga, state, now);
         }
 
         public Optional<Supplier<Moved>> dueCode() {

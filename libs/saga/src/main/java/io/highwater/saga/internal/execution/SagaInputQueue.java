@@ -162,9 +162,8 @@ public final class SagaInputQueue {
         return event instanceof Replied reply ? reply.name() : "the cancellation";
     }
 
-    public Moved cancel(StoredSaga saga, String reason) {
-        return deliver(
-                saga, new SagaEvent.CancelRequested(reason), address -> ParkedInput.cancellation(address, reason));
+    public Moved cancel(StoredSaga saga, SagaEvent.CancelRequested request) {
+        return deliver(saga, request, address -> ParkedInput.cancellation(address, request));
     }
 
     public void park(ParkedInput input) {
@@ -217,16 +216,18 @@ public final class SagaInputQueue {
 
     /// Computes the decision for a parked input. Returns empty if the input does not apply to this saga.
     private Optional<Moved> decide(StoredSaga saga, ParkedInput input) {
-        if (saga.state().status().isFinal()) { // The input would be ignored, and may be undecodable.
+        var hasEnded = saga.state().hasEnded();
+        if (hasEnded && saga.state().withdrawn().isEmpty()) { // The input would be ignored, and may be undecodable.
             return Optional.empty();
         }
-        var running = executor.running(saga);
+        Function<SagaEvent, Moved> decider =
+                hasEnded ? event -> executor.decide(saga, event) : executor.running(saga)::on;
         if (input.kind() == Kind.CANCELLATION) {
-            return Optional.of(running.on(new SagaEvent.CancelRequested(input.reason())));
+            return Optional.of(decider.apply(input.cancellation()));
         }
         return messageOf(input)
                 .map(message -> replied(message, input.envelope()))
                 .filter(reply -> input.kind() == Kind.REPLY || saga.state().hasCommand(saga.id(), reply.causedBy()))
-                .map(running::on);
+                .map(decider);
     }
 }

@@ -5,6 +5,7 @@ import io.highwater.saga.internal.execution.LocalStepKey;
 import io.highwater.saga.internal.execution.SagaInputQueue;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -22,15 +23,19 @@ final class LocalStepAttempt implements TransactionSynchronization {
     private final Thread thread = Thread.currentThread();
     private final long startNs = System.nanoTime();
     private final StoredSaga saga;
-    private final @Nullable Duration timeout;
+    private final Duration timeout;
+    private final @Nullable Instant deadline;
     private final Backend backend;
     private @Nullable Throwable failure;
+    private @Nullable Duration abortedAfter;
     private boolean warned;
     private boolean completed;
     private boolean returned;
     private boolean noted;
 
-    LocalStepAttempt(StoredSaga saga, @Nullable Duration timeout, Backend backend) {
+    /// @param deadline when the saga expires; null if it no longer can
+    LocalStepAttempt(StoredSaga saga, Duration timeout, @Nullable Instant deadline, Backend backend) {
+        this.deadline = deadline;
         this.saga = saga;
         this.timeout = timeout;
         this.backend = backend;
@@ -41,20 +46,26 @@ final class LocalStepAttempt implements TransactionSynchronization {
         return saga;
     }
 
-    /// Warns once if the attempt is slow. After its timeout, aborts its transaction and interrupts its thread.
-    synchronized void check() {
+    /// Warns once if the attempt is slow. Aborts it after its timeout, or at the saga's deadline.
+    synchronized void check(Instant now) {
         if (completed || failure != null) {
             return;
         }
-        if (timeout != null && elapsed().compareTo(timeout) >= 0) {
-            failure = atTheCode(
-                    new TimeoutException("took longer than its timeout of %s ms".formatted(timeout.toMillis())));
-            backend.abort();
-            thread.interrupt();
+        if (elapsed().compareTo(timeout) >= 0) {
+            abort("took longer than its timeout of %s ms".formatted(timeout.toMillis()));
+        } else if (deadline != null && !now.isBefore(deadline)) {
+            abort("was still running at the saga's deadline");
         } else if (!warned && isSlow()) {
             warned = true;
             LOG.atWarn().setCause(atTheCode(new Throwable("is here"))).log("{} may hang", this);
         }
+    }
+
+    private void abort(String why) {
+        failure = atTheCode(new TimeoutException(why));
+        abortedAfter = elapsed();
+        backend.abort();
+        thread.interrupt();
     }
 
     /// Records the first failure only, because an exception after an abort is merely its consequence.
@@ -70,9 +81,11 @@ final class LocalStepAttempt implements TransactionSynchronization {
         return !returned && elapsed().compareTo(SagaInputQueue.USUAL_DELAY) >= 0;
     }
 
-    /// Whether the attempt has ignored the interrupt, and is still running after twice its timeout.
+    /// Whether the attempt has ignored the interrupt, and is still running a whole timeout later.
     synchronized boolean isStuck() {
-        return !completed && timeout != null && elapsed().dividedBy(2).compareTo(timeout) >= 0;
+        return !completed
+                && abortedAfter != null
+                && elapsed().minus(abortedAfter).compareTo(timeout) >= 0;
     }
 
     synchronized Optional<Throwable> unnotedFailure() {

@@ -3,7 +3,6 @@ package io.highwater.saga.internal.local;
 import io.highwater.listeners.internal.transaction.Backend;
 import io.highwater.outbox.internal.transaction.CommitCheck;
 import io.highwater.saga.engine.Decision.Moved;
-import io.highwater.saga.engine.Local;
 import io.highwater.saga.engine.TimelineEntry.What;
 import io.highwater.saga.internal.execution.LocalStepKey;
 import io.highwater.saga.internal.execution.RollbackRecorder;
@@ -13,6 +12,7 @@ import io.highwater.saga.internal.execution.SagaTracing;
 import io.highwater.saga.internal.store.ParkedInput.Address;
 import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.datasource.DataSourceUtils;
@@ -68,8 +69,9 @@ public final class LocalStepExecutor {
         var begun = new ArrayList<LocalStepAttempt>();
         try {
             transactions.executeWithoutResult(transaction -> ifDue(sagaId, code, saga -> {
-                begun.add(begin(saga));
-                executor.running(saga).dueCode().ifPresent(due -> store(saga, due.get()));
+                var running = executor.running(saga);
+                begun.add(begin(saga, running.deadline().orElse(null)));
+                running.dueCode().ifPresent(due -> store(saga, due.get()));
                 transaction.flush(); // Makes JPA write its changes within the timeout.
             }));
         } catch (RuntimeException | Error e) {
@@ -83,6 +85,10 @@ public final class LocalStepExecutor {
             begun.forEach(LocalStepAttempt::returned);
             attempts.removeIf(LocalStepAttempt::isOver);
         }
+    }
+
+    void abortOverdue() {
+        attempts().forEach(attempt -> attempt.check(executor.now()));
     }
 
     /// Returns the attempts that are running, or whose failure is not recorded yet.
@@ -126,9 +132,10 @@ public final class LocalStepExecutor {
                         it.saga().id().equals(sagaId) && it.unnotedFailure().isPresent());
     }
 
-    private LocalStepAttempt begin(StoredSaga saga) {
-        var timeout = executor.localStepOf(saga).flatMap(Local::timeout).orElse(null);
-        var attempt = new LocalStepAttempt(saga, timeout, Backend.of(DataSourceUtils.getConnection(database)));
+    private LocalStepAttempt begin(StoredSaga saga, @Nullable Instant deadline) {
+        var timeout = executor.localStepOf(saga).orElseThrow().timeout();
+        var attempt =
+                new LocalStepAttempt(saga, timeout, deadline, Backend.of(DataSourceUtils.getConnection(database)));
         TransactionSynchronizationManager.registerSynchronization(attempt);
         attempts.add(attempt);
         return attempt;

@@ -13,7 +13,7 @@ public record LocalStepWatchdog(LocalStepExecutor steps, LocalStepQueue queue) {
 
     /// Aborts the attempts that have timed out. Needs no pooled connection, and runs no application code.
     public void abortOverdue() {
-        steps.attempts().forEach(LocalStepAttempt::check);
+        steps.abortOverdue();
     }
 
     /// Records failures for hung threads, which Java cannot stop, and fails the queued attempts that they block.

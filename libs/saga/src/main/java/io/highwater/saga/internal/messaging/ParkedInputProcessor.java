@@ -64,7 +64,7 @@ public final class ParkedInputProcessor {
         deliverable.forEach(next -> deliver(next, deliverable.size() == MAX_PER_RUN, now));
         int dropped = transactions.execute(transaction -> parked.deleteUnclaimed(now.minus(keepEarly)));
         if (dropped > 0) {
-            LOG.info("dropped {} parked inputs that no saga has claimed", dropped);
+            LOG.warn("deleted {} parked inputs whose saga has not started within highwater.saga.keep-early", dropped);
         }
         transactions.executeWithoutResult(
                 transaction -> parked.deferEarly(now.minus(SagaInputQueue.USUAL_DELAY), now, keepEarly));

@@ -3,12 +3,16 @@ package io.highwater.saga.internal.messaging;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.LogText;
+import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.saga.Sagas;
+import io.highwater.saga.engine.AmbiguousReplyException;
 import io.highwater.saga.engine.Input;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaEvent;
+import io.highwater.saga.engine.SagaEvent.CancelRequested;
 import io.highwater.saga.engine.SagaEvent.Replied;
 import io.highwater.saga.internal.execution.BusinessKeys;
+import io.highwater.saga.internal.execution.SagaExecutor;
 import io.highwater.saga.internal.execution.SagaInputQueue;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
 import io.highwater.saga.internal.store.ParkedInput;
@@ -21,6 +25,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -41,6 +46,7 @@ public final class SagaMessageRouter {
     private final SagaDefinitionRegistry definitions;
     private final Sagas sagas;
     private final SagaInputQueue inputQueue;
+    private final SagaExecutor executor;
     private final TransactionOperations newTransactions;
 
     /// @param newTransactions begins a transaction even in a callback after the commit
@@ -48,7 +54,9 @@ public final class SagaMessageRouter {
             SagaDefinitionRegistry definitions,
             Sagas sagas,
             SagaInputQueue inputQueue,
+            SagaExecutor executor,
             TransactionOperations newTransactions) {
+        this.executor = executor;
         this.definitions = definitions;
         this.sagas = sagas;
         this.inputQueue = inputQueue;
@@ -66,7 +74,7 @@ public final class SagaMessageRouter {
     /// A saga that this transaction has locked, and what the message means to it.
     private record Recipient(StoredSaga saga, SagaEvent event, Function<Address, ParkedInput> toPark) {
         boolean isRunning() {
-            return !saga.state().status().isFinal();
+            return !saga.state().hasEnded();
         }
     }
 
@@ -74,7 +82,7 @@ public final class SagaMessageRouter {
     Set<String> route(Received received) {
         // Deduplicated by address: several versions yield the same input, and several types may name one saga.
         var starts = new LinkedHashMap<Address, Object>();
-        var cancels = new LinkedHashMap<Address, String>();
+        var cancels = new LinkedHashMap<Address, CancelRequested>();
         var replies = new LinkedHashSet<Address>();
         for (var definition : definitions.all()) {
             var type = definition.type();
@@ -83,8 +91,9 @@ public final class SagaMessageRouter {
                 switch (input) {
                     case Input.Start(var key, var data)
                     when isNewest(definition) -> starts.putIfAbsent(Address.of(type, key), data);
-                    case Input.Start ignored -> {}
-                    case Input.Cancel(var key, var reason) -> cancels.putIfAbsent(Address.of(type, key), reason);
+                    case Input.Start _ -> {}
+                    case Input.Cancel(var key, var reason, var operator) ->
+                        cancels.putIfAbsent(Address.of(type, key), new CancelRequested(reason, operator));
                     case Input.ReplyAbout(var key) -> replies.add(Address.of(type, key));
                     case Input.ReplyTo(var sagaId) -> replies.add(Address.of(sagaId));
                 }
@@ -94,9 +103,8 @@ public final class SagaMessageRouter {
         cancels.keySet().removeIf(address -> !received.isFor(address));
         var recipients = new ArrayList<Recipient>();
         var reached = reply(received, replies, starts.keySet(), recipients);
-        cancels.forEach((address, reason) -> cancel(address, reason, starts.keySet(), recipients));
-        Runnable start = () ->
-                starts.forEach((address, data) -> sagas.startIfAbsent(address.type(), address.businessKey(), data));
+        cancels.forEach((address, request) -> cancel(address, request, starts.keySet(), recipients));
+        Runnable start = () -> start(starts, !replies.isEmpty() || !cancels.isEmpty());
         // A message that was parked before keeps its place, because parking it again would let later inputs pass.
         if (received.number() == SagaInputQueue.LATEST && movesSeveral(recipients, starts.keySet())) {
             start.run(); // It comes first, because a repeated start would deliver the inputs that are parked next.
@@ -106,6 +114,24 @@ public final class SagaMessageRouter {
             start.run();
         }
         return reached;
+    }
+
+    /// Starts sagas. A message whose data would reach no saga is refused, so that it becomes a dead letter.
+    ///
+    /// @param hasOtherUse whether the message is also a reply or a cancellation
+    private void start(Map<Address, Object> starts, boolean hasOtherUse) {
+        var unused = new ArrayList<Address>();
+        starts.forEach((address, data) -> {
+            var result = sagas.startIfAbsent(address.type(), address.businessKey(), data);
+            if (!result.started() && !executor.startedWith(result.sagaId(), data)) {
+                unused.add(address);
+            }
+        });
+        if (!hasOtherUse && !unused.isEmpty() && unused.size() == starts.size()) {
+            throw new UndecodableMessageException(
+                    "the message starts nothing, because the saga %s has started with other data"
+                            .formatted(unused.getFirst()));
+        }
     }
 
     private boolean isNewest(SagaDefinition<?> definition) {
@@ -182,17 +208,16 @@ public final class SagaMessageRouter {
 
     /// @param started the sagas that this message starts, for which it is not parked as a cancellation
     /// @param recipients gets the saga if it is to take the cancellation
-    private void cancel(Address address, String reason, Set<Address> started, List<Recipient> recipients) {
+    private void cancel(Address address, CancelRequested request, Set<Address> started, List<Recipient> recipients) {
         if (inputQueue.findLockedInLocalStep(address).isPresent()) {
-            inputQueue.park(ParkedInput.cancellation(address, reason));
+            inputQueue.park(ParkedInput.cancellation(address, request));
             return;
         }
         var saga = inputQueue.lock(address);
         if (saga.isPresent()) {
-            recipients.add(new Recipient(
-                    saga.get(), new SagaEvent.CancelRequested(reason), to -> ParkedInput.cancellation(to, reason)));
+            recipients.add(new Recipient(saga.get(), request, to -> ParkedInput.cancellation(to, request)));
         } else if (!started.contains(address)) {
-            var outcome = park(ParkedInput.cancellation(address, reason));
+            var outcome = park(ParkedInput.cancellation(address, request));
             LOG.atWarn().log("a request to cancel {}, which has no saga; {}", LogText.of(address), outcome);
         }
     }
@@ -210,7 +235,11 @@ public final class SagaMessageRouter {
         var saga = isFresh
                 ? inputQueue.catchUpIfParked(recipient.saga(), number)
                 : inputQueue.open(Address.of(recipient.saga().id()), number).orElseThrow();
-        inputQueue.deliver(saga, recipient.event(), recipient.toPark());
+        try {
+            inputQueue.deliver(saga, recipient.event(), recipient.toPark());
+        } catch (AmbiguousReplyException e) {
+            throw new UndecodableMessageException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /// Parks the input, and delivers it after the commit in a transaction of its own. Otherwise the `SagaEnded`

@@ -3,6 +3,7 @@ package io.highwater.saga.internal.registry;
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.MessageTypes;
 import io.highwater.outbox.schema.SetupException;
+import io.highwater.saga.engine.Decision.Command;
 import io.highwater.saga.engine.Saga;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaMachine;
@@ -23,16 +24,20 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Finds the saga definitions of an application by type and version.
 public final class SagaDefinitionRegistry {
     private final Map<String, NavigableMap<Integer, SagaDefinition<?>>> byType = new TreeMap<>();
     private final SagaJson json;
+    private final Consumer<Command> commandCheck;
     private final MessageTypeRegistry messageTypes;
 
-    public SagaDefinitionRegistry(List<SagaDefinition<?>> definitions, SagaJson json) {
+    /// @param commandCheck throws for a command that the outbox would refuse
+    public SagaDefinitionRegistry(List<SagaDefinition<?>> definitions, SagaJson json, Consumer<Command> commandCheck) {
         this.json = json;
+        this.commandCheck = commandCheck;
         for (var definition : definitions) {
             var versions = byType.computeIfAbsent(definition.type(), type -> new TreeMap<>());
             if (versions.put(definition.version(), definition) != null) {
@@ -122,7 +127,7 @@ public final class SagaDefinitionRegistry {
 
     /// @param loaded the object that represents the data in `stored`
     public <D> SagaMachine<D> machine(SagaDefinition<D> definition, D loaded, Supplier<ExactData> stored) {
-        return new SagaMachine<>(definition, new JsonCopier<>(json, codec(definition), loaded, stored));
+        return new SagaMachine<>(definition, new JsonCopier<>(json, codec(definition), loaded, stored, commandCheck));
     }
 
     /// @throws IllegalArgumentException if the reply cannot be read back from its JSON

@@ -3,6 +3,7 @@ package io.highwater.saga.internal.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.outbox.Envelope;
+import io.highwater.saga.engine.SagaEvent.CancelRequested;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Instant;
 import java.util.UUID;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record ParkedInput(Kind kind, Address address, Envelope envelope) {
     /// The kind of a parked input. The names are stored in the database.
     public enum Kind {
-        /// A cancellation, whose payload is the reason.
+        /// A cancellation, whose payload is the reason, and whose key is the operator, if any.
         CANCELLATION,
         REPLY,
         /// A reply that may be for a saga of another type. It applies only if it names a command of this saga.
@@ -39,8 +40,11 @@ public record ParkedInput(Kind kind, Address address, Envelope envelope) {
         }
     }
 
-    public static ParkedInput cancellation(Address address, String reason) {
-        return new ParkedInput(Kind.CANCELLATION, address, envelope("", "", "", "", reason.getBytes(UTF_8)));
+    public static ParkedInput cancellation(Address address, CancelRequested request) {
+        return new ParkedInput(
+                Kind.CANCELLATION,
+                address,
+                envelope("", request.operator(), "", "", request.reason().getBytes(UTF_8)));
     }
 
     /// Creates the input for a signal that comes from application code rather than from a topic.
@@ -51,9 +55,9 @@ public record ParkedInput(Kind kind, Address address, Envelope envelope) {
                 envelope("", "", message.type(), "", message.json().getBytes(UTF_8)));
     }
 
-    /// Returns the reason of a cancellation.
-    public String reason() {
-        return new String(envelope.payload(), UTF_8);
+    /// Returns the request that a cancellation stands for.
+    public CancelRequested cancellation() {
+        return new CancelRequested(new String(envelope.payload(), UTF_8), envelope.key());
     }
 
     static Envelope envelope(String topic, String key, String type, String causedBy, byte[] payload) {

@@ -34,7 +34,8 @@ public final class SagaStore {
                     "io/highwater/saga/schema/2-versions.sql",
                     "io/highwater/saga/schema/3-inputs.sql",
                     "io/highwater/saga/schema/4-early-inputs.sql",
-                    "io/highwater/saga/schema/5-elements.sql"),
+                    "io/highwater/saga/schema/5-elements.sql",
+                    "io/highwater/saga/schema/6-starts.sql"),
             List.of(
                     new Schema.Mark(1, "saga_instance", "saga_id", "business_key", "state", "wake_at", "failed_turns"),
                     new Schema.Mark(1, "saga_log", "n", "saga_id", "at", "what", "actor", "step", "detail"),
@@ -42,7 +43,8 @@ public final class SagaStore {
                     new Schema.Mark(3, "saga_input", "kind", "payload", "parked_at"),
                     new Schema.Mark(3, "saga_route", "message_type", "seen_at"),
                     new Schema.Mark(4, "saga_input", "deferred_until"),
-                    new Schema.Mark(5, "saga_element", "saga_id", "step", "position", "value", "types", "has_reply")));
+                    new Schema.Mark(5, "saga_element", "saga_id", "step", "position", "value", "types", "has_reply"),
+                    new Schema.Mark(6, "saga_instance", "start_digest")));
 
     private static final String HAS_KEY = "type = :type AND business_key = :key";
 
@@ -63,11 +65,13 @@ public final class SagaStore {
 
     /// Inserts a saga unless one with its type and business key exists. Waits for a concurrent insert of that key.
     ///
+    /// @param startDigest identifies the data with which the saga starts
     /// @return whether the saga was inserted
-    public boolean add(StoredSaga saga) {
+    public boolean add(StoredSaga saga, String startDigest) {
         var row = columnsOf(saga)
                 .addValue("type", saga.type())
                 .addValue("version", saga.version())
+                .addValue("digest", startDigest)
                 .addValue("outline", saga.outline())
                 .addValue("key", saga.businessKey())
                 .addValue("data", SagaColumns.json(saga.data()))
@@ -75,15 +79,33 @@ public final class SagaStore {
         return jdbc.sql(tables.in("""
             WITH s AS (
                 INSERT INTO saga_instance (saga_id, type, version, outline, business_key, data, state, status, step,
-                    wake_at, traceparent, started_at, updated_at)
+                    wake_at, traceparent, started_at, updated_at, start_digest)
                 VALUES (:id, :type, :version, :outline, :key, :data::jsonb, :state::jsonb, :status, :step,
-                    :wakeAt::timestamptz, :traceparent, :now, :now)
+                    :wakeAt::timestamptz, :traceparent, :now, :now, :digest)
                 ON CONFLICT (type, business_key) DO NOTHING RETURNING saga_id, type, business_key)%s
             SELECT EXISTS (SELECT FROM s)\
             """.formatted(RESUME_INPUTS)))
                 .paramSource(row)
                 .query(Boolean.class)
                 .single();
+    }
+
+    /// Reads a saga with its data, and does not wait for its lock.
+    public Optional<StoredSaga> find(UUID sagaId) {
+        return jdbc.sql(tables.in(SagaColumns.SELECT_SAGA + "WHERE saga_id = ?"))
+                .param(sagaId)
+                .query(SagaColumns::saga)
+                .optional()
+                .map(exactRows::restore);
+    }
+
+    /// Returns the digest of the data with which a saga started, or empty if an earlier release started it.
+    public Optional<String> startDigestOf(UUID sagaId) {
+        return jdbc.sql(tables.in(
+                        "SELECT start_digest FROM saga_instance WHERE saga_id = ? AND start_digest IS NOT NULL"))
+                .param(sagaId)
+                .query(String.class)
+                .optional();
     }
 
     /// Locks and returns a saga. The data of a saga with a `ForEach` step is not loaded; see [#withData].
@@ -336,7 +358,7 @@ public final class SagaStore {
 
     private static MapSqlParameterSource columnsOf(StoredSaga saga) {
         var state = saga.state();
-        var awaited = state.awaitingByUrgency();
+        var awaited = state.openByUrgency();
         return new MapSqlParameterSource()
                 .addValue("id", saga.id())
                 .addValue("state", StateJson.write(saga))

@@ -6,6 +6,7 @@ import io.highwater.saga.engine.Leg;
 import io.highwater.saga.engine.SagaState;
 import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.SagaState.StepState;
+import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.StepStatus;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param wakeAt the earliest time at which a command is due
 /// @param replies the stored replies; absent if there are none
 /// @param exactData empty if the column `data` holds the data exactly; absent if an earlier release wrote the saga
+/// @param withdrawn the commands of skipped steps; absent if there are none
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record StateJson(
         List<StepState> steps,
@@ -36,7 +38,8 @@ record StateJson(
         Instant expiresAt,
         @Nullable Instant wakeAt,
         @Nullable Map<String, StoredSaga.Reply> replies,
-        @Nullable Exact exactData) {
+        @Nullable Exact exactData,
+        @Nullable List<SagaState.Withdrawn> withdrawn) {
     /// A separate mapper, because the settings of the application's mapper may change.
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -76,10 +79,8 @@ record StateJson(
         var awaited = state.awaitingByUrgency().stream()
                 .map(it -> Awaited.of(it, state))
                 .toList();
-        var hold = switch (state.status()) {
-            case SUSPENDED, NEEDS_OPERATOR -> state.status().name();
-            case RUNNING, WAITING, COMPENSATING, COMPLETED, REJECTED -> "NONE";
-        };
+        var needsOperator = state.status() == SagaStatus.NEEDS_OPERATOR;
+        var hold = state.suspended() ? "SUSPENDED" : needsOperator ? "NEEDS_OPERATOR" : "NONE";
         return JSON.writeValueAsString(new StateJson(
                 state.steps(),
                 awaited.isEmpty() ? null : awaited.getFirst(),
@@ -96,7 +97,8 @@ record StateJson(
                 saga.replies().isEmpty() ? null : saga.replies(),
                 Optional.ofNullable(saga.exactData())
                         .map(it -> new Exact(it.json(), it.types()))
-                        .orElse(null)));
+                        .orElse(null),
+                state.withdrawn().isEmpty() ? null : state.withdrawn()));
     }
 
     static StateJson read(String column) {
@@ -107,6 +109,13 @@ record StateJson(
         var awaited = alongside == null
                 ? Stream.ofNullable(awaiting).map(it -> it.dueAt(wakeAt == null ? it.dueAt() : wakeAt))
                 : Stream.concat(Stream.ofNullable(awaiting), alongside.stream()).map(it -> it.dueAt(it.dueAt()));
-        return new SagaState(steps, awaited.toList(), hold.equals("SUSPENDED"), failure, startedAt, expiresAt);
+        return new SagaState(
+                steps,
+                awaited.toList(),
+                hold.equals("SUSPENDED"),
+                failure,
+                startedAt,
+                expiresAt,
+                Objects.requireNonNullElse(withdrawn, List.of()));
     }
 }
