@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.highwater.order.ordering.OrderCommandHandler;
 import io.highwater.order.ordering.OrderService;
+import io.highwater.order.ordering.Requester;
 import io.highwater.testing.TestDatabase;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ class ReviewRequestsIT {
     void aReviewIsRequestedOnceAWeekAfterShippingUnlessTheOrderIsReturned() {
         var returned = ship();
         var kept = ship();
-        orders.requestReturn(returned, "too small");
+        orders.requestReturn(returned, Requester.customer("too small"));
         saga.ship(returned);
         assertThat(requested()).isEmpty();
 

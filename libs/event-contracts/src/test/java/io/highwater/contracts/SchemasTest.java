@@ -108,8 +108,11 @@ class SchemasTest {
         var properties = shape.putObject("properties");
         var required = shape.putArray("required");
         for (RecordComponent field : record.getRecordComponents()) {
-            properties.set(field.getName(), shapeOf(field.getGenericType()));
-            if (!field.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+            var value = shapeOf(field.getGenericType()).asObject();
+            properties.set(field.getName(), value);
+            if (field.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+                value.set("type", JSON.createArrayNode().add(value.get("type")).add("null"));
+            } else {
                 required.add(field.getName());
             }
         }

@@ -64,12 +64,12 @@ class ParticipantIT {
 
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(jdbc.sql(
-                                        "SELECT concat_ws(' ', id, type, causation_id) FROM outbox_event WHERE message_key = ?")
+                                        "SELECT concat_ws(' ', id, payload, type, causation_id) FROM outbox_event WHERE message_key = ?")
                                 .param(saga.toString())
                                 .query(String.class)
                                 .list())
                         .hasSize(2)
-                        .satisfies(replies -> assertThat(replies).containsOnly(replies.getFirst()))
+                        .satisfies(replies -> assertThat(replies.getLast()).isEqualTo(replies.getFirst()))
                         .allMatch(reply -> reply.endsWith("RoomBooked.v1 " + command)));
         assertThat(hotel.booked).containsOnlyOnce(command);
     }

@@ -1,5 +1,6 @@
 package io.highwater.saga;
 
+import io.highwater.listeners.internal.handle.CommandWithdrawn;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.UuidV7;
@@ -53,7 +54,8 @@ public final class SagaRecovery {
     /// A saga as recorded in its topics.
     ///
     /// @param data the data with which the saga started
-    /// @param messages its commands and replies; other messages are ignored. The first reply to a command is used
+    /// @param messages its commands, withdrawals and replies; other messages are ignored. The first
+    /// reply to a command is used
     /// @param failure see [SagaHistory#failure]
     public record LoggedSaga(
             UUID id, String type, String businessKey, Object data, List<Envelope> messages, Failure failure) {}
@@ -111,15 +113,19 @@ public final class SagaRecovery {
 
     private SagaHistory historyOf(LoggedSaga saga) {
         var commands = new HashSet<UUID>();
+        var withdrawn = new HashSet<UUID>();
         var replies = new HashMap<UUID, Object>();
         for (var envelope : saga.messages()) {
             commands.add(SagaInputQueue.commandId(envelope.id()));
+            if (envelope.type().equals(CommandWithdrawn.TYPE)) {
+                withdrawn.add(payloads.read(envelope, CommandWithdrawn.class).commandId());
+            }
             definitions
                     .messageTypes()
                     .classOf(envelope.type())
                     .ifPresent(type -> replies.putIfAbsent(
                             SagaInputQueue.commandId(envelope.causationId()), payloads.read(envelope, type)));
         }
-        return new SagaHistory(UuidV7.timeOf(saga.id()), commands, replies, saga.failure());
+        return new SagaHistory(UuidV7.timeOf(saga.id()), commands, replies, saga.failure(), withdrawn);
     }
 }

@@ -1,16 +1,16 @@
 package io.highwater.outbox.participant;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.highwater.listeners.internal.handle.Participant;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
+import io.highwater.outbox.internal.json.JsonValues;
 import io.highwater.outbox.internal.schema.Catalog;
 import io.highwater.outbox.internal.schema.Tables;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.springframework.jdbc.core.DataClassRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -43,34 +43,35 @@ final class StoredSteps implements Participant {
 
     @Override
     public void repeated(Envelope command) {
-        sagaOf(command.key())
-                .ifPresent(sagaId -> jdbc.sql(tables.in("""
+        sagaOf(command.key()).ifPresent(sagaId -> resendReply(sagaId, command.id(), command.correlationId()));
+    }
+
+    /// If the command has run, its reply is sent again: the operator may have skipped the step because it was lost.
+    @Override
+    public void withdrawn(Envelope withdrawal) {
+        sagaOf(withdrawal.key()).ifPresent(sagaId -> {
+            jdbc.sql(tables.in("INSERT INTO saga_step (saga_id, step) VALUES (?, ?) ON CONFLICT DO NOTHING"))
+                    .params(sagaId, withdrawalOf(withdrawal.subject()))
+                    .update();
+            resendReply(sagaId, withdrawal.subject(), withdrawal.correlationId());
+        });
+    }
+
+    private void resendReply(UUID sagaId, String commandId, String correlationId) {
+        var replies = jdbc.sql(tables.in("""
             SELECT reply_topic, reply_id, reply_type, reply FROM saga_step
             WHERE saga_id = ? AND command_id = ? AND reply_id IS NOT NULL\
             """))
-                        .params(sagaId, command.id())
-                        .query(Reply.class)
-                        .list()
-                        .forEach(stored -> resend(stored, command)));
-    }
-
-    @Override
-    public void withdrawn(String key, String commandId) {
-        sagaOf(key)
-                .ifPresent(sagaId -> jdbc.sql(
-                                tables.in("INSERT INTO saga_step (saga_id, step) VALUES (?, ?) ON CONFLICT DO NOTHING"))
-                        .params(sagaId, withdrawalOf(commandId))
-                        .update());
-    }
-
-    private void resend(Reply stored, Envelope command) {
-        outbox.append(OutboxMessage.of(
-                        stored.replyTopic(), command.key(), stored.reply().getBytes(UTF_8))
-                .withId(stored.replyId())
-                .withType(stored.replyType())
-                .withContentType("application/json")
-                .withCausationId(command.id())
-                .withCorrelationId(command.correlationId()));
+                .params(sagaId, commandId)
+                .query(new DataClassRowMapper<>(Reply.class))
+                .list();
+        for (var stored : replies) {
+            outbox.append(OutboxMessage.of(stored.replyTopic(), sagaId.toString(), JsonValues.parse(stored.reply()))
+                    .withId(stored.replyId())
+                    .withType(stored.replyType())
+                    .withCausationId(commandId)
+                    .withCorrelationId(correlationId));
+        }
     }
 
     private Optional<UUID> sagaOf(String key) {

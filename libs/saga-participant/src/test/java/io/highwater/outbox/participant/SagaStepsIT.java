@@ -134,13 +134,30 @@ class SagaStepsIT {
 
     @Test
     void aWithdrawnCommandIsNotExecutedAndNotUndone() {
-        new StoredSteps(JdbcClient.create(DATABASE), TABLES, this::append).withdrawn(saga.toString(), "first");
+        new StoredSteps(JdbcClient.create(DATABASE), TABLES, this::append).withdrawn(withdrawalOf("first"));
 
         inOneTransaction(asCommand("first", this::book), asCommand("second", this::cancel));
 
         assertThat(bookings).isZero();
         assertThat(undone).isEmpty();
         assertThat(sent).extracting(OutboxMessage::payload).containsExactly(new Cancelled());
+    }
+
+    @Test
+    void aCommandThatIsWithdrawnTooLateIsAnsweredAgain() {
+        inOneTransaction(asCommand("first", this::book));
+
+        new StoredSteps(JdbcClient.create(DATABASE), TABLES, this::append).withdrawn(withdrawalOf("first"));
+
+        assertThat(sent)
+                .extracting(OutboxMessage::id)
+                .containsExactly(sent.getFirst().id(), sent.getFirst().id());
+        assertThat(sent.getLast().causationId()).isEqualTo("first");
+    }
+
+    private Envelope withdrawalOf(String commandId) {
+        return new Envelope(
+                "", "", "", commandId, Instant.EPOCH, "", "", "", saga.toString(), new byte[0], "commands", 0, 0);
     }
 
     @MessageType("Booked.v1")

@@ -55,7 +55,9 @@ record EarlyMessageHandler<D>(DecisionBuilder<D> decision) {
 
     void discardUnusable(String wait) {
         decision.change(decision.saga().withoutUnusable(wait));
-        failedMovesOf(wait).forEach(number -> decision.change(decision.saga().withoutEarlyMove(number)));
+        failedMovesOf(wait).stream()
+                .findFirst()
+                .ifPresent(number -> decision.change(decision.saga().withoutEarlyMove(number)));
     }
 
     /// Whether a function has thrown for an early message of this wait, which has begun.
@@ -64,7 +66,7 @@ record EarlyMessageHandler<D>(DecisionBuilder<D> decision) {
                 || !failedMovesOf(wait).isEmpty();
     }
 
-    /// Moves are applied before a stage begins, so those that are left have failed.
+    /// Moves are applied before a stage begins, so the first that is left has failed, and the others wait for it.
     private List<Integer> failedMovesOf(String step) {
         var moves = decision.saga().earlyMoves();
         return decision.definition().waitOf(step).stream()

@@ -2,8 +2,10 @@ package io.highwater.saga.engine;
 
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.SagaState.Awaiting;
+import io.highwater.saga.engine.SagaState.Withdrawn;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /// Replays a [SagaHistory] from the saga's start. Deadlines and operator actions leave no message, so their effect is
 /// inferred from the next command.
@@ -32,12 +34,30 @@ final class HistoryReplayer<D> {
         var moved = decision.moved();
         var open = moved.state().awaitedCommands(decision.saga().id());
         return new Moved(
-                moved.state(),
+                moved.state().withWithdrawn(withdrawn()),
                 moved.commands().stream()
                         .filter(command -> open.contains(command.id()))
                         .toList(),
                 open.isEmpty() ? List.of(note, moved.timeline().getLast()) : List.of(note),
                 decision.saga());
+    }
+
+    /// No message says that an operator has resolved a step that ran after all, so they are asked again.
+    private List<Withdrawn> withdrawn() {
+        return definition.steps().stream()
+                .map(Step::name)
+                .flatMap(step -> Stream.of(Leg.ACTION, Leg.COMPENSATION)
+                        .filter(leg -> history.withdrawn().contains(idOf(leg, step)))
+                        .map(leg -> new Withdrawn(leg, step, ranAfterSkip(leg, step))))
+                .toList();
+    }
+
+    /// An action that was withdrawn only with its compensation may have succeeded long before.
+    private boolean ranAfterSkip(Leg leg, String step) {
+        var reply = history.replies().get(idOf(leg, step));
+        return reply != null
+                && !definition.replies(leg, step).isRefusal(reply)
+                && !(leg == Leg.ACTION && history.withdrawn().contains(idOf(Leg.COMPENSATION, step)));
     }
 
     /// Replays one transition, and returns false at the end of the history.

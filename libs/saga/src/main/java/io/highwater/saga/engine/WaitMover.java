@@ -3,6 +3,7 @@ package io.highwater.saga.engine;
 import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
 
 /// Applies the messages that [move a wait][Wait#movedBy]. The data must not change while a command may be resent, so
@@ -23,7 +24,7 @@ final class WaitMover<D> {
         var wait = waitMovedBy(signal.message()).orElse(null);
         if (wait == null) {
             decision.ignore(signal, "no wait is left that it could move");
-        } else if (definition.waitOf(decision.first().step()).isPresent()) {
+        } else if (definition.waitOf(decision.first().step()).isPresent() && !hasKeptMove(wait)) {
             update(wait, signal.message());
             decision.awaited().stream()
                     .filter(awaited -> !decision.failedToBegin(awaited))
@@ -35,18 +36,29 @@ final class WaitMover<D> {
         }
     }
 
-    /// Applies the kept messages; call it between two stages. A message whose update throws is kept for the next call,
-    /// so that it does not fail the event that ended the stage.
+    /// Applies the kept messages; call it between two stages. A message whose update throws must not
+    /// fail the event that
+    /// ended the stage. It is kept for the next call, and so are the later ones for its wait, which it
+    /// would overwrite.
     void applyEarlyMoves() {
+        var blocked = new HashSet<String>();
         decision.saga().earlyMoves().forEach((number, message) -> {
-            var isDone = waitMovedBy(message)
-                    .map(wait -> decision.succeeds(
-                            wait.name(), () -> EarlyMessageHandler.cannotApply(message), () -> update(wait, message)))
-                    .orElse(true);
-            if (isDone) {
+            var wait = waitMovedBy(message).orElse(null);
+            if (wait == null
+                    || (!blocked.contains(wait.name())
+                            && decision.succeeds(
+                                    wait.name(),
+                                    () -> EarlyMessageHandler.cannotApply(message),
+                                    () -> update(wait, message)))) {
                 decision.change(decision.saga().withoutEarlyMove(number));
+            } else {
+                blocked.add(wait.name());
             }
         });
+    }
+
+    private boolean hasKeptMove(Wait<D> wait) {
+        return decision.saga().earlyMoves().values().stream().anyMatch(wait::isMovedBy);
     }
 
     /// Returns the first current or future wait that this message moves.

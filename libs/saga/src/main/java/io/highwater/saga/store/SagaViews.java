@@ -27,6 +27,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public final class SagaViews {
     private static final String NOT_ENDED = "status NOT IN ('COMPLETED', 'REJECTED')";
 
+    /// Leaves out a saga that needs an operator after its end, for which it needs no definition.
+    private static final String HAS_STEPS_LEFT = NOT_ENDED + " AND state -> 'awaiting' IS NOT NULL";
+
     /// The subquery keeps a generic plan from reading all sagas in the order of their ids.
     private static final String HAS_OR_HAD_KEY =
             "saga_id = ANY (ARRAY(SELECT saga_id FROM saga_instance WHERE business_key = :key OR %s))"
@@ -176,7 +179,7 @@ public final class SagaViews {
                 GROUP BY type, version, outline,
                     CASE outline WHEN '' THEN jsonb_path_query_array(state, '$.steps[*].name') END
             ) AS cohort USING (saga_id) ORDER BY type, version, saga_id\
-            """.formatted(NOT_ENDED));
+            """.formatted(HAS_STEPS_LEFT));
     }
 
     /// Groups the sagas that have not ended by type, version and the name of each non-null field in their data.
@@ -190,7 +193,7 @@ public final class SagaViews {
                     WHERE value <> 'null') AS field
                 WHERE %s GROUP BY type, version, key ORDER BY count DESC LIMIT 1000
             ) AS cohort USING (saga_id) ORDER BY count, saga_id\
-            """.formatted(NOT_ENDED));
+            """.formatted(HAS_STEPS_LEFT));
     }
 
     private List<Cohort> cohorts(String sql) {

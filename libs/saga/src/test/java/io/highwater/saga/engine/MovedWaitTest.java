@@ -105,6 +105,7 @@ class MovedWaitTest {
         early.signalled(new Postponed("1")).replied(new SeatBooked());
 
         assertThat(early.history()).containsOnlyOnce(What.CODE_FAILED);
+        assertThat(early.saga.earlyMoves()).hasSize(2);
         assertThat(early.operated(Action.RETRY).state.status()).isEqualTo(SagaStatus.NEEDS_OPERATOR);
         assertThat(early.operated(Action.RESOLVE).state.wakeUp()).contains(day(11));
         assertThatThrownBy(() -> early.signalled(new Postponed("soon"))).isInstanceOf(NumberFormatException.class);

@@ -13,6 +13,8 @@ import io.highwater.saga.engine.TripSaga.RoomBooked;
 import io.highwater.saga.engine.TripSaga.SeatBooked;
 import io.highwater.saga.engine.TripSaga.Sorry;
 import io.highwater.saga.engine.TripSaga.TicketPrinted;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -74,6 +76,19 @@ class SkippedStepsTest {
 
         assertThat(trip.state.status()).isEqualTo(SagaStatus.RUNNING);
         assertThat(trip.decide(Action.RESOLVE)).isInstanceOf(Refused.class);
+    }
+
+    @Test
+    void aRebuiltSagaKnowsThatASkippedStepHasRun() {
+        var seat = idOf(ACTION, "seat");
+        var history =
+                new SagaHistory(trip.now, Set.of(seat), Map.of(seat, new SeatBooked()), Failure.NONE, Set.of(seat));
+
+        var rebuilt = (Decision.Moved) trip.machine.replay(trip.saga, history, "olga", "restored", trip.now);
+
+        assertThat(rebuilt.state().ranAfterSkip())
+                .extracting(SagaState.Withdrawn::step)
+                .containsExactly("seat");
     }
 
     private UUID idOf(Leg leg, String step) {

@@ -97,7 +97,8 @@ public class DispatchCycle {
             delivery.lease(new Lease(
                     UUID.randomUUID(), now.plus(leaseOf(delivery.notification().channel()))));
             leased.add(new LeasedDelivery(delivery, (Long) row[1]));
-        } return List.copyOf(leased);
+        }
+        return List.copyOf(leased);
     }
 
     /// Returns the lease duration, which is at least twice the channel's call timeout.

@@ -9,7 +9,7 @@ import java.util.UUID;
 /// on its topic, with its key. Its subject is the command's id too, so that a listener need not decode it.
 @MessageType(CommandWithdrawn.TYPE)
 public record CommandWithdrawn(UUID commandId) {
-    static final String TYPE = "io.highwater.CommandWithdrawn.v1";
+    public static final String TYPE = "io.highwater.CommandWithdrawn.v1";
 
     public OutboxMessage toMessage(String topic, UUID sagaId) {
         return OutboxMessage.of(topic, sagaId.toString(), this).withSubject(commandId.toString());

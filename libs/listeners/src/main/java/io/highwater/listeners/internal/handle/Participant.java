@@ -11,8 +11,6 @@ public interface Participant {
     /// Called for a message that the inbox already has, which may be a command whose saga lacks the reply.
     default void repeated(Envelope message) {}
 
-    /// Called for a [CommandWithdrawn].
-    ///
-    /// @param key the record key, which is the saga's id
-    default void withdrawn(String key, String commandId) {}
+    /// Called for a [CommandWithdrawn], whose subject is the command's id.
+    default void withdrawn(Envelope withdrawal) {}
 }

@@ -1,7 +1,5 @@
 package io.highwater.listeners.internal.handle;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.Inbox;
@@ -51,9 +49,7 @@ public final class SagaCommands {
     /// Stores a withdrawal in the current transaction. The inbox then takes the command for a duplicate.
     void withdraw(String group, ConsumerRecord<byte[], byte[]> withdrawal, String commandId) {
         inbox.accept(group, List.of(commandId));
-        if (withdrawal.key() != null) {
-            participant.get().withdrawn(new String(withdrawal.key(), UTF_8), commandId);
-        }
+        participant.get().withdrawn(EnvelopeReader.read(withdrawal));
         AfterCommit.run(() -> withdrawnAhead.remove(new Command(group, commandId)));
     }
 

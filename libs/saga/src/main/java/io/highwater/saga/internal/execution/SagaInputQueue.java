@@ -4,6 +4,7 @@ import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.internal.message.PayloadReader;
 import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.saga.engine.AmbiguousReplyException;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.SagaEvent;
 import io.highwater.saga.engine.SagaEvent.Replied;
@@ -203,6 +204,10 @@ public final class SagaInputQueue {
                     parked.postpone(upTo, null, clock.instant());
                 }
                 return saga.withParked(true);
+            } catch (AmbiguousReplyException _) {
+                // The timeline has it. At a later attempt it could pass for the answer to another step.
+                parked.take(entry.number());
+                continue;
             } catch (RuntimeException e) { // A failing parked input must not fail the caller's own input.
                 postpone(entry.number(), e);
                 continue;
