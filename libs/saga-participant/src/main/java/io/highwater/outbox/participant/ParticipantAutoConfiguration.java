@@ -4,6 +4,7 @@ import io.highwater.listeners.internal.handle.Participant;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.internal.schema.SagaStepTable;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.Tables;
@@ -28,7 +29,7 @@ public final class ParticipantAutoConfiguration {
 
     @Bean
     Schema highwaterSagaStepSchema() {
-        return SagaSteps.SCHEMA;
+        return SagaStepTable.SCHEMA;
     }
 
     @Bean

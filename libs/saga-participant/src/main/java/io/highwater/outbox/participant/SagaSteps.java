@@ -13,12 +13,11 @@ import io.highwater.outbox.internal.message.CurrentMessage;
 import io.highwater.outbox.internal.message.PayloadReader;
 import io.highwater.outbox.internal.message.PayloadWriter;
 import io.highwater.outbox.internal.schema.Catalog;
-import io.highwater.outbox.internal.schema.Schema;
+import io.highwater.outbox.internal.schema.SagaStepTable;
 import io.highwater.outbox.internal.schema.Tables;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -41,16 +40,6 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// Thread-safety: any thread, inside a transaction.
 public class SagaSteps {
-    static final Schema SCHEMA = new Schema(
-            "saga steps",
-            "saga_step",
-            List.of(
-                    "io/highwater/outbox/schema/1-saga-steps.sql",
-                    "io/highwater/outbox/schema/2-saga-step-commands.sql"),
-            List.of(
-                    new Schema.Mark(1, "saga_step", "saga_id", "step", "reply_id", "reply_type", "reply", "done_at"),
-                    new Schema.Mark(2, "saga_step", "command_id", "reply_topic")));
-
     private static final String DEFAULT_TOPIC = "saga_replies";
 
     /// Width of `saga_step.step`.
@@ -79,7 +68,7 @@ public class SagaSteps {
     /// time, so the query can use the primary key.
     static Expiry expiry(JdbcClient jdbc, Tables tables, Duration keep, Clock clock) {
         return new Expiry("steps of sagas", keep, clock, (before, limit) -> {
-            if (new Catalog(jdbc, tables).versionOf(SCHEMA) == 0) {
+            if (new Catalog(jdbc, tables).versionOf(SagaStepTable.SCHEMA) == 0) {
                 return 0; // With the starter, only a service that executes steps has the table.
             }
             return jdbc.sql(tables.in("""

@@ -6,6 +6,7 @@ import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.internal.json.JsonValues;
 import io.highwater.outbox.internal.schema.Catalog;
+import io.highwater.outbox.internal.schema.SagaStepTable;
 import io.highwater.outbox.internal.schema.Tables;
 import java.util.Optional;
 import java.util.UUID;
@@ -32,8 +33,8 @@ final class StoredSteps implements Participant {
         this.jdbc = jdbc;
         this.tables = tables;
         this.outbox = outbox;
-        this.hasTable = SingletonSupplier.of(() -> new Catalog(jdbc, tables).versionOf(SagaSteps.SCHEMA)
-                == SagaSteps.SCHEMA.scripts().size());
+        this.hasTable = SingletonSupplier.of(() -> new Catalog(jdbc, tables).versionOf(SagaStepTable.SCHEMA)
+                == SagaStepTable.SCHEMA.scripts().size());
     }
 
     /// Returns the name of the row that blocks a command.

@@ -2,6 +2,8 @@ package io.highwater.outbox.autoconfigure;
 
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
+import io.highwater.outbox.internal.schema.SagaStepTable;
+import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.schema.OutboxTable;
 import java.util.stream.Stream;
@@ -13,10 +15,13 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 
-/// Upgrades the tables that Flyway creates from `db/outbox` to the libraries' current schema. It is a callback, because
-/// a versioned migration would sort before the service's, and an older instance rejects an unknown repeatable one.
+/// Upgrades the tables that Flyway creates from `db/outbox` and `db/participant` to the libraries'
+/// current schema. It is
+/// a callback, because a versioned migration would sort before the service's, and an older instance rejects an unknown
+/// repeatable one.
 final class OutboxMigrationCallback implements Callback {
-    private static final String LOCATION = "classpath:db/outbox";
+    private static final String OUTBOX = "classpath:db/outbox";
+    private static final String PARTICIPANT = "classpath:db/participant";
     private static final String SCRIPT = "V0_1__outbox.sql";
 
     private final boolean hasScheduling;
@@ -36,9 +41,7 @@ final class OutboxMigrationCallback implements Callback {
             // A relay that waits for the table must not see it change during its first snapshot.
             case BEFORE_EACH_MIGRATE, AFTER_EACH_MIGRATE ->
                 context.getMigrationInfo().getScript().endsWith(SCRIPT);
-            case AFTER_MIGRATE ->
-                Stream.of(context.getConfiguration().getLocations())
-                        .anyMatch(location -> LOCATION.startsWith(location.getDescriptor()));
+            case AFTER_MIGRATE -> reads(context, OUTBOX) || reads(context, PARTICIPANT);
             default -> false;
         };
     }
@@ -46,9 +49,7 @@ final class OutboxMigrationCallback implements Callback {
     @Override
     public void handle(Event event, Context context) {
         var database = new SingleConnectionDataSource(context.getConnection(), true);
-        // The inbox scripts ship in the listeners library, which may be absent.
-        var present = Stream.of(OutboxTable.SCHEMA, Inbox.SCHEMA)
-                .filter(schema -> new ClassPathResource(schema.scripts().getLast()).exists());
+        var present = Stream.of(OutboxTable.SCHEMA, Inbox.SCHEMA).filter(OutboxMigrationCallback::hasScripts);
         switch (event) {
             case BEFORE_EACH_MIGRATE -> new OutboxTable(database).freeUsualPublication();
             case AFTER_EACH_MIGRATE ->
@@ -56,12 +57,27 @@ final class OutboxMigrationCallback implements Callback {
                         .forEach(script -> unsplit(script).populate(context.getConnection()));
             default -> {
                 var schemas = new Schemas(database);
-                present.filter(schema -> schemas.versionOf(schema) > 0).forEach(schemas::migrate);
-                if (hasScheduling && schemas.versionOf(OutboxTable.SCHEMA) > 0) {
+                Stream.concat(
+                                present.filter(_ -> reads(context, OUTBOX)),
+                                Stream.of(SagaStepTable.SCHEMA)
+                                        .filter(schema -> reads(context, PARTICIPANT) && hasScripts(schema)))
+                        .filter(schema -> schemas.versionOf(schema) > 0)
+                        .forEach(schemas::migrate);
+                if (hasScheduling && reads(context, OUTBOX) && schemas.versionOf(OutboxTable.SCHEMA) > 0) {
                     schemas.migrate(ScheduledMessageTable.SCHEMA);
                 }
             }
         }
+    }
+
+    private static boolean reads(Context context, String folder) {
+        return Stream.of(context.getConfiguration().getLocations())
+                .anyMatch(location -> folder.startsWith(location.getDescriptor()));
+    }
+
+    /// The scripts of the inbox and the saga steps ship with libraries that may be absent.
+    private static boolean hasScripts(Schema schema) {
+        return new ClassPathResource(schema.scripts().getLast()).exists();
     }
 
     /// Runs a script as one statement, because Spring would split a `DO` block at its semicolons.

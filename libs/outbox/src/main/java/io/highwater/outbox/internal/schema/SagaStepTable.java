@@ -1,0 +1,18 @@
+package io.highwater.outbox.internal.schema;
+
+import java.util.List;
+
+/// The table of a saga participant. Its scripts ship with that library.
+public final class SagaStepTable {
+    public static final Schema SCHEMA = new Schema(
+            "saga steps",
+            "saga_step",
+            List.of(
+                    "io/highwater/outbox/schema/1-saga-steps.sql",
+                    "io/highwater/outbox/schema/2-saga-step-commands.sql"),
+            List.of(
+                    new Schema.Mark(1, "saga_step", "saga_id", "step", "reply_id", "reply_type", "reply", "done_at"),
+                    new Schema.Mark(2, "saga_step", "command_id", "reply_topic")));
+
+    private SagaStepTable() {}
+}
