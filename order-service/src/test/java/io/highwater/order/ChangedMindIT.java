@@ -69,6 +69,14 @@ class ChangedMindIT {
     }
 
     @Test
+    void anOperatorsNameAndReasonAreNotInTheOrder() throws Exception {
+        ask("cancel", "{\"reason\": \"looks like fraud\", \"operator\": \"olga\"}");
+
+        assertThat(order().at("/cancellation/byOperator").asBoolean()).isTrue();
+        assertThat(order().toString()).doesNotContain("olga", "fraud");
+    }
+
+    @Test
     void aCancelThatLostTheRaceIsToldSo() throws Exception {
         ask("cancel", "");
 

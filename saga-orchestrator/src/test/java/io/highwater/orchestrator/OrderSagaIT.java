@@ -181,6 +181,20 @@ class OrderSagaIT {
     }
 
     @Test
+    void anOperatorsCancelIsInTheTimelineAndItsReasonNowhereElse() throws Exception {
+        var saga = service.place(order);
+
+        service.announce(order, new CancellationRequested(order, "alice", "", now(), "olga", "looks like fraud"));
+        service.reply(order, new StockReleased(saga, order));
+
+        assertThat(service.sent(order).getLast().payload())
+                .contains("cancelled by an operator")
+                .doesNotContain("olga", "fraud");
+        assertThat(service.get("/sagas/" + saga).get("timeline").toString())
+                .contains("\"actor\":\"olga\"", "looks like fraud");
+    }
+
+    @Test
     void aCancelInTheSameBatchAsItsOrderIsHeard() {
         var placed = new OrderPlaced(order, "alice", List.of(new OrderLine("book", 1, 1999)), 1999, now());
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.saga.engine.Failure;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.TripSaga;
 import io.highwater.saga.engine.TripSaga.CalledOff;
@@ -35,6 +36,10 @@ class ReleasedSagasIT extends BareApplication {
                 .update();
         JDBC.sql(new ClassPathResource("sagas-of-1.0.0.sql").getContentAsString(UTF_8))
                 .update();
+        JDBC.sql(
+                        "INSERT INTO saga_log (saga_id, at, what, actor, step, detail) VALUES (?, now(), 'OPERATOR_COMPENSATED', 'olga', '', 'why')")
+                .param(COMPENSATING)
+                .update();
 
         business.run(app -> {
             reply(app, PARALLEL, new RoomBooked(), new Paid());
@@ -50,6 +55,7 @@ class ReleasedSagasIT extends BareApplication {
             assertThat(ends)
                     .extracting(SagaEnded::businessKey, ended -> ended.failure().reason())
                     .containsExactly(tuple("waiting", "DENIED"), tuple("compensating", "CANCELLED"));
+            assertThat(ends.getLast().failure()).isEqualTo(Failure.BY_OPERATOR);
             assertThat(JDBC.sql("SELECT * FROM saga_element").query().listOfRows())
                     .isEmpty();
         });

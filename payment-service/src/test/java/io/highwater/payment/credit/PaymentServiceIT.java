@@ -104,7 +104,7 @@ class PaymentServiceIT {
         assertThat(String.join("\n", statements))
                 .contains(
                         "INSERT INTO outbox_event",
-                        "INSERT INTO saga_step (saga_id, step)",
+                        "INSERT INTO saga_step (saga_id, step, command_id",
                         "excluded.reply",
                         "update customer");
     }
