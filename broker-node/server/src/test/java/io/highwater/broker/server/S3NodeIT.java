@@ -10,6 +10,7 @@ import io.highwater.testing.ports.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,6 @@ class S3NodeIT {
     void aWebIdentityExpiresAndIsRenewedDuringUploads() throws Exception {
         Path token = Files.writeString(directory.resolve("token"), "first");
         try (var aws = new FakeAws()) {
-            aws.setWebIdentity("first");
             Map<String, String> settings = settings(aws.endpoint());
             settings.put("highwater.remote.s3.credentials.chain.enable", "true");
             var variables = Map.of(
@@ -56,25 +56,32 @@ class S3NodeIT {
             try (var node = new NodeProcess(directory.resolve("node"), settings, variables);
                     var topic = new TieredTopic(address, "events").create(1)) {
                 topic.tier();
-                AtomicInteger written = new AtomicInteger();
+                topic.write(40);
+                soon().until(() -> !node.logged("Token expired").isEmpty());
+                assertThat(node.logged("Token expired").getFirst())
+                        .contains("finds no credentials (WebIdentityTokenFileCredentialsProvider")
+                        .doesNotContain("SystemPropertyCredentialsProvider");
+
+                aws.acceptWebIdentity("first");
+                AtomicInteger written = new AtomicInteger(40);
                 soon().pollInSameThread().until(() -> {
                     topic.write(20);
                     written.addAndGet(20);
                     return sessionsOfUploads(aws).size() > 1;
                 });
 
-                aws.setWebIdentity("second");
-                topic.write(20);
-                soon().until(() -> !node.logged("Token expired").isEmpty());
-                assertThat(node.logged("Token expired").getFirst())
-                        .contains("finds no credentials (WebIdentityTokenFileCredentialsProvider")
-                        .doesNotContain("SystemPropertyCredentialsProvider");
-                topic.write(20);
-                Files.writeString(token, "second");
+                // After a failed renewal the SDK would pause for a minute, so both tokens are valid, as in Kubernetes.
+                aws.acceptWebIdentity("second");
+                Files.move(
+                        Files.writeString(directory.resolve("next"), "second"), token, StandardCopyOption.ATOMIC_MOVE);
+                soon().pollInSameThread().until(() -> {
+                    topic.write(20);
+                    written.addAndGet(20);
+                    return sessionsOfUploads(aws).getLast().startsWith("second@");
+                });
 
                 topic.awaitCold();
-                assertThat(sessionsOfUploads(aws).getLast()).startsWith("second@");
-                assertThat(topic.read(0)).isEqualTo(numbers(0, written.get() + 40));
+                assertThat(topic.read(0)).isEqualTo(numbers(0, written.get()));
             }
         }
     }

@@ -31,7 +31,7 @@ public final class FakeAws implements AutoCloseable {
     private final NavigableMap<String, byte[]> objects = new TreeMap<>();
     private final List<Request> writes = new CopyOnWriteArrayList<>();
     private volatile Function<Request, Optional<Answer>> rule = _ -> Optional.empty();
-    private volatile String webIdentity = "";
+    private final List<String> webIdentities = new CopyOnWriteArrayList<>();
 
     /// @param session the session token: the web identity, `@` and the expiry time
     public record Request(String method, String key, String session, Instant time) {}
@@ -65,9 +65,9 @@ public final class FakeAws implements AutoCloseable {
         this.rule = rule;
     }
 
-    /// Sets the only valid web identity token. All others are rejected as expired.
-    public void setWebIdentity(String token) {
-        webIdentity = token;
+    /// Adds a valid web identity token. All others are rejected as expired.
+    public void acceptWebIdentity(String token) {
+        webIdentities.add(token);
     }
 
     /// Returns the successful writes to keys with the suffix.
@@ -76,7 +76,10 @@ public final class FakeAws implements AutoCloseable {
     }
 
     private Answer assumeRole(String form) {
-        if (!List.of(form.split("&")).contains("WebIdentityToken=" + webIdentity)) {
+        var webIdentity = webIdentities.stream()
+                .filter(token -> List.of(form.split("&")).contains("WebIdentityToken=" + token))
+                .findFirst();
+        if (webIdentity.isEmpty()) {
             return new Answer(400, """
                 <ErrorResponse><Error><Code>ExpiredTokenException</Code><Message>Token expired</Message></Error></ErrorResponse>
                 """);
@@ -86,7 +89,7 @@ public final class FakeAws implements AutoCloseable {
             <AccessKeyId>id</AccessKeyId><SecretAccessKey>secret</SecretAccessKey>
             <SessionToken>%s@%2$s</SessionToken><Expiration>%2$s</Expiration>
             </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
-            """.formatted(webIdentity, Instant.now().plus(SESSION)));
+            """.formatted(webIdentity.get(), Instant.now().plus(SESSION)));
     }
 
     private void serve(HttpExchange exchange, byte[] body) throws IOException {
