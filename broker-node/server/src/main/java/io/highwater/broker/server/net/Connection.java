@@ -65,6 +65,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean serving;
     private boolean servesSoon;
     private boolean hasInputEnded;
+    private boolean isDisconnected;
     private boolean closed;
     private long lastActiveMs;
     private Shard.@Nullable Timer idleTimer;
@@ -169,10 +170,19 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        if (!closed) {
-            closed = true;
-            dropWaiting();
+        isDisconnected = true;
+        if (closed) {
+            finish();
+        } else if (hasInputEnded) {
+            // Netty closes the channel if a reset follows the end of the input. What was read is still served.
+            serve(context);
+        } else {
+            close(context);
         }
+    }
+
+    /// Runs once, when the channel is gone and nothing more is served.
+    private void finish() {
         if (idleTimer != null) {
             idleTimer.cancel();
         }
@@ -217,7 +227,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (hasInputEnded && !frames.hasNext()) {
             close(context);
         }
-        if (!closed) {
+        if (!closed && !isDisconnected) {
             context.channel().config().setAutoRead(mayRead);
             // Flush last: if the channel becomes writable, the flush re-enters serve(), which resumes reading.
             replies.flush(context);
@@ -263,7 +273,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return !throttled.isOn()
                 && !givingWay.isOn()
                 && inOrder.size() < (dispatcher.loginFrameBytes().isPresent() ? 1 : settings.maxRequestsInFlight())
-                && context.channel().isWritable()
+                && (isDisconnected || context.channel().isWritable())
                 && (inOrder.isEmpty() || !accounting.shouldWait());
     }
 
@@ -318,7 +328,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         while (reply != null) {
             inOrder.removeFirst();
             readyBytes -= reply.bytesInMemory();
-            replies.write(context, reply);
+            if (isDisconnected) {
+                reply.release();
+            } else {
+                replies.write(context, reply);
+            }
             if (reply.throttleMs() > 0) {
                 throttled.take(reply.throttleMs(), () -> {
                     lastActiveMs = client.shard().monotonicMs();
@@ -364,8 +378,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (!closed) {
             closed = true;
             dropWaiting();
-            context.flush();
-            context.close();
+            if (isDisconnected) {
+                finish();
+            } else {
+                context.flush();
+                context.close();
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,6 +116,22 @@ class ConnectionTest {
 
         assertThat(flooded.outboundMessages()).hasSize(1_000);
         assertThat(flooded.config().isAutoRead()).isTrue();
+    }
+
+    @Test
+    void whatAClientSentBeforeItClosedIsServedEvenAfterAReset() {
+        for (int number = 0; number < 11; number++) {
+            request();
+        }
+        ByteBuf unwanted = answer(1);
+
+        channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+        channel.close();
+        replies.getFirst().complete(new Reply(List.of(unwanted)));
+        channel.runPendingTasks();
+
+        assertThat(replies).hasSize(11);
+        assertThat(unwanted.refCnt()).isZero();
     }
 
     @Test
