@@ -42,7 +42,7 @@ public record LoggedMessage(UUID id, String type, String causationId, Instant ti
     /// @throws IllegalArgumentException if the message is not of that kind, or cannot be decoded
     public <T> T as(Class<T> kind) {
         try {
-            var body = is(kind) ? LedgerJson.MAPPER.readValue(payload, CLASSES.get(type)) : null;
+            var body = is(kind) ? LedgerJson.MESSAGES.readValue(payload, CLASSES.get(type)) : null;
             if (body == null) {
                 throw new IllegalArgumentException("the message %s is not a %s".formatted(id, kind.getSimpleName()));
             }
