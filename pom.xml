@@ -90,6 +90,8 @@
     <netty.version>4.2.22.Final</netty.version>
     <!-- The one in netty-bom. -->
     <netty-tcnative.version>2.0.86.Final</netty-tcnative.version>
+    <!-- That of Spring Security. Services share a JVM and a class archive only if their libraries are the same. -->
+    <nimbus.version>10.9.1</nimbus.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
@@ -194,6 +196,11 @@
         <version>${spring-boot.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus.version}</version>
       </dependency>
       <dependency>
         <groupId>io.highwater</groupId>

@@ -115,11 +115,12 @@
       <artifactId>debezium-connector-postgres</artifactId>
       <version>${debezium.version}</version>
     </dependency>
-    <!-- The annotations on the PostgreSQL driver's classes; the compiler warns without them. -->
+    <!-- The annotations on the PostgreSQL driver's classes; the compiler warns without them. In the driver's version,
+         which the other services in a common JVM have. -->
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>4.5.0</version>
+      <version>3.55.1</version>
     </dependency>
 
     <dependency>

@@ -12,11 +12,6 @@
   <name>Highwater :: Runner</name>
   <description>Starts the whole platform without Docker</description>
 
-  <properties>
-    <!-- That of Spring Security, which checks the tokens. -->
-    <nimbus.version>10.11.1</nimbus.version>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.highwater</groupId>
@@ -47,7 +42,6 @@
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
-      <version>${nimbus.version}</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -75,7 +69,7 @@
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>4.5.0</version>
+      <version>3.55.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -38,7 +38,7 @@
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>4.5.0</version>
+      <version>3.55.1</version>
       <scope>provided</scope>
     </dependency>
     <!-- Optional dependencies, which are used only if the application has them. -->
