@@ -54,8 +54,8 @@ public final class SagaRecovery {
     /// A saga as recorded in its topics.
     ///
     /// @param data the data with which the saga started
-    /// @param messages its commands, withdrawals and replies; other messages are ignored. The first
-    /// reply to a command is used
+    /// @param messages its commands, withdrawals and replies; other messages are ignored. The first reply
+    ///     to a command is used
     /// @param failure see [SagaHistory#failure]
     public record LoggedSaga(
             UUID id, String type, String businessKey, Object data, List<Envelope> messages, Failure failure) {}

@@ -260,7 +260,6 @@ public final class Sagas {
     }
 
     private static Decision decide(StoredSaga saga, Function<StoredSaga, Decision> operation) {
-
         try {
             return operation.apply(saga);
         } catch (StrandedSagaException e) {

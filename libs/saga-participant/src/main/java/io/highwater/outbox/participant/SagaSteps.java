@@ -30,9 +30,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// Makes a saga participant idempotent: executes each step of a saga once, and stores its reply.
 ///
 /// A saga that gets no reply resends the command with the same message id. The step is then not executed again. Its
-/// stored reply is resent with the original id, so a consumer that has already read it ignores it. A
-/// command that the saga
-/// has withdrawn, because an operator skipped its step, is not executed.
+/// stored reply is resent with the original id, so a consumer that has already read it ignores it. A command that
+/// the saga has withdrawn, because an operator skipped its step, is not executed.
 ///
 /// While a command for one element of a `ForEach` step is handled, the element's index is appended to the step name
 /// (`book-hotel[3]`), so each element is executed and compensated once. The name then has at most 53 characters. The

@@ -5,7 +5,6 @@ import io.highwater.saga.engine.Decision.Refused;
 import io.highwater.saga.engine.TimelineEntry.What;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +31,7 @@ public final class EndedSaga {
 
     /// Resolves a skipped step that has run after all, and refuses every other operation.
     public static Decision operate(SagaState state, Operation operation, Instant now) {
-        var resolved = operation.action() == Operation.Action.RESOLVE
-                ? new WithdrawnCommands(state, now).resolved(operation)
-                : Optional.<Moved>empty();
+        var resolved = new WithdrawnCommands(state, now).resolved(operation);
         return resolved.isPresent() ? resolved.get() : REFUSAL;
     }
 

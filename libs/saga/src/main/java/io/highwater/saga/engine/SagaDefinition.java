@@ -455,8 +455,8 @@ public final class SagaDefinition<D> {
         /// caused. Only the timeline then has the name and the reason, and the saga fails with
         /// [Failure#BY_OPERATOR].
         ///
-        /// @param operator returns the operator's name, of at most 128 characters, or an empty string for
-        /// anyone else
+        /// @param operator returns the operator's name, of at most 128 characters, or an empty
+        ///     string for anyone else
         public <M> Builder<D> cancelledBy(
                 String topic,
                 Class<M> messageType,

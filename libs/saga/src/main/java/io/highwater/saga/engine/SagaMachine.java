@@ -107,9 +107,7 @@ public final class SagaMachine<D> {
         if (state.hasEnded()) {
             return EndedSaga.operate(state, operation, now);
         }
-        var resolved = operation.action() == Operation.Action.RESOLVE
-                ? new WithdrawnCommands(state, now).resolved(operation)
-                : Optional.<Moved>empty();
+        var resolved = new WithdrawnCommands(state, now).resolved(operation);
         return resolved.isPresent()
                 ? resolved.get()
                 : new OperationHandler<>(new DecisionBuilder<>(definition, copier, saga, state, now))

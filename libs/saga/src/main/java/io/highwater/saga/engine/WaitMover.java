@@ -36,10 +36,9 @@ final class WaitMover<D> {
         }
     }
 
-    /// Applies the kept messages; call it between two stages. A message whose update throws must not
-    /// fail the event that
-    /// ended the stage. It is kept for the next call, and so are the later ones for its wait, which it
-    /// would overwrite.
+    /// Applies the kept messages; call it between two stages. A message whose update throws must not fail
+    /// the event that ended the stage. It is kept for the next call, and so are the later ones for its
+    /// wait, which it would overwrite.
     void applyEarlyMoves() {
         var blocked = new HashSet<String>();
         decision.saga().earlyMoves().forEach((number, message) -> {

@@ -27,9 +27,10 @@ record WithdrawnCommands(SagaState state, Instant now) {
                 .map(it -> escalate(it, reply));
     }
 
-    /// Takes note that an operator has dealt with a step that ran after all. Returns empty if there is none.
+    /// Takes note that an operator has dealt with a step that ran after all. Otherwise returns empty.
     Optional<Moved> resolved(Operation operation) {
         return state.ranAfterSkip().stream()
+                .filter(_ -> operation.action() == Operation.Action.RESOLVE)
                 .filter(it -> List.of("", it.step()).contains(operation.step()))
                 .findFirst()
                 .map(done -> moved(

@@ -15,10 +15,9 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 
-/// Upgrades the tables that Flyway creates from `db/outbox` and `db/participant` to the libraries'
-/// current schema. It is
-/// a callback, because a versioned migration would sort before the service's, and an older instance rejects an unknown
-/// repeatable one.
+/// Upgrades the tables that Flyway creates from `db/outbox` and `db/participant` to the libraries' current schema.
+/// It is a callback, because a versioned migration would sort before the service's, and an older instance rejects
+/// an unknown repeatable one.
 final class OutboxMigrationCallback implements Callback {
     private static final String OUTBOX = "classpath:db/outbox";
     private static final String PARTICIPANT = "classpath:db/participant";

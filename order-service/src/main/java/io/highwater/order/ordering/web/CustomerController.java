@@ -44,9 +44,8 @@ class CustomerController {
 
     /// Optional body of both requests. Generated clients depend on its schema name.
     ///
-    /// @param operator set by an operator who acts on their own account, so that the customer does not
-    /// see the reason.
-    ///     With tokens, the token's subject replaces it, and a customer's token makes it void
+    /// @param operator set by an operator who acts on their own account, so that the customer does not see
+    ///     the reason. With tokens, the token's subject replaces it, and a customer's token makes it void
     @Schema(name = "Wish")
     record ReasonRequest(
             @Text(max = MAX_REASON_CHARS) @Nullable String reason,

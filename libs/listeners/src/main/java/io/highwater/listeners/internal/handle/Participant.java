@@ -2,8 +2,8 @@ package io.highwater.listeners.internal.handle;
 
 import io.highwater.outbox.Envelope;
 
-/// What the saga participant library does for messages that reach no handler. It is called in the
-/// listener's transaction.
+/// What the saga participant library does for messages that reach no handler. It is called in the listener's
+/// transaction.
 public interface Participant {
     /// For an application without that library.
     Participant NONE = new Participant() {};

@@ -13,9 +13,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// Keeps withdrawn commands of sagas from the handlers, and has repeated ones answered.
 ///
-/// A withdrawal lies behind its command, so a participant that was down would execute the command
-/// first. Withdrawals are
-/// therefore noted as soon as they are fetched, and stored when it is their turn.
+/// A withdrawal lies behind its command, so a participant that was down would execute the command first.
+/// Withdrawals are therefore noted as soon as they are fetched, and stored when it is their turn.
 ///
 /// Thread-safety: any thread.
 public final class SagaCommands {

@@ -13,9 +13,8 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.JsonGeneratorDelegate;
 import tools.jackson.databind.JsonNode;
 
-/// A digest that is equal for equal data, also in another JVM or with a class that has gained a
-/// field. The order of maps
-/// and sets, fields that are null, and the scale of numbers do not count.
+/// A digest that is equal for equal data, also in another JVM or with a class that has gained a field. The order of
+/// maps and sets, fields that are null, and the scale of numbers do not count.
 final class DataDigest {
     private static final String SET = "\0set";
 
