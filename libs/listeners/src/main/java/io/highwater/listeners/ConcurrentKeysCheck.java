@@ -31,7 +31,9 @@ record ConcurrentKeysCheck(
     }
 
     private static long connectionsOf(TypedContainer container) {
-        return (long) container.getConcurrency() * container.listener().concurrentKeys();
+        var listener = container.listener();
+        return (long) container.getConcurrency()
+                * (listener.invokers().holdsConnections() ? listener.concurrentKeys() : 1);
     }
 
     private void checkPool(long needed) {

@@ -24,8 +24,8 @@ import org.springframework.util.unit.DataSize;
 /// @param retryBuffer Heap per consumer for records that wait for a retry or for a worker. When it is full, the
 ///     partitions that fill it are paused.
 /// @param concurrency Number of consumers per listener. They share its partitions.
-/// @param concurrentKeys Number of keys that each consumer handles concurrently, each with a thread and a database
-///     connection. With 1, the records of a partition are handled in order.
+/// @param concurrentKeys Number of keys that each consumer handles concurrently, each with a thread and, in a
+///     transaction, a database connection. With 1, the records of a partition are handled in order.
 /// @param handlerTimeout How long one handler may run before it is aborted. At least a second.
 /// @param waitForOtherServers Whether a message waits while another server that its handler needs is down, such as an
 ///     HTTP service or a second database. Otherwise the outage uses up its attempts.

@@ -164,6 +164,9 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
                             .resolve(
                                     method.toString(), method.method(), method.beanType(), TypedRoutes.isOnce(method)));
         }
+        if (declaration.any(ListenerMethod::takesList)) {
+            declared.values().forEach(HandlerTransaction::requireBatchable);
+        }
         if (bean instanceof PreparesBatches) {
             HandlerTransaction.requireShareable(List.copyOf(declared.values()));
         }

@@ -316,7 +316,7 @@ class HandlerTransactionsIT extends JpaListenerFixture {
     static class NotSupported {
         @KafkaListener(groupId = NAME, topics = NAME)
         @Transactional(propagation = Propagation.NOT_SUPPORTED)
-        void on(Note note) {}
+        void on(List<Note> notes) {}
     }
 
     @Transactional(readOnly = true)
@@ -357,7 +357,7 @@ class HandlerTransactionsIT extends JpaListenerFixture {
         return Stream.of(
                 arguments(RequiringNew.class, "propagation REQUIRES_NEW"),
                 arguments(Nested.class, "propagation NESTED"),
-                arguments(NotSupported.class, "propagation NOT_SUPPORTED"),
+                arguments(NotSupported.class, "runs without a transaction"),
                 arguments(ReadOnly.class, "readOnly"),
                 arguments(WithNamedManager.class, "not one of the inbox's data source"),
                 arguments(WithMissingManager.class, "'missing'"),

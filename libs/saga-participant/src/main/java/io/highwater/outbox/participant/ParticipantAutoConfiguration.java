@@ -8,6 +8,7 @@ import io.highwater.outbox.internal.schema.SagaStepTable;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.transaction.TransactionHeartbeat;
 import java.time.Clock;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
@@ -17,6 +18,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Auto-configures the [SagaSteps] bean, its table, and the deletion of expired steps.
@@ -33,18 +37,37 @@ public final class ParticipantAutoConfiguration {
     }
 
     @Bean
+    StepAttempts highwaterStepAttempts(DataSource dataSource, Tables tables, SagaStepSettings settings) {
+        return new StepAttempts(JdbcClient.create(dataSource), tables, settings.callLease());
+    }
+
+    @Bean
+    RunningCalls highwaterRunningCalls(StepAttempts attempts, PlatformTransactionManager transactions) {
+        return new RunningCalls(attempts, newTransactions(transactions));
+    }
+
+    @Bean
     SagaSteps highwaterSagaSteps(
-            DataSource dataSource,
-            Tables tables,
+            StepAttempts attempts,
+            RunningCalls calls,
             Outbox outbox,
+            PlatformTransactionManager transactions,
             ObjectProvider<JsonMapper> json,
             ObjectProvider<Clock> clock) {
-        return new SagaSteps(
-                JdbcClient.create(dataSource),
-                tables,
+        var replies = new StepReplies(
+                attempts.jdbc(),
+                attempts.tables(),
                 outbox,
                 json.getIfUnique(JsonMapper::shared),
                 clock.getIfUnique(Clock::systemUTC));
+        return new SagaSteps(replies, attempts, calls, newTransactions(transactions));
+    }
+
+    static TransactionTemplate newTransactions(PlatformTransactionManager manager) {
+        var template = new TransactionTemplate(manager);
+        template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        template.setName(TransactionHeartbeat.LIBRARY_TRANSACTION);
+        return template;
     }
 
     @Bean
@@ -55,7 +78,7 @@ public final class ParticipantAutoConfiguration {
     @Bean
     Expiry highwaterSagaStepExpiry(
             DataSource dataSource, Tables tables, SagaStepSettings settings, ObjectProvider<Clock> clock) {
-        return SagaSteps.expiry(
+        return StepReplies.expiry(
                 JdbcClient.create(dataSource), tables, settings.keep(), clock.getIfUnique(Clock::systemUTC));
     }
 }

@@ -1,33 +1,27 @@
 package io.highwater.outbox.participant;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.highwater.outbox.Envelope;
-import io.highwater.outbox.MessageTypes;
-import io.highwater.outbox.Outbox;
-import io.highwater.outbox.OutboxMessage;
-import io.highwater.outbox.UndecodableMessageException;
-import io.highwater.outbox.UuidV7;
-import io.highwater.outbox.housekeeping.Expiry;
-import io.highwater.outbox.internal.message.CurrentMessage;
-import io.highwater.outbox.internal.message.PayloadReader;
-import io.highwater.outbox.internal.message.PayloadWriter;
-import io.highwater.outbox.internal.schema.Catalog;
-import io.highwater.outbox.internal.schema.SagaStepTable;
-import io.highwater.outbox.internal.schema.Tables;
-import java.time.Clock;
+import io.highwater.listeners.internal.handle.OpenMessage;
+import io.highwater.listeners.internal.retry.NackException;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /// Makes a saga participant idempotent: executes each step of a saga once, and stores its reply.
+///
+/// | a step that | runs | with | and is undone with |
+/// |---|---|---|---|
+/// | changes this database | in the listener's transaction | `executeOnce` | `compensate` |
+/// | calls another system | without a transaction | `call` | `compensateCall` |
 ///
 /// A saga that gets no reply resends the command with the same message id. The step is then not executed again. Its
 /// stored reply is resent with the original id, so a consumer that has already read it ignores it. A command that
@@ -37,49 +31,27 @@ import tools.jackson.databind.json.JsonMapper;
 /// (`book-hotel[3]`), so each element is executed and compensated once. The name then has at most 53 characters. The
 /// index comes from the [CurrentMessage], so a listener method that takes a list gets an [IllegalStateException].
 ///
-/// Thread-safety: any thread, inside a transaction.
+/// Thread-safety: any thread.
 public class SagaSteps {
+    private static final Logger LOG = LoggerFactory.getLogger(SagaSteps.class);
     private static final String DEFAULT_TOPIC = "saga_replies";
 
-    /// Width of `saga_step.step`.
-    private static final int MAX_STEP_CHARS = 64;
+    /// How long a command waits in its listener's queue before it looks again whether a call has ended.
+    private static final Duration WHILE_RUNNING = Duration.ofMillis(500);
 
-    /// Prefix that turns the name of a step into the name of its compensation.
-    private static final String COMPENSATION = "undo:";
+    private final StepReplies stored;
+    private final StepAttempts attempts;
+    private final RunningCalls calls;
+    private final RollbackRecorder rollbacks;
+    private final TransactionOperations transactions;
 
-    private final JdbcClient jdbc;
-    private final Tables tables;
-    private final Outbox outbox;
-    private final PayloadWriter writer;
-    private final PayloadReader reader;
-    private final Clock clock;
-
-    public SagaSteps(JdbcClient jdbc, Tables tables, Outbox outbox, JsonMapper json, Clock clock) {
-        this.jdbc = jdbc;
-        this.tables = tables;
-        this.outbox = outbox;
-        this.writer = new PayloadWriter(json);
-        this.reader = new PayloadReader(json);
-        this.clock = clock;
-    }
-
-    /// Returns the task that deletes steps executed more than `keep` ago. A saga id begins with the saga's start
-    /// time, so the query can use the primary key.
-    static Expiry expiry(JdbcClient jdbc, Tables tables, Duration keep, Clock clock) {
-        return new Expiry("steps of sagas", keep, clock, (before, limit) -> {
-            if (new Catalog(jdbc, tables).versionOf(SagaStepTable.SCHEMA) == 0) {
-                return 0; // With the starter, only a service that executes steps has the table.
-            }
-            return jdbc.sql(tables.in("""
-                DELETE FROM saga_step WHERE ctid = ANY (ARRAY(
-                    SELECT ctid FROM saga_step WHERE saga_id < :firstKept AND done_at < :before
-                    ORDER BY saga_id LIMIT :limit FOR UPDATE SKIP LOCKED))\
-                """))
-                    .param("firstKept", UuidV7.firstAt(before))
-                    .param("before", before.atOffset(ZoneOffset.UTC))
-                    .param("limit", limit)
-                    .update();
-        });
+    /// @param transactions begins a transaction even if one is bound to the thread
+    SagaSteps(StepReplies stored, StepAttempts attempts, RunningCalls calls, TransactionOperations transactions) {
+        this.stored = stored;
+        this.attempts = attempts;
+        this.calls = calls;
+        this.rollbacks = new RollbackRecorder(attempts, transactions);
+        this.transactions = transactions;
     }
 
     /// Calls [#executeOnce(String, UUID, String, Class, Supplier)] with the reply topic `saga_replies`.
@@ -98,30 +70,127 @@ public class SagaSteps {
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void executeOnce(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
-        var name = nameOf(sagaId, step);
-        requireName(name, MAX_STEP_CHARS);
-        execute(replyTopic, sagaId, name, replies, action);
+        var id = StepId.ofCurrent(sagaId, step);
+        execute(replyTopic, id, replies, () -> id.isCompensatable() ? rollbacks.run(id, action) : action.get());
     }
 
-    /// Compensates a step once, and sends the reply on every call. A saga also compensates steps whose outcome is
-    /// unknown. If the step's command has not arrived, the step is blocked permanently and `undo` is not called.
+    /// Compensates a step once, and sends the reply on every call. If the step was never tried, it is blocked
+    /// permanently and `undo` is not called.
     ///
     /// @param step the name passed to `executeOnce`; at most 59 characters
     /// @param replies a sealed interface of the replies to the step and to its compensation
     /// @param undo undoes the step; receives its stored reply, which may be a refusal
-    /// @throws IllegalStateException if the stored reply no longer fits its class. The message names the field
+    /// @throws IllegalStateException if the step's outcome is [unknown][StepOutcome.Unknown], or if its
+    /// stored reply no
+    ///     longer fits its class. The saga then stays open
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void compensate(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Consumer<? super R> undo, R reply) {
-        var name = nameOf(sagaId, step);
-        requireName(name, MAX_STEP_CHARS - COMPENSATION.length());
-        executeOnce(replyTopic, sagaId, COMPENSATION + step, replies, () -> {
-            // If the step has no row yet, this inserts one without a reply, which blocks the step.
-            if (!claim(sagaId, name, replyTopic)) {
-                stored(sagaId, name).ifPresent(stored -> undo.accept(read(stored, replies)));
+        compensate(replyTopic, sagaId, step, replies, outcome -> {
+            switch (outcome) {
+                case StepOutcome.NeverTried<R> _ -> {}
+                case StepOutcome.Done<R>(var done) -> undo.accept(done);
+                case StepOutcome.Unknown<R> _ ->
+                    throw new IllegalStateException(("%s has failed, and may have had an effect outside this database."
+                                    + " Redrive its command, or undo the effect and skip the compensation. To let code"
+                                    + " decide, use the form of compensate that takes a StepOutcome")
+                            .formatted(StepId.ofCurrent(sagaId, step)));
             }
             return reply;
         });
+    }
+
+    /// Compensates a step once, whatever became of it, and sends the reply on every call. The step is blocked
+    /// permanently. While a call of it is running, this throws, and the listener delivers the command again later.
+    ///
+    /// @param step the name passed to `executeOnce` or `call`; at most 59 characters
+    /// @param replies a sealed interface of the replies to the step and to its compensation
+    /// @param undo undoes the step, and returns the compensation's reply
+    /// @throws IllegalStateException if the stored reply no longer fits its class. The message names the field
+    @Transactional(propagation = Propagation.MANDATORY)
+    public <R> void compensate(
+            String replyTopic, UUID sagaId, String step, Class<R> replies, Function<StepOutcome<R>, ? extends R> undo) {
+        var id = StepId.ofCurrent(sagaId, step);
+        execute(replyTopic, id.compensation(), replies, () -> undo.apply(settle(id, replies)));
+    }
+
+    /// Calls [#call(String, UUID, String, Class, Function, Function)] for a step that stores only its reply.
+    public <R> void call(
+            String replyTopic, UUID sagaId, String step, Class<R> replies, Function<String, ? extends R> call) {
+        this.<R, R>call(replyTopic, sagaId, step, replies, call, reply -> reply);
+    }
+
+    /// Executes a step that calls another system, like `executeOnce`. The attempt is committed first, and no
+    /// connection is held during the call. The listener method needs `@Transactional(propagation = NOT_SUPPORTED)`,
+    /// and its message is done when this returns. While another call of the step is running, on any instance, this
+    /// throws, and the listener delivers the command again later.
+    ///
+    /// @param step a name that is unique among this service's steps of one saga; at most 59 characters
+    /// @param call gets an idempotency key, a UUID that is the same for each attempt of this step and for no other
+    ///     step. If it throws, the outcome is unknown, and the listener retries the command
+    /// @param store gets the call's result and returns the reply, in the transaction of the reply and the inbox row
+    /// @throws IllegalStateException in a transaction
+    public <T, R> void call(
+            String replyTopic,
+            UUID sagaId,
+            String step,
+            Class<R> replies,
+            Function<String, ? extends T> call,
+            Function<? super T, ? extends R> store) {
+        var id = StepId.ofCurrent(sagaId, step);
+        requireNoTransaction(id);
+        var attemptId = UUID.randomUUID();
+        var key = transactions.execute(_ -> begin(id, attemptId));
+        if (key.isEmpty()) {
+            withInboxRow(() -> stored.resend(id, replyTopic, replies));
+            return;
+        }
+        calls.run(id, attemptId, () -> {
+            T result = call.apply(key.get());
+            withInboxRow(() -> {
+                attempts.end(id, attemptId);
+                finish(replyTopic, id, replies, () -> store.apply(result));
+            });
+        });
+    }
+
+    /// Calls [#compensateCall(String, UUID, String, Class, BiFunction, Function)] for a compensation that stores only
+    /// its reply.
+    public <R> void compensateCall(
+            String replyTopic,
+            UUID sagaId,
+            String step,
+            Class<R> replies,
+            BiFunction<StepOutcome<R>, String, ? extends R> undo) {
+        this.<R, R>compensateCall(replyTopic, sagaId, step, replies, undo, reply -> reply);
+    }
+
+    /// Compensates a step by calling another system, under the rules of `call`. It waits for a running call of the
+    /// step, and blocks the step permanently before `undo` is called.
+    ///
+    /// @param step the name passed to `call`
+    /// @param replies a sealed interface of the replies to the step and to its compensation
+    /// @param undo gets the step's outcome, and an idempotency key of the compensation's own
+    /// @param store gets the result and returns the reply, in the transaction of the reply and the inbox row
+    /// @throws IllegalStateException in a transaction, or if the step's stored reply no longer fits its class
+    public <T, R> void compensateCall(
+            String replyTopic,
+            UUID sagaId,
+            String step,
+            Class<R> replies,
+            BiFunction<StepOutcome<R>, String, ? extends T> undo,
+            Function<? super T, ? extends R> store) {
+        var id = StepId.ofCurrent(sagaId, step);
+        var compensation = id.compensation();
+        requireNoTransaction(id);
+        Optional<StepOutcome<R>> outcome = transactions.execute(
+                _ -> stored.isOpen(compensation) ? Optional.of(settle(id, replies)) : Optional.empty());
+        if (outcome.isEmpty()) {
+            withInboxRow(() -> stored.resend(compensation, replyTopic, replies));
+            return;
+        }
+        T result = undo.apply(outcome.get(), compensation.idempotencyKey(StepId.currentCommandId()));
+        withInboxRow(() -> finish(replyTopic, compensation, replies, () -> store.apply(result)));
     }
 
     /// Stores a reply that was sent before the database was restored from a backup, replacing any stored reply.
@@ -131,126 +200,88 @@ public class SagaSteps {
     /// @return false if this reply was already stored
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean restore(UUID sagaId, String step, UUID replyId, Object reply) {
-        requireName(step, MAX_STEP_CHARS);
-        if (stored(sagaId, step)
-                .filter(stored -> stored.replyId().equals(replyId))
-                .isPresent()) {
+        var id = new StepId(sagaId, step);
+        if (stored.has(id, replyId)) {
             return false;
         }
-        store(sagaId, step, replyId, reply);
+        stored.store(id, replyId, reply);
         return true;
     }
 
-    private <R> void execute(
-            String replyTopic, UUID sagaId, String step, Class<R> replies, Supplier<? extends R> action) {
-        if (claim(sagaId, step, replyTopic)) {
-            var reply = action.get();
-            var id = UuidV7.next(clock);
-            send(replyTopic, sagaId, id, reply);
-            store(sagaId, step, id, reply);
+    private <R> void execute(String replyTopic, StepId step, Class<R> replies, Supplier<? extends R> action) {
+        if (stored.claim(step, replyTopic)) {
+            stored.reply(step, replyTopic, action.get());
         } else {
-            stored(sagaId, step).ifPresent(stored -> {
-                send(replyTopic, sagaId, stored.replyId(), read(stored, replies));
-                noteCommand(sagaId, step, replyTopic);
-            });
+            stored.resend(step, replyTopic, replies);
         }
     }
 
-    /// Returns the step's name in the table. Without its command, all elements of a `ForEach` would count as one step.
-    private static String nameOf(UUID sagaId, String step) {
-        if (CurrentMessage.isList()) {
-            throw new IllegalStateException(("SagaSteps cannot run the step %s in a listener method that takes a list,"
-                            + " because it needs the step's own command: take one message in each call")
+    /// Records an attempt, and returns its idempotency key, or empty if the step must not run.
+    private Optional<String> begin(StepId step, UUID attemptId) {
+        var earlier = lockAttempts(step);
+        if (!stored.isOpen(step)) {
+            return Optional.empty();
+        }
+        var commandId = earlier.orElseGet(StepId::currentCommandId);
+        attempts.begin(step, attemptId, commandId);
+        return Optional.of(step.idempotencyKey(commandId));
+    }
+
+    /// Stores the reply after a call, unless the step was decided meanwhile.
+    private <R> void finish(String replyTopic, StepId step, Class<R> replies, Supplier<? extends R> reply) {
+        if (stored.claimAfterCall(step, replyTopic)) {
+            stored.reply(step, replyTopic, reply.get());
+        } else if (!stored.resend(step, replyTopic, replies)) {
+            LOG.warn("the call of {} has returned after its lease ran out, and was compensated as unknown", step);
+        }
+    }
+
+    /// Keeps the step from running again, and returns what became of it.
+    private <R> StepOutcome<R> settle(StepId step, Class<R> replies) {
+        var reply = stored.find(step, replies);
+        if (reply.isPresent()) {
+            return new StepOutcome.Done<>(reply.get());
+        }
+        var tried = lockAttempts(step);
+        // An action that has just failed is recorded only after its rollback, for which this has waited.
+        if (stored.block(step) && OpenMessage.current().isPresent()) {
+            throw stillRunning(step);
+        }
+        return stored.find(step, replies)
+                .<StepOutcome<R>>map(StepOutcome.Done::new)
+                .or(() -> tried.map(commandId -> new StepOutcome.Unknown<>(step.idempotencyKey(commandId))))
+                .orElseGet(StepOutcome.NeverTried::new);
+    }
+
+    /// Returns the id of the command with which the step was first tried. Throws while a call of it is running.
+    private Optional<String> lockAttempts(StepId step) {
+        var state = attempts.lock(step);
+        if (state.isRunning() || calls.contains(step)) {
+            throw stillRunning(step);
+        }
+        return state.firstCommandId();
+    }
+
+    private static NackException stillRunning(StepId step) {
+        return new NackException(step + " is still running", WHILE_RUNNING);
+    }
+
+    private static void requireNoTransaction(StepId step) {
+        var message = OpenMessage.current();
+        if (TransactionSynchronizationManager.isActualTransactionActive()
+                || message.filter(OpenMessage::hasTransaction).isPresent()) {
+            throw new IllegalStateException(("%s would hold a transaction during its call: give its listener method"
+                            + " @Transactional(propagation = NOT_SUPPORTED)")
                     .formatted(step));
         }
-        return step + ElementCommands.suffixOfCurrent(sagaId);
+        message.ifPresent(OpenMessage::requireUncommitted);
     }
 
-    private static void requireName(String step, int maxChars) {
-        if (step.length() > maxChars) {
-            throw new IllegalArgumentException("the step %s has more than %s characters".formatted(step, maxChars));
-        }
+    /// Commits `work` with the inbox row of the current command, if there is one.
+    private void withInboxRow(Runnable work) {
+        OpenMessage.current()
+                .ifPresentOrElse(
+                        message -> message.commit(_ -> work.run()),
+                        () -> transactions.executeWithoutResult(_ -> work.run()));
     }
-
-    /// Inserts the step's row, and returns false if it exists or the current command is withdrawn. Waits for a
-    /// concurrent insert of the same step.
-    private boolean claim(UUID sagaId, String step, String replyTopic) {
-        return jdbc.sql(tables.in("""
-            INSERT INTO saga_step (saga_id, step, command_id, reply_topic) SELECT :saga, :step, :command, :topic
-            WHERE NOT EXISTS (SELECT FROM saga_step WHERE saga_id = :saga AND step = :withdrawal)
-            ON CONFLICT DO NOTHING\
-            """))
-                        .param("saga", sagaId)
-                        .param("step", step)
-                        .param("command", currentCommandId())
-                        .param("topic", replyTopic)
-                        .param("withdrawal", StoredSteps.withdrawalOf(currentCommandId()))
-                        .update()
-                == 1;
-    }
-
-    /// Links a restored or older step to its command, whose next repetition the inbox will keep from the handler.
-    private void noteCommand(UUID sagaId, String step, String replyTopic) {
-        jdbc.sql(tables.in("""
-            UPDATE saga_step SET command_id = :command, reply_topic = :topic
-            WHERE saga_id = :saga AND step = :step AND command_id IS DISTINCT FROM :command\
-            """))
-                .param("saga", sagaId)
-                .param("step", step)
-                .param("command", currentCommandId())
-                .param("topic", replyTopic)
-                .update();
-    }
-
-    private static String currentCommandId() {
-        return CurrentMessage.get().map(Envelope::id).orElse("");
-    }
-
-    private void store(UUID sagaId, String step, UUID replyId, Object reply) {
-        var type = MessageTypes.of(reply.getClass()).orElseThrow();
-        jdbc.sql(tables.in("""
-            INSERT INTO saga_step (saga_id, step, reply_id, reply_type, reply) VALUES (:saga, :step, :id, :type, :reply)
-            ON CONFLICT (saga_id, step) DO UPDATE
-            SET reply_id = excluded.reply_id, reply_type = excluded.reply_type, reply = excluded.reply\
-            """))
-                .param("saga", sagaId)
-                .param("step", step)
-                .param("id", replyId)
-                .param("type", type)
-                .param("reply", writer.write(reply, type))
-                .update();
-    }
-
-    /// Returns the stored reply, or empty if the step is blocked.
-    private Optional<Stored> stored(UUID sagaId, String step) {
-        return jdbc.sql(tables.in("""
-            SELECT reply_id, reply_type, reply FROM saga_step
-            WHERE saga_id = :saga AND step = :step AND reply_id IS NOT NULL\
-            """))
-                .param("saga", sagaId)
-                .param("step", step)
-                .query(Stored.class)
-                .optional();
-    }
-
-    private void send(String topic, UUID sagaId, UUID id, Object reply) {
-        outbox.append(OutboxMessage.of(topic, sagaId.toString(), reply).withId(id));
-    }
-
-    private <R> R read(Stored stored, Class<R> replies) {
-        var type = MessageTypes.classesOf(replies)
-                .filter(reply -> MessageTypes.of(reply).stream().anyMatch(stored.replyType()::equals))
-                .findAny()
-                .orElseThrow(() -> new IllegalStateException("the stored reply %s is not %s, nor permitted by it"
-                        .formatted(stored.replyType(), replies.getSimpleName())));
-        try {
-            return replies.cast(reader.read(stored.reply().getBytes(UTF_8), stored.replyType(), type));
-        } catch (UndecodableMessageException e) {
-            // The command is in order, so it must be retried like any other whose handler fails.
-            throw new IllegalStateException(
-                    "the stored reply no longer fits %s: %s".formatted(type.getSimpleName(), e.getMessage()));
-        }
-    }
-
-    private record Stored(UUID replyId, String replyType, String reply) {}
 }

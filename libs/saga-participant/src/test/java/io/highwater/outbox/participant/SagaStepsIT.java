@@ -12,7 +12,6 @@ import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.TableSettings;
 import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.testing.TestDatabase;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
-import tools.jackson.databind.json.JsonMapper;
 
 class SagaStepsIT {
     private static final DataSource DATABASE =
@@ -47,8 +45,7 @@ class SagaStepsIT {
     private final UUID saga = UUID.randomUUID();
     private final List<OutboxMessage> sent = new ArrayList<>();
     private final List<HotelReply> undone = new ArrayList<>();
-    private final SagaSteps steps =
-            new SagaSteps(JdbcClient.create(DATABASE), TABLES, this::append, JsonMapper.shared(), Clock.systemUTC());
+    private final SagaSteps steps = new ParticipantInstance(DATABASE, TABLES, this::append).steps;
     private int bookings;
 
     @BeforeAll

@@ -81,7 +81,7 @@ final class Invocation implements Acknowledgment {
     /// could not be resolved, or if the exception may have left other messages of a list unhandled.
     synchronized boolean commitsDespite(Exception thrown) {
         var commits = deliveries.size() == 1
-                && !(thrown instanceof MessagingException)
+                && !(thrown instanceof MessagingException || thrown instanceof NackException)
                 && signature.transaction().commitsDespite(thrown);
         committedFailure = commits ? thrown : null;
         return commits;
@@ -131,7 +131,9 @@ final class Invocation implements Acknowledgment {
     }
 
     private static int callbacks() {
-        return TransactionSynchronizationManager.getSynchronizations().size();
+        return TransactionSynchronizationManager.isSynchronizationActive()
+                ? TransactionSynchronizationManager.getSynchronizations().size()
+                : 0;
     }
 
     /// A failure that has not yet been passed to the listener's error handler.

@@ -1,6 +1,7 @@
 package io.highwater.listeners.internal.adapter;
 
 import io.highwater.listeners.internal.endpoint.AsyncResults;
+import io.highwater.listeners.internal.handle.OpenMessage;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +37,11 @@ record InvocationMethodFactory(MessageHandlerMethodFactory usual, boolean defers
             throw invocation.earlierFailure;
         }
         var delivery = invocation.deliveries.getFirst();
-        @Nullable Object[] arguments = Arrays.copyOf(provided, provided.length + 2);
+        @Nullable Object[] arguments = Arrays.copyOf(provided, provided.length + 3);
         arguments[provided.length] = delivery.envelope();
         // The adapter misses a ConsumerRecordMetadata parameter that follows a parameter of an unknown type.
         arguments[provided.length + 1] = AdapterUtils.buildConsumerRecordMetadata(delivery.record());
+        arguments[provided.length + 2] = OpenMessage.current().orElse(null);
         try {
             return AsyncResults.await(handler.invoke(message, arguments));
         } catch (Exception e) {

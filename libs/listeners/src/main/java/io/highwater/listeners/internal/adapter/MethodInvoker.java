@@ -3,6 +3,7 @@ package io.highwater.listeners.internal.adapter;
 import io.highwater.listeners.internal.decode.Delivery;
 import io.highwater.listeners.internal.handle.Invoker;
 import io.highwater.listeners.internal.retry.Causes;
+import io.highwater.listeners.internal.retry.NackException;
 import io.highwater.listeners.internal.transaction.HandlerTransaction;
 import io.highwater.outbox.internal.outage.Failure;
 import java.sql.SQLException;
@@ -55,10 +56,11 @@ record MethodInvoker(
         listener.hooks().around(records, consumer, handling);
     }
 
-    /// Withholds conflicts and lost connections from the error handler, which would discard a valid message.
+    /// Withholds conflicts, lost connections and waits from the error handler, which would discard a valid message.
     @Override
     public Optional<Invoker> errorHandlerFor(Throwable failure) {
         return failure instanceof Invocation.MethodFailedException method
+                        && !(method.thrown instanceof NackException)
                         && !isTransientSqlFailure(method.thrown)
                         && Causes.causes(method.thrown).noneMatch(ConcurrencyFailureException.class::isInstance)
                 ? Optional.of(new MethodInvoker(listener, consumer, attempt, method.thrown))

@@ -97,6 +97,11 @@ public final class TypedListenerAdapter extends AbstractDelegatingMessageListene
     }
 
     @Override
+    public boolean holdsConnections() {
+        return transactions.values().stream().anyMatch(HandlerTransaction::enclosesHandler);
+    }
+
+    @Override
     public void registerSeekCallback(ConsumerSeekCallback callback) {
         seekCallbacks.put(Thread.currentThread(), callback);
         super.registerSeekCallback(callback);

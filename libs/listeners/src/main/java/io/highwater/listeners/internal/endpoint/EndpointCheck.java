@@ -1,6 +1,7 @@
 package io.highwater.listeners.internal.endpoint;
 
 import io.highwater.outbox.Envelope;
+import io.highwater.outbox.consume.InboxEntry;
 import io.highwater.outbox.schema.SetupException;
 import java.util.Arrays;
 import java.util.Objects;
@@ -65,7 +66,9 @@ public record EndpointCheck(
         if (method.takes(ShareAcknowledgment.class)) {
             throw refusal(method, "takes a ShareAcknowledgment: remove it, or name a share container factory");
         }
-        if (method.takesList() && (method.takes(Envelope.class) || method.takes(ConsumerRecordMetadata.class))) {
+        if (method.takesList()
+                && Stream.of(Envelope.class, InboxEntry.class, ConsumerRecordMetadata.class)
+                        .anyMatch(method::takes)) {
             throw refusal(method, "takes many messages, but the details of only one: take a List of ConsumerRecord");
         }
         var key = method.recordFormat().orElse(RecordFormat.BYTES).key();

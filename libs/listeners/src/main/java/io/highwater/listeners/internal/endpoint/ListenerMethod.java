@@ -2,6 +2,7 @@ package io.highwater.listeners.internal.endpoint;
 
 import io.highwater.listeners.internal.endpoint.PayloadParameter.Messages;
 import io.highwater.outbox.Envelope;
+import io.highwater.outbox.consume.InboxEntry;
 import io.highwater.outbox.consume.annotation.RecordMapping;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -44,6 +45,7 @@ public final class ListenerMethod {
     /// Parameters of these types describe the delivery, and are never the payload.
     private static final List<Class<?>> CONTEXT_TYPES = List.of(
             Envelope.class,
+            InboxEntry.class,
             Acknowledgment.class,
             ShareAcknowledgment.class,
             Consumer.class,

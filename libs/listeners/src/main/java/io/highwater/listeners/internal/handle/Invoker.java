@@ -19,13 +19,18 @@ public interface Invoker {
         /// @param attempt the number of the attempt, starting at 1
         Invoker create(org.apache.kafka.clients.consumer.Consumer<?, ?> consumer, int attempt);
 
+        /// Whether any handler runs in its message's transaction, and so holds a connection.
+        default boolean holdsConnections() {
+            return true;
+        }
+
         /// Returns what each worker of the current thread's consumer runs first.
         default Runnable workerSetup() {
             return () -> {};
         }
     }
 
-    /// Calls the handler, inside the transaction.
+    /// Calls the handler, inside the transaction if that encloses it.
     void invoke(Delivery delivery);
 
     /// Returns the handler for all messages of a transaction at once, if there is one. It replaces [#invoke].

@@ -8,6 +8,7 @@ import io.highwater.listeners.internal.retry.RecordFailure;
 import io.highwater.listeners.internal.retry.RecordFailure.Kind;
 import io.highwater.listeners.internal.retry.RetryPolicy;
 import io.highwater.listeners.internal.retry.ServerUnavailableException;
+import io.highwater.listeners.internal.transaction.HandlerTransaction;
 import io.highwater.listeners.internal.transaction.SharedTransaction;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.internal.message.CurrentMessage;
@@ -20,12 +21,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservation;
 import org.springframework.kafka.support.micrometer.KafkaListenerObservation.DefaultKafkaListenerObservationConvention;
 import org.springframework.kafka.support.micrometer.KafkaRecordReceiverContext;
 
 /// Handles a record in one transaction, which covers its inbox row, its handler and its outbox appends. A listener that
-/// asks for batches gets one such transaction for several records.
+/// asks for batches gets one such transaction for several records. A handler that declares `NOT_SUPPORTED` runs between
+/// two transactions: one that looks into the inbox, and one that writes it.
 ///
 /// Thread-safety: any thread.
 ///
@@ -36,6 +40,8 @@ public record TransactionalHandler(
         HandlerContext context,
         RetryPolicy policy,
         Optional<Consumer<List<Object>>> preparation) {
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionalHandler.class);
+
     /// Whether the listener asks for batches, by taking a list or by preparing them.
     public boolean takesBatches(Invoker invoker) {
         return invoker.listHandler().isPresent() || (preparation.isPresent() && invoker.allowsBatches());
@@ -145,15 +151,22 @@ public record TransactionalHandler(
         var duplicates = new ArrayList<Delivery>();
         var reachedHandlers = new AtomicBoolean();
         try {
-            inScopeOf(
-                    deliveries,
-                    invoker,
-                    () -> context.transactions().execute(transaction, group, subject, status -> {
-                        var open = withoutDuplicates(deliveries, duplicates::add);
+            inScopeOf(deliveries, invoker, () -> {
+                context.transactions().execute(transaction, group, subject, status -> {
+                    var open = withoutDuplicates(deliveries, duplicates::add);
+                    if (transaction.enclosesHandler()) {
                         reachedHandlers.set(true);
                         context.transactions().beginHandler(subject);
                         callHandlers(open, deliveries.size() > 1, invoker);
-                    }));
+                    } else if (!open.isEmpty()) {
+                        status.setRollbackOnly(); // The inbox row must not exist before the handler has succeeded.
+                    }
+                });
+                if (!transaction.enclosesHandler() && duplicates.isEmpty()) {
+                    reachedHandlers.set(true);
+                    callWithoutTransaction(first, transaction, invoker);
+                }
+            });
         } catch (RuntimeException e) {
             throw reachedHandlers.get() ? explain(e) : failureOf(e, OutageProbe.isUnavailability(e));
         }
@@ -215,7 +228,41 @@ public record TransactionalHandler(
             var transaction = SharedTransaction.begin();
             deliveries.forEach(delivery -> callInBatch(delivery, invoker, transaction));
         } else {
-            invoker.invoke(deliveries.getFirst());
+            callInTransaction(deliveries.getFirst(), invoker);
+        }
+    }
+
+    private void callInTransaction(Delivery delivery, Invoker invoker) {
+        new OpenMessage(group, delivery.envelope(), null).during(() -> invoker.invoke(delivery));
+    }
+
+    /// Calls the handler, and then stores the inbox row unless the handler has done so with its own work.
+    private void callWithoutTransaction(Delivery delivery, HandlerTransaction transaction, Invoker invoker) {
+        var subject = subjectOf(delivery);
+        var message = new OpenMessage(
+                group,
+                delivery.envelope(),
+                work -> context.transactions()
+                        .execute(
+                                transaction,
+                                group,
+                                subject,
+                                _ -> work.accept(
+                                        !delivery.once() || context.inbox().accept(group, delivery.envelope()))));
+        try {
+            context.transactions().timeout().run(group, subject, () -> message.during(() -> invoker.invoke(delivery)));
+        } catch (RuntimeException e) {
+            if (!message.isCommitted()) {
+                throw e;
+            }
+            LOG.error(
+                    "the handler of {} in the group {} failed after its commit, so it is not retried",
+                    subject,
+                    group,
+                    e);
+        }
+        if (!message.isCommitted()) {
+            message.commitWith(() -> {});
         }
     }
 
@@ -230,7 +277,7 @@ public record TransactionalHandler(
         observe(
                 observation,
                 () -> withCurrent(delivery, () -> {
-                    invoker.invoke(delivery);
+                    callInTransaction(delivery, invoker);
                     transaction.endHandler(subject + " in the group " + group, callbackScope);
                 }));
     }

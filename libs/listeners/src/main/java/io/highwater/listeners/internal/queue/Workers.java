@@ -196,10 +196,15 @@ public final class Workers {
     }
 
     private static boolean outcomeOf(HandlerTimeout.AbandonedCall call, TurnHandler handler) {
-        if (!call.hasCommitted()) {
-            throw handler.explain(call.failure());
+        if (call.hasCommitted()) {
+            return false;
         }
-        return false;
+        try {
+            call.afterRollback().run(call.failure());
+        } catch (RuntimeException e) {
+            throw handler.explain(e);
+        }
+        throw handler.explain(call.failure());
     }
 
     /// Rethrows the `Error` that has ended a worker, so that it stops the container.

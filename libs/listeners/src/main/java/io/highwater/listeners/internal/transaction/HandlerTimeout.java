@@ -36,19 +36,24 @@ public final class HandlerTimeout {
     private final Map<Thread, Run> abandoned = new ConcurrentHashMap<>();
 
     /// @param hasCommitted whether the message has taken effect, so that only a callback after the commit is stuck
-    public record AbandonedCall(HandlerTimeoutException failure, boolean hasCommitted) {}
+    public record AbandonedCall(HandlerTimeoutException failure, boolean hasCommitted, AfterRollback afterRollback) {}
 
     public HandlerTimeout(Duration limit, LongSupplier nowNs) {
         this.limit = limit;
         this.nowNs = nowNs;
     }
 
-    /// Starts the timeout for the current thread, which must also close the result.
+    /// Starts the timeout for the current thread, which must also close the result. Until then, it replaces the
+    /// timeout of an enclosing run.
     ///
-    /// @throws HandlerTimeoutException if the thread is abandoned, and so must not begin further work
+    /// @throws HandlerTimeoutException if the thread is abandoned or aborted, and so must not begin further work
     Run begin(String group, String subject) {
         Optional.ofNullable(abandoned.get(Thread.currentThread())).ifPresent(Run::throwIfAborted);
-        var run = new Run(group, subject);
+        var enclosing = runs.get(Thread.currentThread());
+        if (enclosing != null) {
+            enclosing.throwIfAborted();
+        }
+        var run = new Run(group, subject, enclosing);
         runs.put(run.thread, run);
         return run;
     }
@@ -78,6 +83,14 @@ public final class HandlerTimeout {
         } finally {
             run.throwIfAborted();
         }
+    }
+
+    /// Like [#call], for work without a result.
+    public void run(String group, String subject, Runnable work) {
+        call(group, subject, () -> {
+            work.run();
+            return true;
+        });
     }
 
     /// Aborts the transaction of each call that has exceeded the timeout, and interrupts its thread.
@@ -118,6 +131,8 @@ public final class HandlerTimeout {
     final class Run implements AutoCloseable {
         private final Thread thread = Thread.currentThread();
         private final String group;
+        private final @Nullable Run enclosing;
+        final AfterRollback afterRollback = new AfterRollback();
         private volatile long startNs = nowNs.getAsLong();
         private volatile String subject;
 
@@ -130,7 +145,8 @@ public final class HandlerTimeout {
         private boolean hasCommitted;
         private boolean closed;
 
-        private Run(String group, String subject) {
+        private Run(String group, String subject, @Nullable Run enclosing) {
+            this.enclosing = enclosing;
             this.group = group;
             this.subject = subject;
         }
@@ -153,6 +169,10 @@ public final class HandlerTimeout {
             hasCommitted = true;
         }
 
+        synchronized Optional<HandlerTimeoutException> timedOut() {
+            return Optional.ofNullable(timedOut);
+        }
+
         /// Throws the timeout after an abort. Any other exception is then only a consequence of the abort.
         synchronized void throwIfAborted() {
             if (timedOut != null) {
@@ -163,7 +183,12 @@ public final class HandlerTimeout {
         @Override
         public synchronized void close() {
             closed = true;
-            runs.remove(thread);
+            if (enclosing == null) {
+                runs.remove(thread);
+            } else {
+                enclosing.restart(enclosing.subject);
+                runs.put(thread, enclosing);
+            }
             if (timedOut != null) {
                 Thread.interrupted(); // The interrupt was meant only for this call.
             }
@@ -222,7 +247,7 @@ public final class HandlerTimeout {
             } catch (SQLException expected) {
                 LOG.debug("the pool has seen that the connection of an abandoned handler is closed");
             }
-            return Optional.of(new AbandonedCall(Objects.requireNonNull(timedOut), hasCommitted));
+            return Optional.of(new AbandonedCall(Objects.requireNonNull(timedOut), hasCommitted, afterRollback));
         }
     }
 }

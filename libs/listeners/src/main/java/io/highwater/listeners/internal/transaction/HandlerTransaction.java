@@ -14,7 +14,8 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// The manager and attributes of one handler's transactions. The listener begins each transaction with them, because
-/// the inbox row comes first, and the handler's own `@Transactional` then joins it.
+/// the inbox row comes first, and the handler's own `@Transactional` then joins it. A handler that refuses to
+/// join is followed by such a transaction instead.
 ///
 /// Thread-safety: immutable.
 public final class HandlerTransaction {
@@ -23,6 +24,7 @@ public final class HandlerTransaction {
     private final String handler;
     private final TransactionTemplate template;
     private final TransactionAttribute rollbackRules;
+    private final boolean enclosesHandler;
 
     /// @param handler the method's name, for messages
     HandlerTransaction(String handler, PlatformTransactionManager manager, TransactionAttribute declared) {
@@ -31,6 +33,8 @@ public final class HandlerTransaction {
         this.template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRED);
         this.template.setName(TransactionHeartbeat.LIBRARY_TRANSACTION);
         this.rollbackRules = rollbackRulesOf(declared);
+        this.enclosesHandler = declared.getPropagationBehavior() != TransactionDefinition.PROPAGATION_NOT_SUPPORTED
+                && declared.getPropagationBehavior() != TransactionDefinition.PROPAGATION_NEVER;
     }
 
     /// Adds a last rule that rolls back. Spring would commit after a checked exception, but a committed inbox row
@@ -40,6 +44,20 @@ public final class HandlerTransaction {
                 declared instanceof RuleBasedTransactionAttribute own ? own.getRollbackRules() : List.of());
         rules.add(new RollbackRuleAttribute(Throwable.class));
         return new RuleBasedTransactionAttribute(TransactionDefinition.PROPAGATION_REQUIRED, rules);
+    }
+
+    /// Whether the handler runs in this transaction. With `NOT_SUPPORTED` or `NEVER`, it runs before it.
+    public boolean enclosesHandler() {
+        return enclosesHandler;
+    }
+
+    /// @throws SetupException if the handler runs without a transaction, which a batch needs
+    public void requireBatchable() {
+        if (!enclosesHandler) {
+            throw new SetupException(("The typed listener %s runs without a transaction, so it cannot share one"
+                            + " with a batch. Take one message in each call, and do not implement PreparesBatches.")
+                    .formatted(handler));
+        }
     }
 
     TransactionTemplate template() {
@@ -64,6 +82,7 @@ public final class HandlerTransaction {
     public static void requireShareable(List<HandlerTransaction> handlers) {
         var first = handlers.getFirst();
         for (var other : handlers) {
+            other.requireBatchable();
             if (!other.template.equals(first.template)) {
                 throw new SetupException(("The typed listeners %s and %s differ in their @Transactional, but share the"
                                 + " transaction of a batch. Make them alike, or do not implement PreparesBatches.")

@@ -100,13 +100,13 @@ public final class HandlerTransactionResolver extends TransactionAspectSupport {
                 .filter(each -> each.value() == declared.getPropagationBehavior())
                 .findFirst()
                 .orElseThrow();
-        var joins = switch (propagation) {
-            case REQUIRED, SUPPORTS, MANDATORY -> true;
+        var isSupported = switch (propagation) {
+            case REQUIRED, SUPPORTS, MANDATORY, NOT_SUPPORTED, NEVER -> true;
             case NESTED ->
                 manager instanceof AbstractPlatformTransactionManager own && own.isNestedTransactionAllowed();
-            case REQUIRES_NEW, NOT_SUPPORTED, NEVER -> false;
+            case REQUIRES_NEW -> false;
         };
-        if (!joins) {
+        if (!isSupported) {
             throw refusal(
                     handler,
                     ("has the propagation %s, and so cannot join the transaction of its message. Remove the"

@@ -89,6 +89,7 @@ public final class ListenerTransactions {
                 requireOwnTransaction();
                 TransactionSynchronizationManager.registerSynchronization(completion);
                 TransactionSynchronizationManager.registerSynchronization(rollbackCause);
+                TransactionSynchronizationManager.registerSynchronization(run.afterRollback);
                 completion.pooled = DataSourceUtils.getConnection(database);
                 completion.backend = Backend.of(completion.pooled);
                 run.uses(completion.pooled, completion.backend);
@@ -111,6 +112,7 @@ public final class ListenerTransactions {
             if (completion.backend != null) {
                 completion.backend.cancelAbandonedStatement(jdbc);
             }
+            run.afterRollback.run(run.timedOut().map(Throwable.class::cast).orElse(e));
             run.throwIfAborted();
             throw e;
         }

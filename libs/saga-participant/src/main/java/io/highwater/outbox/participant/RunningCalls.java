@@ -1,0 +1,81 @@
+package io.highwater.outbox.participant;
+
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Renews the leases of this instance's calls, with one statement for all. A call holds no connection, so only its
+/// lease tells other instances that it is still running.
+///
+/// Thread-safety: any thread.
+final class RunningCalls implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RunningCalls.class);
+    private static final int RENEWALS_PER_LEASE = 5;
+
+    private final StepAttempts attempts;
+    private final TransactionOperations transactions;
+    private final Map<UUID, StepId> running = new ConcurrentHashMap<>();
+    private final AtomicBoolean isRenewing = new AtomicBoolean();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("saga-step-leases").factory());
+
+    RunningCalls(StepAttempts attempts, TransactionOperations transactions) {
+        this.attempts = attempts;
+        this.transactions = transactions;
+    }
+
+    /// Runs an attempt that has [begun][StepAttempts#begin]. If it throws, its lease ends.
+    void run(StepId step, UUID attemptId, Runnable call) {
+        startRenewing();
+        running.put(attemptId, step);
+        try {
+            call.run();
+        } catch (Exception | Error e) { // Kotlin throws checked exceptions undeclared.
+            inTransaction(() -> attempts.end(step, attemptId));
+            throw e;
+        } finally {
+            running.remove(attemptId);
+        }
+    }
+
+    /// Whether this instance runs a call of the step. That outlasts its lease if the database was down for long.
+    boolean contains(StepId step) {
+        return running.containsValue(step);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failures.
+    private void startRenewing() {
+        if (isRenewing.compareAndSet(false, true)) {
+            var intervalNs = attempts.lease().toNanos() / RENEWALS_PER_LEASE;
+            timer.scheduleWithFixedDelay(this::renew, intervalNs, intervalNs, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void renew() {
+        var snapshot = Map.copyOf(running);
+        if (!snapshot.isEmpty()) {
+            inTransaction(() -> attempts.renew(snapshot));
+        }
+    }
+
+    /// Only logs a failure, because a lease then ends by itself, or is renewed at the next try.
+    private void inTransaction(Runnable change) {
+        try {
+            transactions.executeWithoutResult(_ -> change.run());
+        } catch (RuntimeException e) {
+            LOG.warn("could not update the lease of a saga step's call: {}", e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}
