@@ -15,6 +15,7 @@ import io.highwater.outbox.internal.testing.SchemaSetup;
 import io.highwater.outbox.internal.transaction.CommitCheck;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
 import io.highwater.outbox.internal.transaction.TransactionHeartbeat;
+import io.highwater.outbox.internal.waiting.Waiters;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.internal.data.SagaJson;
 import io.highwater.saga.internal.deadline.DeadlineProcessor;
@@ -36,10 +37,13 @@ import io.highwater.saga.internal.messaging.SagaMessageListener;
 import io.highwater.saga.internal.messaging.SagaMessageRouter;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
 import io.highwater.saga.internal.registry.StrandedSagaCheck;
+import io.highwater.saga.internal.store.EndedSagas;
+import io.highwater.saga.internal.store.ParkedInput.Address;
 import io.highwater.saga.internal.store.ParkedInputs;
 import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.internal.store.SharedRoutes;
 import io.highwater.saga.store.SagaViews;
+import io.highwater.saga.store.StoredSaga;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
@@ -59,6 +63,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -197,13 +202,19 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
+    Waiters<Address, StoredSaga> highwaterSagaWaiters(DataSource dataSource, Tables tables, Schemas migrated) {
+        return new Waiters<>("saga-waiters", new EndedSagas(JdbcClient.create(dataSource), tables)::among);
+    }
+
+    @Bean
     Sagas highwaterSagas(
             SagaDefinitionRegistry definitions,
             SagaInputQueue inputQueue,
             SagaExecutor executor,
             SagaTracing trace,
-            TransactionGuard guard) {
-        return new Sagas(definitions, inputQueue, executor, trace, transactions, guard);
+            TransactionGuard guard,
+            Waiters<Address, StoredSaga> waiters) {
+        return new Sagas(definitions, inputQueue, executor, trace, transactions, guard, waiters);
     }
 
     @Bean

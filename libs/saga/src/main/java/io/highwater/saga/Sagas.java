@@ -1,6 +1,7 @@
 package io.highwater.saga;
 
 import io.highwater.outbox.internal.transaction.TransactionGuard;
+import io.highwater.outbox.internal.waiting.Waiters;
 import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.EndedSaga;
@@ -22,16 +23,18 @@ import io.highwater.saga.internal.registry.StrandedSagaException;
 import io.highwater.saga.internal.store.ParkedInput;
 import io.highwater.saga.internal.store.ParkedInput.Address;
 import io.highwater.saga.store.StoredSaga;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Starts, cancels, signals and operates sagas. State, timeline and commands are stored in one transaction: the
+/// Starts, awaits, cancels, signals and operates sagas. State, timeline and commands are stored in one transaction: the
 /// caller's, if there is one. A transaction that has completed, or belongs to another data source, causes an
 /// [IllegalStateException]. To read sagas, use [io.highwater.saga.store.SagaViews].
 ///
@@ -43,6 +46,7 @@ public final class Sagas {
     private final SagaTracing trace;
     private final TransactionOperations transactions;
     private final TransactionGuard guard;
+    private final Waiters<Address, StoredSaga> waiters;
 
     /// The saga that has a business key after a start.
     private record KeyHolder(StoredSaga saga, boolean isNew) {
@@ -57,13 +61,15 @@ public final class Sagas {
             SagaExecutor executor,
             SagaTracing trace,
             TransactionOperations transactions,
-            TransactionGuard guard) {
+            TransactionGuard guard,
+            Waiters<Address, StoredSaga> waiters) {
         this.definitions = definitions;
         this.inputQueue = inputQueue;
         this.executor = executor;
         this.trace = trace;
         this.transactions = transactions;
         this.guard = guard;
+        this.waiters = waiters;
     }
 
     /// Starts a saga under the highest version of its type. Repeating the call with equal data is harmless, while
@@ -99,6 +105,28 @@ public final class Sagas {
     /// This call is not idempotent: repeated after the new saga has ended, it starts another one.
     public StartResult startIfNotRunning(String type, String businessKey, Object data) {
         return start(type, businessKey, data, true).toResult();
+    }
+
+    /// Waits for the end of a saga, whichever instance ends it. A wait takes no thread and no connection: all waits
+    /// share one query, which runs at once and then every 25 ms. So wait after the commit of the start.
+    ///
+    /// @param dataType the class of the saga's data
+    /// @return a future that completes on a virtual thread, also for a rejected saga. It fails with a
+    ///     [java.util.concurrent.TimeoutException] after the timeout or when this instance stops, and the
+    /// saga goes on.
+    ///     A saga that does not exist is waited for, because it may be about to start
+    public <D> CompletableFuture<SagaResult<D>> whenEnded(UUID sagaId, Class<D> dataType, Duration timeout) {
+        return waiters.await(Address.of(sagaId), timeout).thenApply(saga -> resultOf(saga, dataType));
+    }
+
+    /// Like [#whenEnded(UUID, Class, Duration)], for the latest saga with this key.
+    ///
+    /// @throws IllegalArgumentException if the type is not defined, or the key is invalid
+    public <D> CompletableFuture<SagaResult<D>> whenEnded(
+            String type, String businessKey, Class<D> dataType, Duration timeout) {
+        requireValid(businessKey);
+        var address = Address.of(definitions.newest(type).type(), businessKey);
+        return waiters.await(address, timeout).thenApply(saga -> resultOf(saga, dataType));
     }
 
     /// Requests that a saga compensates. Once the pivot is sent, the request is only recorded in the timeline. If
@@ -183,10 +211,7 @@ public final class Sagas {
     }
 
     private KeyHolder start(String type, String businessKey, Object data, boolean reusesKey) {
-        if (!BusinessKeys.isValid(businessKey)) {
-            throw new IllegalArgumentException("the business key of a saga must have 1 to %s characters, and no NUL"
-                    .formatted(BusinessKeys.MAX_CHARS));
-        }
+        requireValid(businessKey);
         var definition = definitions.newest(type);
         if (!definition.dataType().isInstance(data)) {
             throw new IllegalArgumentException("%s starts with a %s, not with a %s"
@@ -196,6 +221,20 @@ public final class Sagas {
                             data.getClass().getName()));
         }
         return inTransaction(() -> startOrFind(definition, businessKey, data, reusesKey));
+    }
+
+    private static void requireValid(String businessKey) {
+        if (!BusinessKeys.isValid(businessKey)) {
+            throw new IllegalArgumentException("the business key of a saga must have 1 to %s characters, and no NUL"
+                    .formatted(BusinessKeys.MAX_CHARS));
+        }
+    }
+
+    /// Reads the data with the newest definition if the saga's own was removed after its end.
+    private <D> SagaResult<D> resultOf(StoredSaga saga, Class<D> dataType) {
+        var definition = definitions.of(saga).orElseGet(() -> definitions.newest(saga.type()));
+        var data = dataType.cast(definitions.readData(saga, definition));
+        return new SagaResult<>(saga.id(), saga.state().outcome(), saga.state().failure(), data);
     }
 
     private KeyHolder startOrFind(SagaDefinition<?> definition, String businessKey, Object data, boolean reusesKey) {
