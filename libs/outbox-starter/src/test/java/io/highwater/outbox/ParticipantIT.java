@@ -10,26 +10,43 @@ import io.highwater.outbox.participant.SagaSteps;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
 
-@SpringBootTest(classes = TestApplication.class, properties = "highwater.topics.partitions=1")
-@Import(ParticipantIT.Hotel.class)
+@SpringBootTest(
+        classes = TestApplication.class,
+        properties = {
+            "highwater.topics.partitions=1",
+            "highwater.listener.overrides.cards.attempts=1",
+            "highwater.listener.overrides.cards.concurrent-keys=2",
+            "highwater.listener.handler-timeout=5s",
+            "highwater.outbox.saga-steps.call-lease=1s"
+        })
+@Import({ParticipantIT.Hotel.class, ParticipantIT.Cards.class})
 @DirtiesContext
 class ParticipantIT {
     static {
@@ -49,6 +66,9 @@ class ParticipantIT {
 
     @Autowired
     private Hotel hotel;
+
+    @Autowired
+    private Cards cards;
 
     @AfterEach
     void forgetTheSteps() {
@@ -94,6 +114,46 @@ class ParticipantIT {
         assertThat(hotel.booked).doesNotContain(withdrawn);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Throws, Unknown", "ThrowsAfterwards, Unknown", "Hangs, Unknown", "FailsInSql, NeverTried"})
+    void theCompensationLearnsWhetherARolledBackActionMayHaveHadAnEffect(String behaviour, String outcome) {
+        send("cards", "Charge.v1", UUID.randomUUID().toString(), behaviour);
+        send("cards", "Refund.v1", UUID.randomUUID().toString(), "");
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(cards.outcomeOf(saga)).startsWith(outcome));
+        cards.release();
+    }
+
+    @Test
+    void aCallKeepsItsLeaseAndItsCompensationWaitsForIt() {
+        var command = UUID.randomUUID().toString();
+        send("cards", "ChargeByCall.v1", command, "");
+        var firstEnd = await().atMost(TIMEOUT)
+                .until(this::leaseEnd, Optional::isPresent)
+                .orElseThrow();
+        send("refunds", "Refund.v1", UUID.randomUUID().toString(), "");
+
+        await().atMost(TIMEOUT).until(() -> leaseEnd().orElseThrow().isAfter(firstEnd.plusSeconds(1)));
+        assertThat(cards.outcomeOf(saga)).isEmpty();
+        cards.release();
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(cards.outcomeOf(saga)).startsWith("Done"));
+        assertThat(jdbc.sql("""
+            SELECT count(*) FROM inbox_message inbox, outbox_event reply
+            WHERE inbox.message_id = :id AND reply.causation_id = :id AND inbox.xmin = reply.xmin\
+            """).param("id", command).query(Integer.class).single())
+                .isOne();
+    }
+
+    private Optional<OffsetDateTime> leaseEnd() {
+        return jdbc.sql("SELECT running_until FROM saga_step WHERE saga_id = ? AND running_until IS NOT NULL")
+                .param(saga)
+                .query(OffsetDateTime.class)
+                .optional();
+    }
+
     private void send(String topic, String type, String id, String subject) {
         var record = new ProducerRecord<>(topic, saga.toString().getBytes(UTF_8), "{}".getBytes(UTF_8));
         record.headers()
@@ -108,6 +168,72 @@ class ParticipantIT {
 
     @MessageType("RoomBooked.v1")
     record RoomBooked(int number) {}
+
+    @MessageType("Charge.v1")
+    record Charge() {}
+
+    @MessageType("ChargeByCall.v1")
+    record ChargeByCall() {}
+
+    @MessageType("Refund.v1")
+    record Refund() {}
+
+    @TestComponent
+    @KafkaListener(
+            id = "cards",
+            topics = {"cards", "refunds"})
+    static class Cards {
+        private final Map<UUID, String> outcomes = new ConcurrentHashMap<>();
+        private final Semaphore provider = new Semaphore(0);
+        private final SagaSteps steps;
+        private final JdbcClient jdbc;
+
+        Cards(SagaSteps steps, JdbcClient jdbc) {
+            this.steps = steps;
+            this.jdbc = jdbc;
+        }
+
+        @KafkaHandler
+        void on(Charge command, Envelope envelope) {
+            steps.executeOnce(UUID.fromString(envelope.key()), "charge", RoomBooked.class, () -> {
+                switch (envelope.subject()) {
+                    case "Throws" -> throw new IllegalStateException("the answer is lost");
+                    case "Hangs" -> provider.acquireUninterruptibly();
+                    case "FailsInSql" -> jdbc.sql("SELECT 1 / 0").query().singleValue();
+                    default -> {}
+                }
+                return new RoomBooked(1);
+            });
+            throw new IllegalStateException("the handler fails after its step");
+        }
+
+        @KafkaHandler
+        @Transactional(propagation = Propagation.NOT_SUPPORTED)
+        void on(ChargeByCall command, Envelope envelope) {
+            steps.call("saga_replies", UUID.fromString(envelope.key()), "charge", RoomBooked.class, _ -> {
+                provider.acquireUninterruptibly();
+                return new RoomBooked(1);
+            });
+        }
+
+        @KafkaHandler
+        void on(Refund command, Envelope envelope) {
+            var sagaId = UUID.fromString(envelope.key());
+            steps.compensate("saga_replies", sagaId, "charge", RoomBooked.class, outcome -> {
+                outcomes.put(sagaId, outcome.toString());
+                return new RoomBooked(0);
+            });
+        }
+
+        String outcomeOf(UUID sagaId) {
+            return outcomes.getOrDefault(sagaId, "");
+        }
+
+        /// Lets the calls that are waiting return.
+        void release() {
+            provider.release(provider.getQueueLength());
+        }
+    }
 
     @TestComponent
     static class Hotel {

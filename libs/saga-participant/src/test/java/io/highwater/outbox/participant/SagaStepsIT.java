@@ -2,6 +2,7 @@ package io.highwater.outbox.participant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.highwater.contracts.MessageType;
@@ -12,11 +13,14 @@ import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.TableSettings;
 import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.testing.TestDatabase;
+import java.io.UncheckedIOException;
+import java.net.SocketTimeoutException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -150,6 +154,104 @@ class SagaStepsIT {
                 .extracting(OutboxMessage::id)
                 .containsExactly(sent.getFirst().id(), sent.getFirst().id());
         assertThat(sent.getLast().causationId()).isEqualTo("first");
+    }
+
+    @Test
+    void aStepWhoseActionThrewIsNotReportedAsUndone() {
+        fail(() -> {
+            throw new UncheckedIOException(new SocketTimeoutException());
+        });
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> inOneTransaction(this::cancel))
+                .withMessageContainingAll("the step book", "outside this database");
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void aStepThatSucceedsAfterAFailureIsUndoneAsUsual() {
+        fail(() -> {
+            throw new IllegalStateException();
+        });
+
+        inOneTransaction(this::book, this::cancel);
+
+        assertThat(undone).containsExactly(new Booked(1));
+    }
+
+    @Test
+    void aFailureOfTheStepsOwnDatabaseCountsAsNeverTried() {
+        fail(() -> JdbcClient.create(DATABASE).sql("SELECT 1 / 0").query().singleValue());
+
+        assertThat(outcome()).isEqualTo(new StepOutcome.NeverTried<>());
+    }
+
+    @Test
+    void aFailureOfAnotherDatabaseLeavesTheOutcomeUnknown() {
+        var other = new DriverManagerDataSource(TestDatabase.jdbcUrl("sagas"), "sagas", "sagas");
+        fail(() -> JdbcClient.create(other).sql("SELECT 1 / 0").query().singleValue());
+
+        assertThat(outcome()).isInstanceOf(StepOutcome.Unknown.class);
+    }
+
+    @Test
+    void theKeyOfACallIsTheSameForEachAttemptAndForNoOtherStep() {
+        var keys = new ArrayList<String>();
+        Function<String, Runnable> failingCall = step -> () -> assertThatIllegalStateException()
+                .isThrownBy(() -> steps.call("trip_replies", saga, step, HotelReply.class, key -> {
+                    keys.add(key);
+                    throw new IllegalStateException();
+                }));
+
+        asCommand("first", failingCall.apply("book")).run();
+        asCommand("second", failingCall.apply("book")).run();
+        asCommand("first", failingCall.apply("pay")).run();
+        asElement(0, failingCall.apply("book")).run();
+        asElement(1, failingCall.apply("book")).run();
+
+        assertThat(keys.getFirst()).isEqualTo(keys.get(1));
+        assertThat(keys.subList(1, 5)).doesNotHaveDuplicates();
+        assertThat(outcome()).isEqualTo(new StepOutcome.Unknown<>(keys.getFirst()));
+    }
+
+    @Test
+    void aCallInATransactionIsRefusedWithTheRemedy() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> inOneTransaction(
+                        () -> steps.call("trip_replies", saga, "book", HotelReply.class, _ -> new Booked(++bookings))))
+                .withMessageContaining("NOT_SUPPORTED");
+        assertThat(bookings).isZero();
+    }
+
+    @Test
+    void aCommandThatIsWithdrawnDuringItsCallIsStillAnswered() {
+        asCommand(
+                        "first",
+                        () -> steps.call("trip_replies", saga, "book", HotelReply.class, _ -> {
+                            new StoredSteps(JdbcClient.create(DATABASE), TABLES, this::append)
+                                    .withdrawn(withdrawalOf("first"));
+                            return new Booked(7);
+                        }))
+                .run();
+
+        assertThat(sent).extracting(OutboxMessage::payload).containsExactly(new Booked(7));
+    }
+
+    private void fail(Runnable action) {
+        assertThatRuntimeException()
+                .isThrownBy(() -> inOneTransaction(() -> steps.executeOnce(saga, "book", HotelReply.class, () -> {
+                    action.run();
+                    return new Booked(0);
+                })));
+    }
+
+    private StepOutcome<HotelReply> outcome() {
+        var outcomes = new ArrayList<StepOutcome<HotelReply>>();
+        inOneTransaction(() -> steps.compensate("trip_replies", saga, "book", HotelReply.class, outcome -> {
+            outcomes.add(outcome);
+            return new Cancelled();
+        }));
+        return outcomes.getFirst();
     }
 
     private Envelope withdrawalOf(String commandId) {
