@@ -32,6 +32,7 @@
     <module>service-template</module>
     <module>project-template</module>
     <module>examples/best-sellers</module>
+    <module>examples/card-payments</module>
     <module>examples/existing-application</module>
     <module>examples/loyalty-service</module>
     <module>examples/other-systems</module>

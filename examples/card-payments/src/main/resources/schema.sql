@@ -1,0 +1,1 @@
+CREATE TABLE IF NOT EXISTS ticket (seat text PRIMARY KEY);
