@@ -1,6 +1,7 @@
 package io.highwater.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.highwater.testing.TestDatabase;
 import java.nio.charset.Charset;
@@ -8,7 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -145,7 +148,9 @@ class OrdersApiIT {
             var answers = threads.invokeAll(
                     IntStream.range(0, 8).mapToObj(_ -> request).toList());
             var locations = answers.stream()
-                    .map(answer -> answer.resultNow().getHeaders().getLocation())
+                    .map(Future::resultNow)
+                    .filter(answer -> answer.getStatusCode() != HttpStatus.CONFLICT)
+                    .map(answer -> answer.getHeaders().getLocation())
                     .collect(Collectors.toSet());
             assertThat(locations).hasSize(1);
         }
@@ -176,15 +181,49 @@ class OrdersApiIT {
     }
 
     @Test
-    void aKeyThatAnInstanceOfAnEarlierReleaseStoresIsAnsweredAgain() {
+    void aKeyThatAnEarlierReleaseHasStoredIsAnsweredAgain() {
         var key = UUID.randomUUID().toString();
-        var first = json(post(orderOf("alice"), key));
-        jdbc.sql("UPDATE idempotency_key SET user_id = DEFAULT WHERE key = ?")
-                .param(key)
-                .update();
+        var first = json(post(orderOf("alice")));
+        jdbc.sql("""
+            INSERT INTO idempotency_key (key, user_id, fingerprint, response)
+            VALUES (?, 'alice', encode(sha256('{"userId":"alice","items":[{"sku":"book","quantity":1}]}'), 'hex'), ?)\
+            """).params(key, first.toString()).update();
 
         assertThat(json(post(orderOf("alice"), key))).isEqualTo(first);
-        assertThat(post(orderOf("bob"), key).getStatusCode()).isEqualTo(HttpStatus.CREATED);
+    }
+
+    @Test
+    void aRequestThatPrefersToWaitGetsTheEndOfItsSaga() {
+        var user = "user-" + UUID.randomUUID();
+        var response = CompletableFuture.supplyAsync(() -> postAndWait(orderOf(user), "wait=60"));
+        await().until(() -> json(get("/orders?userId=" + user)).get("orders").size() == 1);
+
+        // As another instance would.
+        jdbc.sql("UPDATE orders SET status = 'REJECTED', reason = 'OUT_OF_STOCK', detail = '' WHERE user_id = ?")
+                .param(user)
+                .update();
+
+        assertThat(response.join().getStatusCode()).isEqualTo(HttpStatus.CREATED);
+        assertThat(json(response.join()).get("reason").asString()).isEqualTo("OUT_OF_STOCK");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"wait=1", "wait=soon"})
+    void aWaitThatEndsTooEarlyIsAnsweredAsWithoutIt(String prefer) {
+        var response = postAndWait(orderOf("alice"), prefer);
+
+        assertThat(response.getStatusCode()).isEqualTo(HttpStatus.CREATED);
+        assertThat(json(response).get("status").asString()).isEqualTo("PENDING");
+    }
+
+    private ResponseEntity<String> postAndWait(String body, String prefer) {
+        return http.post()
+                .uri("/orders")
+                .header("Prefer", prefer)
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(body)
+                .retrieve()
+                .toEntity(String.class);
     }
 
     @Test
@@ -198,7 +237,11 @@ class OrdersApiIT {
                 """).update();
             new ResourceDatabasePopulator(new ClassPathResource("db/migration/V5__keys_of_customers.sql"))
                     .execute(dataSource);
-            return jdbc.sql("SELECT user_id FROM idempotency_key")
+            jdbc.sql("INSERT INTO idempotency_key VALUES ('later', '{\"userId\": \"alice\"}')")
+                    .update();
+            new ResourceDatabasePopulator(new ClassPathResource("db/migration/V10__targets_of_keys.sql"))
+                    .execute(dataSource);
+            return jdbc.sql("SELECT DISTINCT user_id FROM idempotency_key")
                     .query(String.class)
                     .single();
         });

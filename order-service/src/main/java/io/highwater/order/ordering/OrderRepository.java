@@ -19,6 +19,10 @@ public interface OrderRepository extends Repository<Order, UUID> {
     /// Returns the existing orders with these ids, unsorted.
     List<Order> findAllById(Iterable<UUID> ids);
 
+    /// Returns those of these orders whose saga has ended, unsorted. An array keeps this one statement for any number.
+    @NativeQuery("SELECT * FROM orders WHERE id = ANY (:ids) AND status NOT IN ('PENDING', 'CONFIRMED')")
+    List<Order> findShippedOrRejected(UUID[] ids);
+
     /// Finds an order, and locks it until the transaction ends.
     @Lock(LockModeType.PESSIMISTIC_WRITE)
     @Query("SELECT o FROM Order o WHERE o.id = :id")

@@ -1,7 +1,9 @@
 package io.highwater.outbox.autoconfigure;
 
 import io.highwater.outbox.web.Between;
+import io.highwater.outbox.web.IdempotencyKey;
 import io.highwater.outbox.web.Text;
+import io.highwater.outbox.web.internal.idempotency.IdempotencyKeyResolver;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.info.Info;
 import io.swagger.v3.oas.models.media.ArraySchema;
@@ -11,6 +13,7 @@ import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
+import io.swagger.v3.oas.models.parameters.HeaderParameter;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.responses.ApiResponses;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
@@ -18,10 +21,13 @@ import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.lang.annotation.Annotation;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springdoc.core.customizers.GlobalOperationCustomizer;
 import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springdoc.core.customizers.ParameterCustomizer;
 import org.springdoc.core.customizers.PropertyCustomizer;
+import org.springdoc.core.utils.SpringDocUtils;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
@@ -67,6 +73,18 @@ public class OpenApiAutoConfiguration {
             }
             return parameter;
         };
+    }
+
+    /// Describes an [IdempotencyKey] parameter as the header that it stands for.
+    @Bean
+    GlobalOperationCustomizer idempotencyKeyHeader() {
+        SpringDocUtils.getConfig().addRequestWrapperToIgnore(IdempotencyKey.class);
+        return (operation, method) -> Stream.of(method.getMethodParameters()).anyMatch(IdempotencyKeyResolver::isKey)
+                ? operation.addParametersItem(new HeaderParameter()
+                        .name(IdempotencyKey.HEADER)
+                        .required(false)
+                        .schema(new StringSchema().pattern(IdempotencyKeyResolver.FORM)))
+                : operation;
     }
 
     /// Adds `@Between` and `@Text` to a schema. Springdoc describes the standard constraints itself.

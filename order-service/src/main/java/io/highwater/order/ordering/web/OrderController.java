@@ -1,7 +1,6 @@
 package io.highwater.order.ordering.web;
 
 import io.highwater.order.admission.AdmissionControl;
-import io.highwater.order.idempotency.IdempotencyKeyStore;
 import io.highwater.order.ordering.Order;
 import io.highwater.order.ordering.OrderRepository;
 import io.highwater.order.ordering.OrderService;
@@ -9,6 +8,8 @@ import io.highwater.order.ordering.OrderStatus;
 import io.highwater.order.ordering.PlacementResult;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.web.Between;
+import io.highwater.outbox.web.IdempotencyKey;
+import io.highwater.outbox.web.Preferences;
 import io.highwater.outbox.web.RefusedRequestException;
 import io.highwater.outbox.web.UserIds;
 import io.highwater.outbox.web.Violation;
@@ -16,15 +17,12 @@ import io.highwater.rest.Caller;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import java.net.URI;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
-import java.util.HexFormat;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 import org.springframework.data.domain.Limit;
@@ -39,62 +37,47 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.json.JsonMapper;
 
 /// REST endpoints to place and query orders.
 @RestController
 @RequestMapping("/orders")
 class OrderController {
     private static final int MAX_LIMIT = 100;
-    private static final String KEY_FORM = "^[\\x21-\\x7e]{1,200}$";
-    private static final Pattern IDEMPOTENCY_KEY = Pattern.compile(KEY_FORM);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
     private static final String SHORT_ID_FORM = "^[0-9a-fA-F]{6}$";
 
     private final OrderService orderService;
     private final AdmissionControl admission;
     private final OrderRepository orders;
-    private final IdempotencyKeyStore keys;
-    private final JsonMapper json;
+    private final OrderWaiters waiters;
     private final Clock clock;
 
     OrderController(
             OrderService orderService,
             AdmissionControl admission,
             OrderRepository orders,
-            IdempotencyKeyStore keys,
-            JsonMapper json,
+            OrderWaiters waiters,
             Clock clock) {
         this.orderService = orderService;
         this.admission = admission;
         this.orders = orders;
-        this.keys = keys;
-        this.json = json;
+        this.waiters = waiters;
         this.clock = clock;
     }
 
+    /// Places an order. With `Prefer: wait=N`, the response waits for up to N seconds until it is shipped or rejected.
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<OrderResource> place(
             @Valid @RequestBody PlaceOrderRequest request,
-            @RequestHeader(name = "Idempotency-Key", required = false) @Schema(pattern = KEY_FORM) @Nullable
-                    String key) {
+            IdempotencyKey requestKey,
+            @RequestHeader(name = "Prefer", required = false) @Nullable String prefer) {
         var order = request.purchase();
-        Caller.current().own(order.userId());
-        var placed = key == null ? admission.admit(() -> false, () -> place(order)) : placeOnce(key, order);
-        return ResponseEntity.created(URI.create("/orders/" + placed.orderId())).body(placed);
-    }
-
-    private OrderResource placeOnce(String key, PlaceOrderRequest.Purchase order) {
-        if (!IDEMPOTENCY_KEY.matcher(key).matches()) {
-            throw new RefusedRequestException(
-                    HttpStatus.BAD_REQUEST,
-                    new Violation("Idempotency-Key", "must be 1 to 200 visible ASCII characters", key));
-        }
-        var fingerprint = fingerprint(order);
-        var answer = admission.admit(
-                () -> keys.isUsed(order.userId(), key, fingerprint),
-                () -> keys.once(order.userId(), key, fingerprint, () -> json.writeValueAsString(place(order))));
-        return json.readValue(answer, OrderResource.class);
+        var key = requestKey.ownedBy(Caller.current().own(order.userId()));
+        var placed = admission.admit(key::isUsed, () -> key.once(order, OrderResource.class, () -> place(order)));
+        var ended = Optional.ofNullable(prefer)
+                .flatMap(it -> waiters.await(placed.orderId(), Preferences.waitOf(it, MAX_WAIT)));
+        return ResponseEntity.created(URI.create("/orders/" + placed.orderId())).body(ended.orElse(placed));
     }
 
     private OrderResource place(PlaceOrderRequest.Purchase order) {
@@ -183,14 +166,5 @@ class OrderController {
         return user.isEmpty()
                 ? orders.findByIdLessThanOrderByIdDesc(before, limit)
                 : orders.findByUserIdAndIdLessThanOrderByIdDesc(user.get(), before, limit);
-    }
-
-    private String fingerprint(PlaceOrderRequest.Purchase order) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256").digest(json.writeValueAsBytes(order));
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 }

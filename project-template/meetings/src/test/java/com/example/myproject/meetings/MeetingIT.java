@@ -29,6 +29,7 @@ class MeetingIT {
         TestDatabase.create("under_test");
     }
 
+    private final String key = UUID.randomUUID().toString();
     private final EmbeddedBroker broker;
     private final MockMvcTester rest;
 
@@ -55,10 +56,29 @@ class MeetingIT {
         awaitState(command.bookingId(), State.CALLED_OFF);
     }
 
+    @Test
+    void aRepeatedRequestCanWaitForTheFirstOnesSaga() {
+        var command = requestMeeting();
+
+        broker.send(VenueMessages.REPLIES, command.sagaId().toString(), new VenueMessages.Booked(command.bookingId()));
+
+        assertThat(request().header("Prefer", "wait=60"))
+                .hasStatus(201)
+                .bodyText()
+                .contains(command.bookingId().toString(), State.CONFIRMED.name());
+    }
+
+    private MockMvcTester.MockMvcRequestBuilder request() {
+        return rest.post()
+                .uri("/meetings")
+                .header("Idempotency-Key", key)
+                .contentType("application/json")
+                .content("{\"title\": \"Planning\", \"seats\": 8}");
+    }
+
     /// Requests a meeting and returns the saga's first command. The saga repeats it if the reply is slow.
     private VenueMessages.Book requestMeeting() {
-        var request = rest.post().uri("/meetings").contentType("application/json");
-        assertThat(request.content("{\"title\": \"Planning\", \"seats\": 8}")).hasStatus(201);
+        assertThat(request()).hasStatus(201);
         return broker.published(VenueMessages.COMMANDS)
                 .awaitAtLeast(1)
                 .getFirst()

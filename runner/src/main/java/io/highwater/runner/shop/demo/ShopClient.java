@@ -39,7 +39,7 @@ public final class ShopClient {
 
     /// Places an order and returns its id.
     ///
-    /// @throws PlatformException on no response or a 503; the request may then be retried with the same key
+    /// @throws PlatformException on no response, a 409 or a 503; the request may then be retried with the same key
     public String placeOrder(String userId, String sku, int quantity, UUID idempotencyKey) throws InterruptedException {
         return placeOrder(userId, sku, quantity, idempotencyKey.toString().replace("-", ""), idempotencyKey);
     }
@@ -174,6 +174,10 @@ public final class ShopClient {
                 throw response.headers().firstValue("Retry-After").isPresent()
                         ? new OverloadException(message)
                         : new PlatformException(message);
+            }
+            if (response.statusCode() == 409
+                    && built.headers().firstValue("Idempotency-Key").isPresent()) {
+                throw new PlatformException("%s is still running an earlier attempt".formatted(built.uri()));
             }
             if (!List.of(expected).contains(response.statusCode())) {
                 throw new DemoException("%s %s answered %s: %s"

@@ -25,7 +25,8 @@ public final class Tables {
             "saga_input",
             "saga_route",
             "saga_element",
-            "saga_step");
+            "saga_step",
+            "idempotency_key");
 
     /// Matches a default table name, with an optional suffix for one of its indexes, partitions or functions.
     private static final Pattern MENTION =
