@@ -3,7 +3,7 @@
 
 order-service:
   port: 8081
-  heap: 112m
+  heap: 192m
   database: orders
   reads: [order_commands]
   writes: [orders_events]

@@ -12,7 +12,7 @@ spec:
         - name: main
           image: highwater/order-service
           env:
-            - {name: HIGHWATER_HEAP, value: 112m}
+            - {name: HIGHWATER_HEAP, value: 192m}
           resources:
             requests: {cpu: 50m, memory: 288Mi}
       volumes:

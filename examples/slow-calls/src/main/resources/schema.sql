@@ -1,6 +1,6 @@
 CREATE TABLE IF NOT EXISTS checked_address (
     customer text PRIMARY KEY,
     address  text NOT NULL,
-    begun_at timestamptz NOT NULL DEFAULT transaction_timestamp(),
+    begun_at timestamptz NOT NULL,
     ended_at timestamptz NOT NULL DEFAULT clock_timestamp()
 );

@@ -16,6 +16,7 @@ import io.highwater.listeners.internal.endpoint.ListenerMethod;
 import io.highwater.listeners.internal.handle.HandlerContext;
 import io.highwater.listeners.internal.handle.Invoker;
 import io.highwater.listeners.internal.handle.TransactionalHandler;
+import io.highwater.listeners.internal.handle.UnsynchronizedCalls;
 import io.highwater.listeners.internal.poll.QueueingConsumerFactory;
 import io.highwater.listeners.internal.poll.TypedContainer;
 import io.highwater.listeners.internal.poll.TypedListener;
@@ -170,6 +171,9 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
         if (bean instanceof PreparesBatches) {
             HandlerTransaction.requireShareable(List.copyOf(declared.values()));
         }
+        if (!declared.values().stream().allMatch(HandlerTransaction::enclosesHandler)) {
+            UnsynchronizedCalls.applyTo(bean);
+        }
         return declared;
     }
 
@@ -218,6 +222,12 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
         }
         var decoder = cloudEventDecoder(TypedRoutes.of(receiver), "of the group " + receiver.group());
         var invoker = ReceiverInvoker.of(receiver, handlers.resolver());
+        if (receiver instanceof PreparesBatches) {
+            invoker.transaction().requireBatchable();
+        }
+        if (!invoker.transaction().enclosesHandler()) {
+            UnsynchronizedCalls.applyTo(receiver);
+        }
         var container = (TypedContainer) createContainer(receiver.topics().toArray(String[]::new));
         container.setBeanName(receiver.group());
         container.getContainerProperties().setGroupId(receiver.group());

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.consume.InboxEntry;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -13,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -120,17 +124,24 @@ class CallsWithoutTransactionIT extends JpaListenerFixture {
     }
 
     @Test
-    void farMoreCallsRunAtOnceThanThePoolHasConnections() {
+    void farMoreCallsRunAtOnceThanThePoolHasConnectionsAlsoAfterQueries() {
+        var entities = new CompletableFuture<EntityManager>();
         var allCalling = new CountDownLatch(200);
         send(0, IntStream.range(0, 200).mapToObj("key-%s"::formatted).toArray(String[]::new));
 
         applicationWith((key, entry) -> {
+                    jdbc.sql("SELECT 1").query().singleValue();
+                    entities.join().createQuery("FROM Shelf WHERE id = ''").getResultList();
                     allCalling.countDown();
                     calls.add("met all others: " + await(allCalling));
                     entry.commitWith(() -> store(key));
                 })
                 .withPropertyValues("highwater.listener.concurrent-keys=200")
-                .run(_ -> awaitThat(() -> handled.size() == 200));
+                .run(app -> {
+                    entities.complete(SharedEntityManagerCreator.createSharedEntityManager(
+                            app.getBean(EntityManagerFactory.class)));
+                    awaitThat(() -> handled.size() == 200);
+                });
 
         assertThat(calls).hasSize(200).containsOnly("met all others: true");
         assertThat(units()).isEqualTo(200);

@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -115,7 +116,13 @@ class ParticipantIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"Throws, Unknown", "ThrowsAfterwards, Unknown", "Hangs, Unknown", "FailsInSql, NeverTried"})
+    @CsvSource({
+        "Throws, Unknown",
+        "ThrowsAfterwards, Unknown",
+        "Hangs, Unknown",
+        "AnswersTooLate, Unknown",
+        "FailsInSql, NeverTried"
+    })
     void theCompensationLearnsWhetherARolledBackActionMayHaveHadAnEffect(String behaviour, String outcome) {
         send("cards", "Charge.v1", UUID.randomUUID().toString(), behaviour);
         send("cards", "Refund.v1", UUID.randomUUID().toString(), "");
@@ -199,6 +206,12 @@ class ParticipantIT {
                 switch (envelope.subject()) {
                     case "Throws" -> throw new IllegalStateException("the answer is lost");
                     case "Hangs" -> provider.acquireUninterruptibly();
+                    case "AnswersTooLate" -> {
+                        while (!Thread.interrupted()) {
+                            LockSupport.park();
+                        }
+                        jdbc.sql("SELECT 1").query().singleValue();
+                    }
                     case "FailsInSql" -> jdbc.sql("SELECT 1 / 0").query().singleValue();
                     default -> {}
                 }

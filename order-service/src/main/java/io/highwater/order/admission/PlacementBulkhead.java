@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 final class PlacementBulkhead {
     static final Duration OUTAGE_AFTER = Duration.ofSeconds(5);
 
-    /// Queue timeout, long enough to serve all 200 Tomcat connections at five orders a second.
+    /// Queue timeout, long enough to serve 200 requests at five orders a second.
     private static final Duration MAX_WAIT = Duration.ofSeconds(40);
 
     private final Bulkhead bulkhead;

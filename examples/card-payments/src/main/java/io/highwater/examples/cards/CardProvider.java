@@ -8,8 +8,10 @@ import io.highwater.examples.cards.Messages.Payment;
 import io.highwater.examples.cards.Messages.Reply;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
@@ -17,6 +19,10 @@ import org.springframework.web.client.RestClient;
 /// listener takes that for an outage: its commands wait, and use up no attempts.
 @Component
 class CardProvider {
+    /// The answers that say that nothing was charged, and that no repetition will charge anything.
+    private static final Set<HttpStatusCode> REFUSALS =
+            Set.of(HttpStatus.BAD_REQUEST, HttpStatus.PAYMENT_REQUIRED, HttpStatus.NOT_FOUND);
+
     private final RestClient http;
     private final CircuitBreaker breaker = CircuitBreaker.of(
             "card-provider",
@@ -37,7 +43,7 @@ class CardProvider {
                 .header("Idempotency-Key", key)
                 .body(payment)
                 .exchangeForRequiredValue((_, response) -> {
-                    if (response.getStatusCode() == HttpStatus.PAYMENT_REQUIRED) {
+                    if (REFUSALS.contains(response.getStatusCode())) {
                         return new Declined();
                     }
                     if (!response.getStatusCode().is2xxSuccessful()) {

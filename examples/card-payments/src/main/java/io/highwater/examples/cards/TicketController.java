@@ -1,6 +1,7 @@
 package io.highwater.examples.cards;
 
 import io.highwater.examples.cards.TicketSaga.Purchase;
+import io.highwater.saga.SagaResult;
 import io.highwater.saga.Sagas;
 import io.highwater.saga.engine.SagaStatus;
 import java.time.Duration;
@@ -31,13 +32,19 @@ class TicketController {
     CompletableFuture<ResponseEntity<String>> buy(@PathVariable UUID id, @RequestBody Purchase purchase) {
         var saga = sagas.startIfAbsent(TicketSaga.TYPE, id.toString(), purchase);
         return sagas.whenEnded(saga.sagaId(), Purchase.class, WAIT)
-                .thenApply(end -> end.status() == SagaStatus.COMPLETED
-                        ? ResponseEntity.ok(end.data().seat())
-                        : ResponseEntity.status(HttpStatus.CONFLICT)
-                                .body(end.failure().reason()))
+                .thenApply(end -> answer(purchase, end))
                 .exceptionallyCompose(e -> e.getCause() instanceof TimeoutException
                         ? CompletableFuture.completedFuture(
                                 ResponseEntity.accepted().body("PENDING"))
                         : CompletableFuture.failedFuture(e));
+    }
+
+    private static ResponseEntity<String> answer(Purchase purchase, SagaResult<Purchase> end) {
+        if (!end.data().equals(purchase)) {
+            return ResponseEntity.unprocessableContent().body("ID_OF_ANOTHER_PURCHASE");
+        }
+        return end.status() == SagaStatus.COMPLETED
+                ? ResponseEntity.ok(purchase.seat())
+                : ResponseEntity.status(HttpStatus.CONFLICT).body(end.failure().reason());
     }
 }

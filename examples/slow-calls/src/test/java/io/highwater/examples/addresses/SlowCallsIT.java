@@ -29,7 +29,7 @@ class SlowCallsIT {
     }
 
     @Test
-    void theDemoChecksAllAddressesInOverlappingTransactions() {
+    void theDemoChecksAllAddressesInOverlappingCalls() {
         assertThat(jdbc.sql("SELECT address FROM checked_address")
                         .query(String.class)
                         .list())

@@ -2,10 +2,14 @@ package io.highwater.outbox.participant;
 
 import io.highwater.listeners.internal.retry.Causes;
 import io.highwater.listeners.internal.transaction.AfterRollback;
+import io.highwater.listeners.internal.transaction.HandlerTimeoutException;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.transaction.support.TransactionOperations;
@@ -19,6 +23,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 ///
 /// @param newTransactions begins a transaction even if one is bound to the thread
 record RollbackRecorder(StepAttempts attempts, TransactionOperations newTransactions) {
+    private static final Logger LOG = LoggerFactory.getLogger(RollbackRecorder.class);
+
     private enum Action {
         RETURNED_OR_RUNNING,
         THREW,
@@ -28,9 +34,9 @@ record RollbackRecorder(StepAttempts attempts, TransactionOperations newTransact
     <R> R run(StepId step, Supplier<R> action) {
         var commandId = StepId.currentCommandId();
         var state = new AtomicReference<>(Action.RETURNED_OR_RUNNING);
-        afterRollback(isOfDatabase -> {
-            if (state.get() == Action.THREW || (state.get() == Action.RETURNED_OR_RUNNING && !isOfDatabase)) {
-                newTransactions.executeWithoutResult(_ -> attempts.rolledBack(step, commandId));
+        afterRollback(cause -> {
+            if (mayHaveHadAnEffect(state.get(), cause)) {
+                record(step, commandId);
             }
         });
         try {
@@ -41,20 +47,39 @@ record RollbackRecorder(StepAttempts attempts, TransactionOperations newTransact
         }
     }
 
-    /// @param callback is told whether the database has caused the rollback, or may have: only a typed listener knows
-    private static void afterRollback(Consumer<Boolean> callback) {
+    /// @param callback gets the cause of the rollback, which only a typed listener knows
+    private static void afterRollback(Consumer<@Nullable Throwable> callback) {
         AfterRollback.current()
                 .ifPresentOrElse(
-                        ofListener -> ofListener.add(failure -> callback.accept(isSql(failure) || isConflict(failure))),
+                        ofListener -> ofListener.add(callback),
                         () -> TransactionSynchronizationManager.registerSynchronization(
                                 new TransactionSynchronization() {
                                     @Override
                                     public void afterCompletion(int status) {
                                         if (status == STATUS_ROLLED_BACK) {
-                                            callback.accept(true);
+                                            callback.accept(null);
                                         }
                                     }
                                 }));
+    }
+
+    private static boolean mayHaveHadAnEffect(Action action, @Nullable Throwable cause) {
+        return switch (action) {
+            case THREW -> true;
+            // The timeout closes the connection, so the statement that follows a slow call fails.
+            case FAILED_IN_OWN_DATABASE -> cause instanceof HandlerTimeoutException;
+            case RETURNED_OR_RUNNING -> cause != null && !isSql(cause) && !isConflict(cause);
+        };
+    }
+
+    private void record(StepId step, String commandId) {
+        newTransactions.executeWithoutResult(_ -> {
+            if (attempts.rolledBack(step, commandId) && attempts.isBlocked(step)) {
+                LOG.error(
+                        "{} has failed while it was compensated as never tried: check whether it had an effect outside this database",
+                        step);
+            }
+        });
     }
 
     private static boolean isSql(Throwable thrown) {

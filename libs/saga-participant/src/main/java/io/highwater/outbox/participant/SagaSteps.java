@@ -39,6 +39,9 @@ public class SagaSteps {
     /// How long a command waits in its listener's queue before it looks again whether a call has ended.
     private static final Duration WHILE_RUNNING = Duration.ofMillis(500);
 
+    /// How long a failed action may take to be recorded. A handler that hangs is given up 5 s after its rollback.
+    private static final Duration UNTIL_RECORDED = Duration.ofSeconds(10);
+
     private final StepReplies stored;
     private final StepAttempts attempts;
     private final RunningCalls calls;
@@ -243,9 +246,9 @@ public class SagaSteps {
             return new StepOutcome.Done<>(reply.get());
         }
         var tried = lockAttempts(step);
-        // An action that has just failed is recorded only after its rollback, for which this has waited.
+
         if (stored.block(step) && OpenMessage.current().isPresent()) {
-            throw stillRunning(step);
+            throw new NackException(step + " has just been rolled back", UNTIL_RECORDED);
         }
         return stored.find(step, replies)
                 .<StepOutcome<R>>map(StepOutcome.Done::new)

@@ -53,12 +53,22 @@ record StepAttempts(JdbcClient jdbc, Tables tables, Duration lease) {
             """).param("attempt", attemptId).update();
     }
 
-    /// Records an attempt that has run in a transaction, and was rolled back with it.
-    void rolledBack(StepId step, String commandId) {
-        sql(step, """
+    /// Records an attempt that has run in a transaction, and was rolled back with it. Returns whether it is the first.
+    boolean rolledBack(StepId step, String commandId) {
+        return sql(step, """
             INSERT INTO saga_step AS attempts (saga_id, step, command_id) VALUES (:saga, :step, :command)
             ON CONFLICT (saga_id, step) DO UPDATE SET command_id = excluded.command_id WHERE attempts.command_id IS NULL\
-            """).param("command", commandId).update();
+            """).param("command", commandId).update() == 1;
+    }
+
+    /// Whether the step's own row has no reply.
+    boolean isBlocked(StepId step) {
+        return sql(
+                        step,
+                        "SELECT EXISTS (SELECT FROM saga_step WHERE saga_id = :saga AND step = :own AND reply_id IS NULL)")
+                .param("own", step.name())
+                .query(Boolean.class)
+                .single();
     }
 
     /// Extends the leases of these attempts. It skips locked rows, so that one slow transaction delays no other.

@@ -56,9 +56,10 @@ class MeetingController {
 
     /// Returns the meeting when its saga has ended, or as it is after the wait. The request's thread is a virtual one.
     private Meeting afterSaga(UUID id, Duration wait) {
-        return sagas.whenEnded(MeetingSaga.TYPE, id.toString(), MeetingSaga.Data.class, wait)
-                .handle((_, _) -> meetings.findById(id).orElseThrow())
+        sagas.whenEnded(MeetingSaga.TYPE, id.toString(), MeetingSaga.Data.class, wait)
+                .exceptionally(_ -> null)
                 .join();
+        return meetings.findById(id).orElseThrow();
     }
 
     @GetMapping("/meetings/{id}")

@@ -47,9 +47,15 @@ public final class Waiters<K, V> implements SmartLifecycle {
     public CompletableFuture<V> await(K key, Duration timeout) {
         var waiter = new Waiter<>(key, new CompletableFuture<V>(), System.nanoTime(), NANOSECONDS.convert(timeout));
         waiters.add(waiter);
-        waiter.result()
-                .orTimeout(Math.max(waiter.timeoutNs(), waiter.timeoutNs() + LAST_LOOK.toNanos()), NANOSECONDS)
-                .whenComplete((_, _) -> waiters.remove(waiter));
+        // A timer of its own, because the caller's stages must not run on the JVM's only timer thread.
+        var timer = new CompletableFuture<Boolean>();
+        timer.completeOnTimeout(
+                        true, Math.max(waiter.timeoutNs(), waiter.timeoutNs() + LAST_LOOK.toNanos()), NANOSECONDS)
+                .thenRun(() -> fail(waiter, new TimeoutException("the database has not answered in time")));
+        waiter.result().whenComplete((_, _) -> {
+            timer.cancel(false);
+            waiters.remove(waiter);
+        });
         if (isStopped) {
             timeOutAll();
         } else if (isPolling.compareAndSet(false, true)) {

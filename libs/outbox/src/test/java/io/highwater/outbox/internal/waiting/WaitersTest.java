@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -47,6 +48,17 @@ class WaitersTest {
         });
 
         assertThat(waiters.await("key", LONG)).succeedsWithin(LONG).isEqualTo("value");
+    }
+
+    @Test
+    void aWaitTimesOutDuringAnOutage() {
+        var waiters = new Waiters<String, String>("test", _ -> {
+            throw new CannotGetJdbcConnectionException("down");
+        });
+
+        var wait = waiters.await("key", Duration.ZERO);
+
+        assertThat(wait).failsWithin(LONG).withThrowableThat().withCauseInstanceOf(TimeoutException.class);
     }
 
     @Test
