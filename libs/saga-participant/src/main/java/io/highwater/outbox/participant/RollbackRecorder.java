@@ -4,10 +4,10 @@ import io.highwater.listeners.internal.retry.Causes;
 import io.highwater.listeners.internal.transaction.AfterRollback;
 import io.highwater.listeners.internal.transaction.HandlerTimeoutException;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -35,7 +35,7 @@ record RollbackRecorder(StepAttempts attempts, TransactionOperations newTransact
         var commandId = StepId.currentCommandId();
         var state = new AtomicReference<>(Action.RETURNED_OR_RUNNING);
         afterRollback(cause -> {
-            if (mayHaveHadAnEffect(state.get(), cause)) {
+            if (cause.map(it -> mayHaveHadAnEffect(state.get(), it)).orElse(state.get() == Action.THREW)) {
                 record(step, commandId);
             }
         });
@@ -48,27 +48,27 @@ record RollbackRecorder(StepAttempts attempts, TransactionOperations newTransact
     }
 
     /// @param callback gets the cause of the rollback, which only a typed listener knows
-    private static void afterRollback(Consumer<@Nullable Throwable> callback) {
+    private static void afterRollback(Consumer<Optional<Throwable>> callback) {
         AfterRollback.current()
                 .ifPresentOrElse(
-                        ofListener -> ofListener.add(callback),
+                        ofListener -> ofListener.add(cause -> callback.accept(Optional.of(cause))),
                         () -> TransactionSynchronizationManager.registerSynchronization(
                                 new TransactionSynchronization() {
                                     @Override
                                     public void afterCompletion(int status) {
                                         if (status == STATUS_ROLLED_BACK) {
-                                            callback.accept(null);
+                                            callback.accept(Optional.empty());
                                         }
                                     }
                                 }));
     }
 
-    private static boolean mayHaveHadAnEffect(Action action, @Nullable Throwable cause) {
+    private static boolean mayHaveHadAnEffect(Action action, Throwable cause) {
         return switch (action) {
             case THREW -> true;
             // The timeout closes the connection, so the statement that follows a slow call fails.
             case FAILED_IN_OWN_DATABASE -> cause instanceof HandlerTimeoutException;
-            case RETURNED_OR_RUNNING -> cause != null && !isSql(cause) && !isConflict(cause);
+            case RETURNED_OR_RUNNING -> !isSql(cause) && !isConflict(cause);
         };
     }
 
