@@ -111,10 +111,9 @@ public final class Sagas {
     /// share one query, which runs at once and then every 25 ms. So wait after the commit of the start.
     ///
     /// @param dataType the class of the saga's data
-    /// @return a future that completes on a virtual thread, also for a rejected saga. It fails with a
-    ///     [java.util.concurrent.TimeoutException] after the timeout or when this instance stops, and the
-    /// saga goes on.
-    ///     A saga that does not exist is waited for, because it may be about to start
+    /// @return a future that completes on a virtual thread, also for a rejected saga. A saga that does not exist
+    ///     is waited for, because it may be about to start. After the timeout, or when this instance stops, the
+    ///     future fails with a `TimeoutException`, and the saga goes on
     public <D> CompletableFuture<SagaResult<D>> whenEnded(UUID sagaId, Class<D> dataType, Duration timeout) {
         return waiters.await(Address.of(sagaId), timeout).thenApply(saga -> resultOf(saga, dataType));
     }
