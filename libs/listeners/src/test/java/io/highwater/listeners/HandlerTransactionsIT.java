@@ -313,10 +313,13 @@ class HandlerTransactionsIT extends JpaListenerFixture {
         void on(Note note) {}
     }
 
-    static class NotSupported {
+    static class NotSupported implements PreparesBatches {
+        @Override
+        public void prepare(List<Object> messages) {}
+
         @KafkaListener(groupId = NAME, topics = NAME)
         @Transactional(propagation = Propagation.NOT_SUPPORTED)
-        void on(List<Note> notes) {}
+        void on(Note note) {}
     }
 
     @Transactional(readOnly = true)
