@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Charges a card, and then takes the seat. If somebody else has taken it, the card is refunded.
+/// Charges a card, and then takes the seat. If the seat is sold already, the card is refunded.
 @Configuration(proxyBeanMethods = false)
 class TicketSaga {
     static final String TYPE = "ticket";

@@ -11,11 +11,10 @@ public interface InboxEntry {
 
     /// Runs `work` in the transaction that stores the message's inbox row, so that it takes effect once.
     ///
-    /// In a method without a transaction, this begins and commits one, after which the message is done. The work is
-    /// skipped if another instance has finished the message meanwhile. Any other method is in that
+    /// In a method without a transaction, this begins and commits one, after which the message is done. The
+    /// work is skipped if another instance has finished the message meanwhile. Any other method is in that
     /// transaction already.
     ///
-    /// @throws IllegalStateException if the message is done already, or if the method has begun a
-    /// transaction itself
+    /// @throws IllegalStateException if the message is done already, or in a transaction of the method's own
     void commitWith(Runnable work);
 }

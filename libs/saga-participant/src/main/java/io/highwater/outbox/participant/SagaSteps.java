@@ -83,9 +83,8 @@ public class SagaSteps {
     /// @param step the name passed to `executeOnce`; at most 59 characters
     /// @param replies a sealed interface of the replies to the step and to its compensation
     /// @param undo undoes the step; receives its stored reply, which may be a refusal
-    /// @throws IllegalStateException if the step's outcome is [unknown][StepOutcome.Unknown], or if its
-    /// stored reply no
-    ///     longer fits its class. The saga then stays open
+    /// @throws IllegalStateException if the step's outcome is unknown, or if its stored reply does not fit its
+    ///     class. The saga then stays open
     @Transactional(propagation = Propagation.MANDATORY)
     public <R> void compensate(
             String replyTopic, UUID sagaId, String step, Class<R> replies, Consumer<? super R> undo, R reply) {

@@ -17,9 +17,8 @@ public interface IdempotencyKey {
     /// @param request what a repetition must have in common with the first request, besides its method, path and
     ///     query: usually the `@RequestBody`. It is compared as JSON
     /// @param resultType a class that can be read back from its JSON
-    /// @throws RefusedRequestException with 409 while the first request with this key is running, and
-    /// with 422 if the
-    ///     key was used for another request
+    /// @throws RefusedRequestException with 409 while the first request with this key is running, and with
+    ///     422 if the key was used for another request
     <T> T once(Object request, Class<T> resultType, Supplier<T> action);
 
     /// Whether a request with this key has been committed, so that [#once] would not run its action.
