@@ -21,6 +21,8 @@ import io.highwater.listeners.internal.position.LostRecordsReporter;
 import io.highwater.listeners.internal.position.PositionTable;
 import io.highwater.listeners.internal.position.PositionTracker;
 import io.highwater.listeners.internal.position.StallMonitor;
+import io.highwater.listeners.internal.readmodel.Declarations;
+import io.highwater.listeners.internal.readmodel.ReadModelManager;
 import io.highwater.listeners.internal.redrive.DeadLetterCleanup;
 import io.highwater.listeners.internal.redrive.Redrives;
 import io.highwater.listeners.internal.retry.DeliveryFailures;
@@ -96,7 +98,7 @@ import tools.jackson.databind.json.JsonMapper;
 @AutoConfiguration(after = {JdbcOutboxAutoConfiguration.class, KafkaAutoConfiguration.class})
 @ConditionalOnBean({Schemas.class, KafkaProperties.class})
 @EnableConfigurationProperties({ListenerSettings.class, TopicSettings.class})
-@Import({ContainerBeans.class, DeadLettersConfiguration.class})
+@Import({ContainerBeans.class, DeadLettersConfiguration.class, ReadModelsConfiguration.class})
 public final class ListenersAutoConfiguration {
     ListenersAutoConfiguration() {}
 
@@ -124,13 +126,16 @@ public final class ListenersAutoConfiguration {
 
     @Bean
     Expiry highwaterInboxExpiry(
-            Inbox inbox, HousekeepingSettings settings, DeadLetterCleanup deadLetters, ObjectProvider<Clock> clock) {
+            Inbox inbox,
+            HousekeepingSettings settings,
+            DeadLetterCleanup deadLetters,
+            PositionTracker positions,
+            ObjectProvider<Clock> clock) {
         var expiry = inbox.expiry(settings.inboxRetention(), clock.getIfUnique(Clock::systemUTC));
-        return new Expiry(
-                expiry.rows(),
-                expiry.keep(),
-                expiry.clock(),
-                (before, limit) -> deadLetters.mayForgetIds() ? expiry.portion().delete(before, limit) : 0);
+        return new Expiry(expiry.rows(), expiry.keep(), expiry.clock(), (before, limit) -> {
+            positions.flush(); // A row is deleted only once a saved position stands for it.
+            return deadLetters.mayForgetIds() ? expiry.portion().delete(before, limit) : 0;
+        });
     }
 
     @Bean
@@ -192,6 +197,7 @@ public final class ListenersAutoConfiguration {
             LostRecordsReporter losses,
             HandlerTimeout timeout,
             HandlerContext handlers,
+            ReadModelManager readModels,
             DeliveryFailures failures,
             KafkaClients clients,
             ListenerSettings settings,
@@ -203,7 +209,8 @@ public final class ListenersAutoConfiguration {
                 new ActiveConsumers(registries.getIfUnique(() -> Metrics.globalRegistry)),
                 timeout,
                 (group, listener) -> failures.reporter(deadLetters, handlers.outages(), group, listener),
-                settings.retryBuffer().toBytes());
+                settings.retryBuffer().toBytes(),
+                readModels);
     }
 
     @Bean
@@ -292,6 +299,8 @@ public final class ListenersAutoConfiguration {
             SchemaSetup schema,
             ListenerSettings settings,
             ContainerBeans shared,
+            Declarations readModels,
+            ConfigurableListableBeanFactory beans,
             DataSource dataSource,
             ObjectProvider<DataSourcePoolMetadataProvider> pools,
             Environment environment) {
@@ -304,6 +313,8 @@ public final class ListenersAutoConfiguration {
             var groups = new SharedGroupCheck(factory, factories.stream(), annotated);
             factory.typedContainers().forEach(groups::check);
             factory.setLateCheck(groups::checkLate);
+            readModels.requireListeners(
+                    Stream.of(beans.getSingletonNames()).flatMap(name -> Stream.ofNullable(beans.getSingleton(name))));
             new OverridesCheck(settings.retryPolicies(), environment).run(factory.typedContainers());
             var pool = new CompositeDataSourcePoolMetadataProvider(
                             pools.orderedStream().toList())

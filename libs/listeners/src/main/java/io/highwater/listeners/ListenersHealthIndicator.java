@@ -12,9 +12,9 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
 /// Reports `DOWN` while a listener is stopped or hangs, so that the application serves requests but consumes nothing.
-/// Reports `WAITING` while a server is down, a handler is slow, a partition is stalled or paused for retries, or an ACL
-/// for dead letters is missing; that status does not affect the application's overall health. The indicator is not part
-/// of readiness.
+/// Reports `WAITING` while a server is down, a handler is slow, a partition is stalled or paused for retries, a read
+/// model is replayed or needs an operator, or an ACL for dead letters is missing; that status does not affect the
+/// application's overall health. The indicator is not part of readiness.
 record ListenersHealthIndicator(
         Subscriptions subscriptions,
         QueueingConsumerFactory.Context consumers,
@@ -38,6 +38,7 @@ record ListenersHealthIndicator(
                         consumers.active().waitingFor(),
                         consumers.timeout().slow(),
                         consumers.stalls().waitingFor(),
+                        consumers.readModels().waitingFor(),
                         retention.waitingFor(),
                         redrives.waitingFor().stream().toList(),
                         cleanup.waitingFor().stream().toList())

@@ -3,6 +3,7 @@ package io.highwater.listeners;
 import io.highwater.listeners.internal.adapter.ListenerHooks;
 import io.highwater.listeners.internal.adapter.ReceiverInvoker;
 import io.highwater.listeners.internal.adapter.TypedListenerAdapter;
+import io.highwater.listeners.internal.client.KafkaClients;
 import io.highwater.listeners.internal.decode.CloudEventDecoder;
 import io.highwater.listeners.internal.decode.MappedRecordDecoders;
 import io.highwater.listeners.internal.decode.MappedRoutes;
@@ -20,7 +21,9 @@ import io.highwater.listeners.internal.handle.UnsynchronizedCalls;
 import io.highwater.listeners.internal.poll.QueueingConsumerFactory;
 import io.highwater.listeners.internal.poll.TypedContainer;
 import io.highwater.listeners.internal.poll.TypedListener;
+import io.highwater.listeners.internal.readmodel.Declarations;
 import io.highwater.listeners.internal.transaction.HandlerTransaction;
+import io.highwater.outbox.Envelope;
 import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.outbox.consume.Receiver;
 import io.highwater.outbox.consume.annotation.RecordMapping;
@@ -149,7 +152,15 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
                 endpoint.getBean(),
                 declaration.methods().stream().map(ListenerMethod::method).toList(),
                 declaration.filter());
-        setListener(container, nameOf(declaration), groupOf(endpoint), decoder, adapter, endpoint.getBean(), code);
+        var isFenced = declared.entrySet().stream()
+                .allMatch(each ->
+                        TypedRoutes.isOnce(each.getKey()) && each.getValue().enclosesHandler());
+        setListener(
+                container,
+                describe(container, nameOf(declaration), endpoint.getBean(), groupOf(endpoint), isFenced),
+                decoder,
+                adapter,
+                code);
         super.customizeContainer(container, endpoint);
         check.checkGroup(container, container.startsWithTopics());
         lateCheck.accept(container);
@@ -184,13 +195,21 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
 
     private RecordDecoder mappedDecoder(
             ListenerDeclaration declaration, Routes named, MessageListenerContainer container) {
+        return beans().getBean(MappedRecordDecoders.class)
+                .create(
+                        declaration,
+                        new MappedRoutes(declaration, named, TypedRoutes::isOnce),
+                        container,
+                        clientOf(container));
+    }
+
+    private Map<String, Object> clientOf(MessageListenerContainer container) {
         var client = new HashMap<>(Objects.requireNonNull(getConsumerFactory()).getConfigurationProperties());
         container
                 .getContainerProperties()
                 .getKafkaConsumerProperties()
                 .forEach((name, value) -> client.put(name.toString(), value));
-        return beans().getBean(MappedRecordDecoders.class)
-                .create(declaration, new MappedRoutes(declaration, named, TypedRoutes::isOnce), container, client);
+        return client;
     }
 
     private ConfigurableListableBeanFactory beans() {
@@ -234,33 +253,52 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
         // The consumer has queued the records for its workers by the time that the container passes them on.
         container.setupMessageListener((BatchMessageListener<byte[], byte[]>) records -> {});
         container.setConcurrency(settings.concurrency());
+        var name = ClassUtils.getShortName(ClassUtils.getUserClass(receiver));
+        var isFenced = TypedRoutes.isOnce(receiver)
+                && invoker.transaction().enclosesHandler()
+                && !receiver.messages().contains(Envelope.class);
         setListener(
                 container,
-                ClassUtils.getShortName(ClassUtils.getUserClass(receiver)),
-                receiver.group(),
+                describe(container, name, receiver, receiver.group(), isFenced),
                 decoder,
                 (consumer, attempt) -> invoker,
-                receiver,
                 receiver);
         return register(container);
     }
 
+    private Declarations.Listener describe(
+            TypedContainer container, String name, Object bean, String group, boolean isFenced) {
+        return new Declarations.Listener(
+                name, bean, group, topicsOf(container), isFenced, KafkaClients.adminOf(clientOf(container)));
+    }
+
+    private static List<String> topicsOf(TypedContainer container) {
+        var topics = container.getContainerProperties().getTopics();
+        return topics == null ? List.of() : List.of(topics);
+    }
+
     private void setListener(
             TypedContainer container,
-            String name,
-            String group,
+            Declarations.Listener listener,
             RecordDecoder decoder,
             Invoker.Factory invokers,
-            Object bean,
             Object code) {
         var handler = new TransactionalHandler(
-                group,
+                listener.group(),
                 decoder,
                 handlers,
                 settings.retryPolicies().of(container),
-                bean instanceof PreparesBatches prepares ? Optional.of(prepares::prepare) : Optional.empty());
+                listener.bean() instanceof PreparesBatches prepares
+                        ? Optional.of(prepares::prepare)
+                        : Optional.empty());
         container.setListener(
-                new TypedListener(name, handler, invokers, code, settings.concurrentKeysOf(container)),
+                new TypedListener(
+                        listener.name(),
+                        handler,
+                        invokers,
+                        code,
+                        settings.concurrentKeysOf(container),
+                        consumers.readModels().declare(listener)),
                 idleEventInterval);
     }
 
@@ -281,10 +319,7 @@ final class MessageListenerContainerFactory extends ConcurrentKafkaListenerConta
 
     private TypedContainer register(TypedContainer container) {
         container.checkCustomization();
-        var topics = container.getContainerProperties().getTopics();
-        consumers
-                .active()
-                .registerGauges(container.listener().handler().group(), topics == null ? List.of() : List.of(topics));
+        consumers.active().registerGauges(container.listener().handler().group(), topicsOf(container));
         typed.add(container);
         return container;
     }

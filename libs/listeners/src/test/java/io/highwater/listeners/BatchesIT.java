@@ -13,12 +13,16 @@ import io.highwater.listeners.internal.client.KafkaClients;
 import io.highwater.listeners.internal.decode.CloudEventDecoder;
 import io.highwater.listeners.internal.decode.Routes;
 import io.highwater.listeners.internal.handle.HandlerContext;
+import io.highwater.listeners.internal.handle.InboxCheck;
 import io.highwater.listeners.internal.handle.Invoker;
 import io.highwater.listeners.internal.handle.OutageProbe;
 import io.highwater.listeners.internal.handle.TransactionalHandler;
 import io.highwater.listeners.internal.lifecycle.HandlerWatchdog;
 import io.highwater.listeners.internal.lifecycle.Subscriptions;
 import io.highwater.listeners.internal.poll.QueueingConsumerFactory;
+import io.highwater.listeners.internal.position.PositionTracker;
+import io.highwater.listeners.internal.position.TopicIds;
+import io.highwater.listeners.internal.queue.TurnHandler;
 import io.highwater.listeners.internal.redrive.DeadLetterCleanup;
 import io.highwater.listeners.internal.redrive.Redrives;
 import io.highwater.listeners.internal.retry.RecordFailure;
@@ -557,7 +561,12 @@ class BatchesIT {
                 surroundings,
                 new RetryPolicy(4),
                 Optional.empty());
-        return (records, invoker) -> records.forEach(record -> handler.handle(List.of(record), invoker));
+        var passed = application.getBean(PositionTracker.class).passedOffsets(topic, new TopicIds(Map.of()));
+        return (records, invoker) -> records.forEach(record -> {
+            var work = new TurnHandler.Work(List.of(record), 1, 0, false);
+            handler.handle(
+                    work.records(), invoker, new InboxCheck(topic, surroundings, work, passed, Optional.empty()));
+        });
     }
 
     /// Each with a key of its own.

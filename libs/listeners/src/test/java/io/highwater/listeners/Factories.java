@@ -41,7 +41,8 @@ record Factories(ApplicationContext application, HandlerContext handlers, Queuei
                         consumers.active(),
                         timeout,
                         reporters,
-                        consumers.bufferBytes()));
+                        consumers.bufferBytes(),
+                        consumers.readModels()));
     }
 
     MessageListenerContainerFactory create(String... settings) {

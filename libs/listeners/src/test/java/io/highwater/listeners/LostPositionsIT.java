@@ -6,6 +6,7 @@ import io.highwater.listeners.internal.position.LostRecordsReporter;
 import io.highwater.listeners.internal.position.PositionTable;
 import io.highwater.listeners.internal.position.PositionTracker;
 import io.highwater.listeners.internal.position.ResetPolicy;
+import io.highwater.listeners.internal.position.TopicIds;
 import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
@@ -96,7 +97,11 @@ class LostPositionsIT extends ListenerFixture {
     void thePositionOutlastsTheProcess(@Autowired DataSource database, @Autowired LostRecordsReporter losses)
             throws Exception {
         try (var earlier = new PositionTracker(new PositionTable(database, Tables.DEFAULT), losses, Clock.systemUTC());
-                var consumer = earlier.addTo(new MockConsumer<>("none"), name, new ResetPolicy.Earliest())) {
+                var consumer = earlier.addTo(
+                        new MockConsumer<>("none"),
+                        name,
+                        Optional.of(new ResetPolicy.Earliest()),
+                        new TopicIds(clients.admin()))) {
             consumer.commitSync(Map.of(first, new OffsetAndMetadata(0)));
             awaitSaved(0);
             consumer.commitSync(Map.of(first, new OffsetAndMetadata(1)));
@@ -116,7 +121,11 @@ class LostPositionsIT extends ListenerFixture {
         var database = new DriverManagerDataSource(
                 TestDatabase.jdbcUrl("payments") + "?currentSchema=absent", "payments", "payments");
         try (var tracker = new PositionTracker(new PositionTable(database, Tables.DEFAULT), losses, Clock.systemUTC());
-                var consumer = tracker.addTo(new MockConsumer<>("none"), name, new ResetPolicy.Earliest())) {
+                var consumer = tracker.addTo(
+                        new MockConsumer<>("none"),
+                        name,
+                        Optional.of(new ResetPolicy.Earliest()),
+                        new TopicIds(clients.admin()))) {
             consumer.commitSync(Map.of(first, new OffsetAndMetadata(1)));
 
             awaitThat(() -> log.getAll().contains("apply 3-inbox-positions.sql"));

@@ -6,6 +6,7 @@ import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.internal.schema.Catalog;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.schema.SetupException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
@@ -19,8 +20,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -38,7 +39,8 @@ public final class Inbox {
             List.of(
                     "io/highwater/outbox/schema/1-inbox.sql",
                     "io/highwater/outbox/schema/2-inbox-sources.sql",
-                    "io/highwater/outbox/schema/3-inbox-positions.sql"),
+                    "io/highwater/outbox/schema/3-inbox-positions.sql",
+                    "io/highwater/outbox/schema/4-inbox-replays.sql"),
             List.of(
                     new Schema.Mark(
                             1,
@@ -47,7 +49,8 @@ public final class Inbox {
                             "message_id",
                             "a unique key (consumer, message_id) or inbox_message_received_at"),
                     new Schema.Mark(2, "inbox_message", "source"),
-                    new Schema.Mark(3, "inbox_position", "next_offset")));
+                    new Schema.Mark(3, "inbox_position", "next_offset"),
+                    new Schema.Mark(4, "inbox_progress", "dead_offsets")));
 
     private static final Logger LOG = LoggerFactory.getLogger(Inbox.class);
 
@@ -63,6 +66,38 @@ public final class Inbox {
             SELECT FROM inbox_message known WHERE consumer = :consumer AND message_id = other_place
                 AND (known.source IS NULL OR known.source = new.source) OFFSET 0)
         ORDER BY place ON CONFLICT DO NOTHING RETURNING source, message_id\
+        """;
+
+    /// The same for a replayed read model. It is a statement of its own, so that no other listener needs that column.
+    private static final String INSERT_OF_GENERATION = INSERT.replace(
+                    "message_id, source)", "message_id, source, replay_generation)")
+            .replace("place, source FROM", "place, source, :generation FROM");
+
+    /// Deletes old rows, and notes with their groups' positions up to which time rows may be missing: up to the oldest
+    /// that stays, and at least an hour beyond the deleted ones, by which Kafka lets a record's timestamp be ahead.
+    /// A row that is newer than its group's saved positions stays, because nothing else would stand for it.
+    private static final String DELETE = """
+        WITH positions AS MATERIALIZED (
+            SELECT consumer AS name, max(reached_at) AS saved_at, CASE WHEN length(consumer) <= :maxChars THEN consumer
+                ELSE encode(sha256(convert_to(consumer, 'UTF8')), 'hex') END AS consumer
+            FROM inbox_position GROUP BY 1),
+        deleted AS (
+            DELETE FROM inbox_message WHERE ctid = ANY (ARRAY(
+                SELECT ctid FROM inbox_message expired WHERE received_at < :before AND received_at <= ALL (
+                    SELECT saved_at FROM positions WHERE positions.consumer = expired.consumer)
+                ORDER BY received_at LIMIT :limit FOR UPDATE SKIP LOCKED))
+            RETURNING consumer),
+        horizons AS MATERIALIZED (
+            SELECT name, least(now(), greatest(:before + interval '1 hour', coalesce(
+                (SELECT min(received_at) FROM inbox_message kept
+                 WHERE kept.consumer = positions.consumer AND received_at >= :before), now()))) AS horizon
+            FROM positions WHERE consumer IN (SELECT consumer FROM deleted)),
+        noted AS (
+            UPDATE inbox_position SET forgotten_before = greatest(forgotten_before, horizon) FROM horizons
+            WHERE consumer = name AND (consumer, topic, partition) IN (
+                SELECT consumer, topic, partition FROM inbox_position WHERE consumer IN (SELECT name FROM horizons)
+                ORDER BY 1, 2, 3 FOR UPDATE))
+        SELECT count(*) FROM deleted\
         """;
 
     private final JdbcClient jdbc;
@@ -91,6 +126,9 @@ public final class Inbox {
         }
     }
 
+    /// @param source null for a row that stands for its id from every source
+    private record Row(@Nullable String source, String place) {}
+
     /// Records that `consumer` handles this message.
     ///
     /// A concurrent transaction with the same message blocks here until the first ends, so only one handles it.
@@ -104,20 +142,46 @@ public final class Inbox {
     ///
     /// @return a mutable set of the messages that were not handled before
     public Set<Identity> acceptAll(String consumer, List<Identity> messages) {
+        return insertAll(consumer, messages, 0);
+    }
+
+    /// The messages that a read model's current generation has not handled yet. Both sets are mutable.
+    ///
+    /// @param unknown those that the inbox did not have
+    /// @param replayed those that an earlier generation has handled
+    public record Accepted(Set<Identity> unknown, Set<Identity> replayed) {}
+
+    /// Records messages like [#acceptAll(String, List)], for a consumer that may have been replayed. The rows of
+    /// earlier generations stay, so that a replay takes no time to begin, and knows what was handled before.
+    ///
+    /// @param generation the number of the consumer's replays
+    public Accepted acceptAll(String consumer, List<Identity> messages, int generation) {
+        var replayed = new HashSet<>(takeOver(consumer, messages, Identity::id, generation));
+        var rest = without(messages, replayed);
+        var unknown = insertAll(consumer, rest, generation);
+        replayed.addAll(takeOver(consumer, without(rest, unknown), Identity::digest, generation));
+        return new Accepted(unknown, replayed);
+    }
+
+    private Set<Identity> insertAll(String consumer, List<Identity> messages, int generation) {
         if (!messages.isEmpty() && !storesSources()) {
             var ids = accept(consumer, messages.stream().map(Identity::id).toList());
-            return messages.stream()
+            var accepted = messages.stream()
                     .filter(message -> ids.contains(message.id()))
-                    .collect(Collectors.toCollection(HashSet::new));
+                    .toList();
+            takeOver(consumer, accepted, Identity::id, generation);
+            return new HashSet<>(accepted);
         }
-        var accepted = new HashSet<>(insert(consumer, messages, Identity::id, Identity::digest));
-        var others =
-                messages.stream().filter(message -> !accepted.contains(message)).toList();
-        accepted.addAll(insert(consumer, others, Identity::digest, Identity::id));
+        var accepted = new HashSet<>(insert(consumer, messages, Identity::id, Identity::digest, generation));
+        accepted.addAll(insert(consumer, without(messages, accepted), Identity::digest, Identity::id, generation));
         return accepted;
     }
 
-    /// Records messages like [#acceptAll], for ids that are unique across all sources.
+    private static List<Identity> without(List<Identity> messages, Set<Identity> excluded) {
+        return messages.stream().filter(message -> !excluded.contains(message)).toList();
+    }
+
+    /// Records messages like [#acceptAll(String, List)], for ids that are unique across all sources.
     public Set<String> accept(String consumer, Collection<String> messageIds) {
         if (messageIds.isEmpty()) {
             return new HashSet<>();
@@ -138,6 +202,14 @@ public final class Inbox {
         return jdbc.sql(tables.in(
                         "SELECT EXISTS (SELECT FROM inbox_message WHERE consumer = ? AND message_id IN (?, ?))"))
                 .params(fit(consumer, MAX_CONSUMER_CHARS), message.id(), message.digest())
+                .query(Boolean.class)
+                .single();
+    }
+
+    /// Whether the inbox has any message of `consumer`.
+    public boolean knows(String consumer) {
+        return jdbc.sql(tables.in("SELECT EXISTS (SELECT FROM inbox_message WHERE consumer = ?)"))
+                .param(fit(consumer, MAX_CONSUMER_CHARS))
                 .query(Boolean.class)
                 .single();
     }
@@ -163,15 +235,16 @@ public final class Inbox {
     }
 
     private int deleteBefore(Instant before, int limit) {
-        catalog.requireOwn(SCHEMA);
-        return jdbc.sql(tables.in("""
-            DELETE FROM inbox_message WHERE ctid = ANY (ARRAY(
-                SELECT ctid FROM inbox_message WHERE received_at < :before
-                ORDER BY received_at LIMIT :limit FOR UPDATE SKIP LOCKED))\
-            """))
+        if (catalog.versionOf(SCHEMA) < SCHEMA.scripts().size()) {
+            throw new SetupException("The inbox deletes nothing until you apply %s."
+                    .formatted(SCHEMA.scripts().getLast()));
+        }
+        return jdbc.sql(tables.in(DELETE))
+                .param("maxChars", MAX_CONSUMER_CHARS)
                 .param("before", before.atOffset(ZoneOffset.UTC))
                 .param("limit", limit)
-                .update();
+                .query(Integer.class)
+                .single();
     }
 
     private enum SourceColumn {
@@ -203,19 +276,47 @@ public final class Inbox {
             String consumer,
             List<Identity> messages,
             Function<Identity, String> place,
-            Function<Identity, String> otherPlace) {
+            Function<Identity, String> otherPlace,
+            int generation) {
         if (messages.isEmpty()) {
             return List.of();
         }
-        var rows = jdbc.sql(tables.in(INSERT))
+        var rows = jdbc.sql(tables.in(generation == 0 ? INSERT : INSERT_OF_GENERATION))
+                .param("generation", generation)
                 .param("consumer", fit(consumer, MAX_CONSUMER_CHARS))
                 .param("places", messages.stream().map(place).toArray(String[]::new))
                 .param("otherPlaces", messages.stream().map(otherPlace).toArray(String[]::new))
                 .param("sources", messages.stream().map(Identity::storedSource).toArray(String[]::new))
-                .query((row, number) -> new Identity(row.getString(1), row.getString(2)))
+                .query((row, number) -> new Row(row.getString(1), row.getString(2)))
                 .set();
         return messages.stream()
-                .filter(message -> rows.contains(new Identity(message.storedSource(), place.apply(message))))
+                .filter(message -> rows.contains(new Row(message.storedSource(), place.apply(message))))
+                .toList();
+    }
+
+    /// Moves the rows under `place` from earlier generations to this one, and returns their messages.
+    private List<Identity> takeOver(
+            String consumer, List<Identity> messages, Function<Identity, String> place, int generation) {
+        if (generation == 0 || messages.isEmpty()) {
+            return List.of();
+        }
+        var source = storesSources() ? "source" : "NULL::text";
+        var rows = jdbc.sql(tables.in("""
+                    UPDATE inbox_message SET replay_generation = :generation, received_at = now()
+                    WHERE consumer = :consumer AND message_id = ANY (:places)
+                      AND replay_generation IS DISTINCT FROM :generation
+                      AND (%1$s IS NULL OR (message_id, %1$s) IN (SELECT * FROM unnest(:places, :sources)))
+                    RETURNING %1$s, message_id\
+                    """.formatted(source)))
+                .param("generation", generation)
+                .param("consumer", fit(consumer, MAX_CONSUMER_CHARS))
+                .param("places", messages.stream().map(place).toArray(String[]::new))
+                .param("sources", messages.stream().map(Identity::storedSource).toArray(String[]::new))
+                .query((row, number) -> new Row(row.getString(1), row.getString(2)))
+                .set();
+        return messages.stream()
+                .filter(message -> rows.contains(new Row(message.storedSource(), place.apply(message)))
+                        || rows.contains(new Row(null, place.apply(message))))
                 .toList();
     }
 

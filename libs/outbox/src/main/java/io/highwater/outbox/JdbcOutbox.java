@@ -1,5 +1,6 @@
 package io.highwater.outbox;
 
+import io.highwater.outbox.internal.message.CurrentMessage;
 import io.highwater.outbox.internal.message.PayloadWriter;
 import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.outbox.internal.row.Row;
@@ -54,21 +55,30 @@ public final class JdbcOutbox implements Outbox {
     @Override
     public UUID append(OutboxMessage message) {
         var row = failingTransaction(() -> factory.rowOf(message));
-        inserter.insert(row);
+        if (!CurrentMessage.isReplayed()) {
+            inserter.insert(row);
+        }
         return UUID.fromString(row.id());
     }
 
     @Override
     public ScheduleResult append(OutboxMessage message, Schedule schedule) {
         requireScheduling(isScheduling);
-        return scheduler.schedule(failingTransaction(() -> factory.rowOf(message, schedule)), schedule);
+        var row = failingTransaction(() -> factory.rowOf(message, schedule));
+        return CurrentMessage.isReplayed()
+                ? new ScheduleResult(
+                        UUID.fromString(row.id()),
+                        schedule.dueAt(factory.clock().instant()),
+                        CancelResult.NOT_FOUND)
+                : scheduler.schedule(row, schedule);
     }
 
     @Override
     public CancelResult cancel(String name) {
         requireScheduling(isScheduling);
         factory.requireTransaction().accept("a scheduled message was cancelled");
-        return scheduler.cancel(Objects.requireNonNull(name, "the name is null"));
+        Objects.requireNonNull(name, "the name is null");
+        return CurrentMessage.isReplayed() ? CancelResult.NOT_FOUND : scheduler.cancel(name);
     }
 
     @Override

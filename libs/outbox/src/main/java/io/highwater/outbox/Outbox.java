@@ -3,6 +3,8 @@ package io.highwater.outbox;
 import java.util.UUID;
 
 /// Publishes messages with the caller's transaction: committed together with its changes, or not at all.
+///
+/// While a read model's replay handles a message for the second time, the outbox appends and cancels nothing.
 public interface Outbox {
     /// Appends a message. Correlation, causation and trace context default to the message being handled and the
     /// current span. If the payload's [OutboxSerializer] throws, so does this method, and nothing is stored.

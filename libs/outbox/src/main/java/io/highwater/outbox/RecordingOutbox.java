@@ -125,8 +125,7 @@ public final class RecordingOutbox implements Outbox {
         JdbcOutbox.requireScheduling(isScheduling);
         var row = failingTransaction(() -> factory.rowOf(message, schedule));
         var present = Instant.now();
-        var wanted = schedule.time() == null ? present.plus(Objects.requireNonNull(schedule.delay())) : schedule.time();
-        var dueAt = wanted.isBefore(present) ? present : wanted;
+        var dueAt = schedule.dueAt(present);
         synchronized (this) {
             var recorded = new RecordedMessage(message, row, factory.source(), dueAt.plus(advanced));
             var now = present.plus(advanced);

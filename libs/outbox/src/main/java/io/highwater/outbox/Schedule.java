@@ -37,4 +37,10 @@ public record Schedule(
     public Schedule withName(String name) {
         return new Schedule(time, delay, Objects.requireNonNull(name, "the name is null"));
     }
+
+    /// Returns the due time of a message that is appended at `now`.
+    Instant dueAt(Instant now) {
+        var wanted = time == null ? now.plus(Objects.requireNonNull(delay)) : time;
+        return wanted.isBefore(now) ? now : wanted;
+    }
 }

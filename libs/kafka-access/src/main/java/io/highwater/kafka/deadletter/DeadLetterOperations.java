@@ -1,6 +1,7 @@
 package io.highwater.kafka.deadletter;
 
 import io.highwater.kafka.internal.AuditTopic;
+import io.highwater.kafka.internal.Futures;
 import io.highwater.kafka.internal.Scan;
 import java.time.Duration;
 import java.time.Instant;

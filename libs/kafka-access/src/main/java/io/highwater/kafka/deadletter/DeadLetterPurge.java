@@ -1,5 +1,6 @@
 package io.highwater.kafka.deadletter;
 
+import io.highwater.kafka.internal.Futures;
 import io.highwater.kafka.internal.Scan;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
@@ -43,9 +45,11 @@ public record DeadLetterPurge(Scan scan, Admin admin, Producer<byte[], byte[]> p
     ///
     /// @return false if the scan timed out, so that settled dead letters may be left
     public boolean run(String topic, Ledger ledger) {
-        if (ledger.isEmpty()) {
-            return true;
-        }
+        return ledger.isEmpty() || run(topic, ledger::isSettled);
+    }
+
+    /// Purges the dead letters of one topic that `isSettled` selects, like [#run(String, Ledger)].
+    public boolean run(String topic, Predicate<DeadLetter> isSettled) {
         var whole = scan.wholeOf(List.of(topic));
         var settled = new HashMap<TopicPartition, Scan.Range>();
         var first = new HashMap<TopicPartition, DeadLetter>();
@@ -53,16 +57,16 @@ public record DeadLetterPurge(Scan scan, Admin admin, Producer<byte[], byte[]> p
             var partition = new TopicPartition(topic, record.partition());
             var letter = new DeadLetter(record);
             var start = first.computeIfAbsent(partition, _ -> letter).record().offset();
-            if (ledger.isSettled(letter)) {
+            if (isSettled.test(letter)) {
                 settled.put(partition, new Scan.Range(start, record.offset() + 1));
             }
         });
         for (var each : whole.entrySet()) {
             var partition = each.getKey();
             if (each.getValue().start() > 0 && sharesOldSegment(first.get(partition)) && keepsForGood(topic)) {
-                isComplete &= move(partition, each.getValue(), ledger, true);
+                isComplete &= move(partition, each.getValue(), isSettled, true);
             } else if (settled.containsKey(partition)) {
-                isComplete &= move(partition, settled.get(partition), ledger, false);
+                isComplete &= move(partition, settled.get(partition), isSettled, false);
             }
         }
         return isComplete;
@@ -84,12 +88,13 @@ public record DeadLetterPurge(Scan scan, Admin admin, Producer<byte[], byte[]> p
     }
 
     /// Copies the waiting dead letters of the range, and deletes as much of it as was read.
-    private boolean move(TopicPartition partition, Scan.Range range, Ledger ledger, boolean opensSegment) {
+    private boolean move(
+            TopicPartition partition, Scan.Range range, Predicate<DeadLetter> isSettled, boolean opensSegment) {
         deleteBefore(partition, range.start()); // If deleting is forbidden, each run would add more copies.
         var copier = new Copier(keepsForGood(partition.topic()), opensSegment);
         var unread = scan.read(Map.of(partition, range), record -> {
                     Optional.of(new DeadLetter(record))
-                            .filter(letter -> !ledger.isSettled(letter))
+                            .filter(letter -> !isSettled.test(letter))
                             .ifPresent(copier::copy);
                     return true;
                 })

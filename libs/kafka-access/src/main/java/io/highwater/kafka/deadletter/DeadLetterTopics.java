@@ -46,7 +46,7 @@ public final class DeadLetterTopics {
     /// Visits all dead letters of a topic, and follows those that a purge moves meanwhile.
     ///
     /// @return false if the scan timed out
-    static boolean visit(Scan scan, String topic, Consumer<DeadLetter> visitor) {
+    public static boolean visit(Scan scan, String topic, Consumer<DeadLetter> visitor) {
         var ranges = scan.wholeOf(List.of(topic));
         var unread = ranges;
         while (!unread.isEmpty()) {

@@ -126,7 +126,8 @@ public final class OffsetCommitter {
         commitNow();
     }
 
-    private Map<TopicPartition, OffsetAndMetadata> finishedOffsets() {
+    /// Returns the offsets that a commit would have now.
+    public Map<TopicPartition, OffsetAndMetadata> finishedOffsets() {
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
         for (var partition : consumer.assignment()) {
             if (!group.isEmpty() && !revoked.contains(partition)) {

@@ -2,6 +2,7 @@ package io.highwater.listeners.internal.handle;
 
 import io.highwater.listeners.internal.decode.Delivery;
 import io.highwater.listeners.internal.decode.RecordDecoder;
+import io.highwater.listeners.internal.readmodel.ReplayBegunException;
 import io.highwater.listeners.internal.retry.Causes;
 import io.highwater.listeners.internal.retry.OtherServers;
 import io.highwater.listeners.internal.retry.RecordFailure;
@@ -19,7 +20,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +53,7 @@ public record TransactionalHandler(
     /// @param fetched one record, unless the listener [#takesBatches]
     /// @return whether a handler was called
     /// @throws RecordFailure if the records have not taken effect
-    public boolean handle(List<ConsumerRecord<byte[], byte[]>> fetched, Invoker invoker) {
+    public boolean handle(List<ConsumerRecord<byte[], byte[]>> fetched, Invoker invoker, InboxCheck check) {
         var wasCalled = new AtomicBoolean();
         try {
             var records = withoutWithdrawals(fetched);
@@ -63,8 +66,8 @@ public record TransactionalHandler(
                 var deliveries = decode(intercepted, unknown::add);
                 wasCalled.set(
                         records.size() == 1
-                                ? executeWithErrorHandler(deliveries, invoker)
-                                : execute(deliveries, invoker));
+                                ? executeWithErrorHandler(deliveries, invoker, check)
+                                : execute(deliveries, invoker, check));
                 unknown.forEach(record -> context.skipped().unknownType(group, record));
             });
             return wasCalled.get();
@@ -127,52 +130,76 @@ public record TransactionalHandler(
         }
     }
 
-    private boolean executeWithErrorHandler(List<Delivery> deliveries, Invoker invoker) {
+    private boolean executeWithErrorHandler(List<Delivery> deliveries, Invoker invoker, InboxCheck check) {
         try {
-            return execute(deliveries, invoker);
+            return execute(deliveries, invoker, check);
         } catch (RecordFailure e) {
             // An error handler that only logs would discard every message of an outage.
             var errorHandler = invoker.errorHandlerFor(Objects.requireNonNull(e.getCause()))
                     .filter(any -> !e.isOutage());
-            execute(deliveries, errorHandler.orElseThrow(() -> e));
+            execute(deliveries, errorHandler.orElseThrow(() -> e), check);
             return false;
         }
     }
 
     /// Returns whether any of the deliveries was new.
-    private boolean execute(List<Delivery> deliveries, Invoker invoker) {
+    private boolean execute(List<Delivery> deliveries, Invoker invoker, InboxCheck check) {
         if (deliveries.isEmpty()) {
             return false;
         }
+        var admitted = inTransaction(deliveries, invoker, check);
+        context.outages().up();
+        if (admitted.isMixed()) {
+            var wasAnyNew = false;
+            for (var part : admitted.split()) {
+                wasAnyNew |= execute(part, invoker, check);
+            }
+            return wasAnyNew;
+        }
+        context.skipped().count(group, admitted);
+        return !admitted.open.isEmpty();
+    }
+
+    /// Calls the handlers of the admitted messages, unless those are mixed.
+    private Admitted inTransaction(List<Delivery> deliveries, Invoker invoker, InboxCheck check) {
         var first = deliveries.getFirst();
         var transaction = invoker.transactionOf(first).orElseGet(context.transactions()::byDefault);
         var subject =
                 deliveries.size() == 1 ? subjectOf(first) : "the batch at " + RecordFailure.position(first.record());
-        var duplicates = new ArrayList<Delivery>();
+        var admitted = new AtomicReference<>(new Admitted(false));
+        Supplier<Admitted> sorted = () -> Objects.requireNonNull(admitted.get());
         var reachedHandlers = new AtomicBoolean();
-        try {
-            inScopeOf(deliveries, invoker, () -> {
-                context.transactions().execute(transaction, group, subject, status -> {
-                    var open = withoutDuplicates(deliveries, duplicates::add);
-                    if (transaction.enclosesHandler()) {
-                        reachedHandlers.set(true);
-                        context.transactions().beginHandler(subject);
-                        callHandlers(open, deliveries.size() > 1, invoker);
-                    } else if (!open.isEmpty()) {
-                        status.setRollbackOnly(); // The inbox row must not exist before the handler has succeeded.
-                    }
-                });
-                if (!transaction.enclosesHandler() && duplicates.isEmpty()) {
+        Runnable work = () -> {
+            context.transactions().execute(transaction, group, subject, status -> {
+                admitted.set(check.admit(deliveries));
+                if (transaction.enclosesHandler() && !sorted.get().isMixed()) {
                     reachedHandlers.set(true);
-                    callWithoutTransaction(first, transaction, invoker);
+                    context.transactions().beginHandler(subject);
+                    callHandlers(sorted.get().open, deliveries.size() > 1, invoker);
+                } else if (!sorted.get().open.isEmpty()) {
+                    status.setRollbackOnly(); // The inbox row must not exist before the handler has succeeded.
                 }
             });
+            if (!transaction.enclosesHandler() && !sorted.get().open.isEmpty()) {
+                reachedHandlers.set(true);
+                callWithoutTransaction(first, transaction, invoker);
+            }
+        };
+        try {
+            check.prepare(deliveries);
+            CurrentMessage.duringTransaction(
+                    () -> sorted.get().isReplayed(), () -> inScopeOf(deliveries, invoker, work));
+            return sorted.get();
+        } catch (ReplayBegunException e) {
+            throw new RecordFailure(Kind.RESET, e);
         } catch (RuntimeException e) {
-            throw reachedHandlers.get() ? explain(e) : failureOf(e, OutageProbe.isUnavailability(e));
+            if (reachedHandlers.get()) {
+                throw explain(e);
+            }
+            throw e instanceof ServerUnavailableException
+                    ? new RecordFailure(Kind.OUTAGE, e)
+                    : failureOf(e, OutageProbe.isUnavailability(e));
         }
-        context.outages().up();
-        duplicates.forEach(delivery -> context.skipped().duplicate(group, delivery.record()));
-        return duplicates.size() < deliveries.size();
     }
 
     /// Classifies an exception of the application's code. It probes the servers, so it must not be in a transaction.
@@ -190,27 +217,6 @@ public record TransactionalHandler(
         }
         var isLikely = context.waitsForOtherServers() && policy.isRetryable(thrown) && OtherServers.seemDown(thrown);
         return new RecordFailure(isLikely ? Kind.LIKELY_OUTAGE : Kind.DEFECT, thrown);
-    }
-
-    /// Inserts the inbox rows, and returns the deliveries that are new and not withdrawn.
-    private List<Delivery> withoutDuplicates(List<Delivery> deliveries, Consumer<Delivery> onDuplicate) {
-        var identities = deliveries.stream()
-                .filter(Delivery::once)
-                .map(delivery -> Inbox.Identity.of(delivery.envelope()))
-                .toList();
-        var unknown = context.inbox().acceptAll(group, identities);
-        var open = new ArrayList<Delivery>();
-        for (var delivery : deliveries) {
-            if (context.commands().isWithdrawnAhead(group, delivery.envelope())) {
-                onDuplicate.accept(delivery);
-            } else if (!delivery.once() || unknown.remove(Inbox.Identity.of(delivery.envelope()))) {
-                open.add(delivery);
-            } else {
-                context.commands().repeated(delivery.envelope());
-                onDuplicate.accept(delivery);
-            }
-        }
-        return open;
     }
 
     private void callHandlers(List<Delivery> deliveries, boolean isBatch, Invoker invoker) {

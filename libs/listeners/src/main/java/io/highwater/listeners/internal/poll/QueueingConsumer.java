@@ -2,15 +2,18 @@ package io.highwater.listeners.internal.poll;
 
 import io.highwater.listeners.internal.client.NonCommittingConsumer;
 import io.highwater.listeners.internal.commit.OffsetCommitter;
+import io.highwater.listeners.internal.position.PassedOffsets;
 import io.highwater.listeners.internal.queue.KeyQueue;
 import io.highwater.listeners.internal.queue.TurnHandler;
 import io.highwater.listeners.internal.queue.Workers;
+import io.highwater.listeners.internal.readmodel.ReadModelCursor;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -54,6 +57,8 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
     private final Workers workers;
     private final OffsetCommitter committer;
     private final ConsumerStatus status;
+    private final PassedOffsets passed;
+    private final Optional<ReadModelCursor> cursor;
     private final int maxPollRecords;
     private final Set<TopicPartition> pausedForPoll = new HashSet<>();
     private @Nullable TurnHandler handler;
@@ -65,12 +70,15 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
             Workers workers,
             OffsetCommitter committer,
             ConsumerStatus status,
+            PassedOffsets passed,
             int maxPollRecords) {
         super(consumer);
         this.container = container;
         this.workers = workers;
         this.committer = committer;
         this.status = status;
+        this.passed = passed;
+        this.cursor = container.listener().readModel().map(model -> new ReadModelCursor(model, consumer, workers));
         this.maxPollRecords = maxPollRecords;
     }
 
@@ -81,7 +89,7 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
     @Override
     public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
         if (handler == null) { // Only now is this the container's thread, whose state the workers need.
-            handler = container.listener().openFor(this);
+            handler = container.listener().openFor(this, passed);
             for (var worker = 0; worker < container.listener().concurrentKeys(); worker++) {
                 workers.start(handler);
             }
@@ -118,26 +126,36 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
     private void commitIfDue() {
         try {
             committer.commitIfDue();
+            cursor.ifPresent(it -> it.reportIfDue(committer::finishedOffsets));
             status.measureLagIfHeldUp();
         } catch (WakeupException e) {
             delegate.wakeup(); // It was meant for the poll.
         }
     }
 
-    /// Polls with the full partitions paused. That lasts only for the poll, to preserve the application's pauses.
+    /// Polls with the full partitions paused, and those of a read model that must wait.
     private ConsumerRecords<byte[], byte[]> pollUnlessFull(Duration timeout) {
-        var full = workers.read(KeyQueue::full);
-        if (full.isEmpty()) {
-            return delegate.poll(timeout);
-        }
-        pausedForPoll.addAll(full);
-        pausedForPoll.retainAll(unpaused());
         try {
-            delegate.pause(List.copyOf(pausedForPoll));
+            alignReadModel();
+            pauseForPoll(workers.read(KeyQueue::full));
             return delegate.poll(timeout);
         } finally {
             pausedForPoll.forEach(this::resumeAfterPoll);
             pausedForPoll.clear();
+        }
+    }
+
+    private void alignReadModel() {
+        cursor.ifPresent(it -> pauseForPoll(it.align()));
+    }
+
+    /// Pauses partitions only until the poll returns, to preserve the application's pauses.
+    private void pauseForPoll(Collection<TopicPartition> partitions) {
+        if (!partitions.isEmpty()) {
+            var unpaused = unpaused();
+            unpaused.retainAll(Set.copyOf(partitions));
+            pausedForPoll.addAll(unpaused);
+            delegate.pause(unpaused);
         }
     }
 
@@ -151,6 +169,7 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
 
     private void enqueue(ConsumerRecords<byte[], byte[]> fetched) {
         try {
+            passed.fetched(fetched);
             container.listener().noteWithdrawals(fetched);
             container.listener().assignIds(fetched);
         } finally {
@@ -215,6 +234,8 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
 
     private void drop(Collection<TopicPartition> partitions) {
         committer.revoked(partitions);
+        passed.revoked(partitions);
+        cursor.ifPresent(it -> it.revoked(partitions));
         pausedForPoll.removeAll(partitions);
         workers.update(queue -> queue.revoke(partitions));
     }
@@ -252,7 +273,11 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
             committer.assigned(partitions);
-            ofContainer.onPartitionsAssigned(partitions);
+            try {
+                ofContainer.onPartitionsAssigned(partitions);
+            } finally {
+                alignReadModel(); // The same poll can fetch these partitions.
+            }
         }
 
         @Override

@@ -5,8 +5,10 @@ import io.highwater.listeners.internal.commit.OffsetCommitter;
 import io.highwater.listeners.internal.position.PositionTracker;
 import io.highwater.listeners.internal.position.ResetPolicy;
 import io.highwater.listeners.internal.position.StallMonitor;
+import io.highwater.listeners.internal.position.TopicIds;
 import io.highwater.listeners.internal.queue.KeyQueue;
 import io.highwater.listeners.internal.queue.Workers;
+import io.highwater.listeners.internal.readmodel.ReadModelManager;
 import io.highwater.listeners.internal.retry.FailureReporter;
 import io.highwater.listeners.internal.topic.TopicProvisioner;
 import io.highwater.listeners.internal.transaction.HandlerTimeout;
@@ -42,7 +44,8 @@ public record QueueingConsumerFactory(
             ActiveConsumers active,
             HandlerTimeout timeout,
             BiFunction<String, String, FailureReporter> reporters,
-            long bufferBytes) {}
+            long bufferBytes,
+            ReadModelManager readModels) {}
 
     @Override
     public Consumer<byte[], byte[]> createConsumer(
@@ -55,27 +58,32 @@ public record QueueingConsumerFactory(
             overrides.putAll(properties);
         }
         var group = Objects.requireNonNullElse(groupId, setting(ConsumerConfig.GROUP_ID_CONFIG, overrides));
+        if (container.get().listener().readModel().isPresent()) { // It needs every record that is left.
+            overrides.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+        }
         var policy = ResetPolicy.parse(setting(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, overrides))
                 .filter(_ -> !group.isEmpty());
         if (policy.isPresent()) {
             overrides.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         }
         var client = delegate.createConsumer(groupId, clientIdPrefix, clientIdSuffix, overrides);
-        var consumer =
-                policy.map(it -> context.positions().addTo(client, group, it)).orElse(client);
+        var access = accessOf(overrides);
+        var topicIds = new TopicIds(access.adminSettings());
         if (group.isEmpty()) {
-            return withQueue(consumer, group, Map::of, overrides);
+            return withQueue(client, group, Map::of, topicIds, overrides);
         }
+        var consumer = context.positions().addTo(client, group, policy, topicIds);
         var fetchMaxWait =
                 Duration.ofMillis(Long.parseLong(setting(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, overrides)));
-        var monitored = context.stalls().addTo(consumer, group, container.get(), accessOf(overrides), fetchMaxWait);
-        return withQueue(monitored, group, monitored::takeResets, overrides);
+        var monitored = context.stalls().addTo(consumer, group, container.get(), access, fetchMaxWait);
+        return withQueue(monitored, group, monitored::takeResets, topicIds, overrides);
     }
 
     private QueueingConsumer withQueue(
             Consumer<byte[], byte[]> consumer,
             String group,
             Supplier<Map<TopicPartition, Long>> resets,
+            TopicIds topicIds,
             Properties overrides) {
         var listener = container.get().listener();
         var name = listener.handler().group();
@@ -96,7 +104,14 @@ public record QueueingConsumerFactory(
                 resets);
         var status = new ConsumerStatus(name, consumer, workers, failures);
         context.active().add(status);
-        return new QueueingConsumer(consumer, container.get(), workers, committer, status, maxPollRecords);
+        return new QueueingConsumer(
+                consumer,
+                container.get(),
+                workers,
+                committer,
+                status,
+                context.positions().passedOffsets(name, topicIds),
+                maxPollRecords);
     }
 
     private StallMonitor.Access accessOf(Properties overrides) {

@@ -1,14 +1,16 @@
 package io.highwater.listeners.internal.poll;
 
+import io.highwater.listeners.internal.handle.InboxCheck;
 import io.highwater.listeners.internal.handle.Invoker;
 import io.highwater.listeners.internal.handle.TransactionalHandler;
+import io.highwater.listeners.internal.position.PassedOffsets;
 import io.highwater.listeners.internal.queue.TurnHandler;
+import io.highwater.listeners.internal.readmodel.ReadModel;
 import io.highwater.listeners.internal.retry.RecordFailure;
 import io.highwater.listeners.internal.retry.ServerUnavailableException;
-import java.util.List;
+import java.util.Optional;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,8 +21,14 @@ import org.springframework.kafka.support.KafkaUtils;
 /// @param name the method or class, for dead letters
 /// @param code equal for containers that treat each record alike, and so can share a group's partitions
 /// @param concurrentKeys the number of workers of each consumer
+/// @param readModel empty if the listener has no reset handler
 public record TypedListener(
-        String name, TransactionalHandler handler, Invoker.Factory invokers, Object code, int concurrentKeys) {
+        String name,
+        TransactionalHandler handler,
+        Invoker.Factory invokers,
+        Object code,
+        int concurrentKeys,
+        Optional<ReadModel> readModel) {
     private static final Logger LOG = LoggerFactory.getLogger(TypedListener.class);
 
     /// Notes the commands that a poll withdraws, which may still be waiting for their turn.
@@ -44,7 +52,7 @@ public record TypedListener(
     }
 
     /// Returns the work for a consumer's workers. Must be called on that consumer's thread.
-    TurnHandler openFor(Consumer<?, ?> consumer) {
+    TurnHandler openFor(Consumer<?, ?> consumer, PassedOffsets passed) {
         var group = KafkaUtils.getConsumerGroupId();
         var setup = invokers.workerSetup();
         return new TurnHandler() {
@@ -60,8 +68,9 @@ public record TypedListener(
             }
 
             @Override
-            public boolean handle(List<ConsumerRecord<byte[], byte[]>> records, int attempt) {
-                return handler.handle(records, invokers.create(consumer, attempt));
+            public boolean handle(Work work) {
+                var check = new InboxCheck(handler.group(), handler.context(), work, passed, readModel);
+                return handler.handle(work.records(), invokers.create(consumer, work.attempt()), check);
             }
 
             @Override

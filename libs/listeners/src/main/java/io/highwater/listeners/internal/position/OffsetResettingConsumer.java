@@ -34,6 +34,7 @@ final class OffsetResettingConsumer extends DelegatingConsumer<byte[], byte[]> {
 
     private final String group;
     private final ResetPolicy policy;
+    private final TopicIds topicIds;
     private final PositionTracker tracker;
     private final LostRecordsReporter losses;
 
@@ -50,11 +51,13 @@ final class OffsetResettingConsumer extends DelegatingConsumer<byte[], byte[]> {
             Consumer<byte[], byte[]> consumer,
             String group,
             ResetPolicy policy,
+            TopicIds topicIds,
             PositionTracker tracker,
             LostRecordsReporter losses) {
         super(consumer);
         this.group = group;
         this.policy = policy;
+        this.topicIds = topicIds;
         this.tracker = tracker;
         this.losses = losses;
     }
@@ -96,14 +99,13 @@ final class OffsetResettingConsumer extends DelegatingConsumer<byte[], byte[]> {
 
     @Override
     protected void beforeCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        tracker.reached(offsets.entrySet().stream()
-                .filter(each -> !unreported.containsKey(each.getKey()))
-                .collect(Collectors.toMap(
-                        each -> new GroupPartition(group, each.getKey()),
-                        each -> each.getValue().offset())));
+        var settled = new HashMap<>(offsets);
+        settled.keySet().removeAll(unreported.keySet());
+        tracker.reached(group, settled, topicIds);
     }
 
     private void reset(InvalidOffsetException invalid) {
+        topicIds.forget();
         var partitions = new HashSet<>(invalid.partitions());
         partitions.retainAll(delegate.assignment());
         if (invalid instanceof NoOffsetForPartitionException) {
@@ -118,7 +120,7 @@ final class OffsetResettingConsumer extends DelegatingConsumer<byte[], byte[]> {
                     losses.report(new Loss(
                             Loss.Cause.TRUNCATED,
                             positionOf(partition, invalid).orElseThrow(),
-                            new OffsetReset(new GroupPartition(group, partition), cut.offset(), cut.offset())));
+                            new OffsetReset(new GroupPartition(group, partition), cut.offset(), 0, cut.offset())));
                 }
             });
         }
@@ -162,7 +164,11 @@ final class OffsetResettingConsumer extends DelegatingConsumer<byte[], byte[]> {
         var starts = new ArrayList<OffsetReset>();
         for (var partition : partitions) {
             var reset = new OffsetReset(
-                    new GroupPartition(group, partition), offsetOf(partition, targets), offsetOf(partition, ends));
+                    new GroupPartition(group, partition),
+                    offsetOf(partition, targets),
+                    offsetOf(partition, beginnings),
+                    offsetOf(partition, ends));
+            tracker.logEndsAt(reset.place(), reset.logEnd());
             var position = Objects.requireNonNull(unreported.remove(partition));
             if (position.isPresent() && sought.remove(partition, position.getAsLong())) {
                 LOG.warn(
@@ -172,15 +178,13 @@ final class OffsetResettingConsumer extends DelegatingConsumer<byte[], byte[]> {
                         partition,
                         reset.offset());
             } else if (position.isPresent()) {
-                var cause = position.getAsLong() < offsetOf(partition, beginnings)
-                        ? Loss.Cause.DELETED
-                        : Loss.Cause.TRUNCATED;
+                var cause = position.getAsLong() < reset.logStart() ? Loss.Cause.DELETED : Loss.Cause.TRUNCATED;
                 losses.report(new Loss(cause, position.getAsLong(), reset));
             } else {
                 starts.add(reset);
             }
         }
-        tracker.started(starts);
+        tracker.started(starts, topicIds);
     }
 
     private static long offsetOf(TopicPartition partition, Map<TopicPartition, Long> offsets) {

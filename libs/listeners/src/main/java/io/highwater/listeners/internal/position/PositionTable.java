@@ -2,14 +2,21 @@ package io.highwater.listeners.internal.position;
 
 import io.highwater.outbox.internal.schema.Tables;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.sql.DataSource;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Reads and writes the table `inbox_position`, which holds a copy of the groups' offsets.
+/// Reads and writes the table `inbox_position`, which holds a copy of the groups' offsets, and
+/// what remains of their expired inbox rows.
 ///
 /// Thread-safety: any thread.
 public final class PositionTable {
@@ -25,50 +32,110 @@ public final class PositionTable {
     }
 
     /// @param offset the next offset to read
-    record Position(GroupPartition place, long offset, Instant reachedAt) {}
+    /// @param passedOffset the highest such offset so far, which stays when the group is moved back
+    record Position(GroupPartition place, long offset, long passedOffset, Instant reachedAt) {}
 
     Optional<Position> find(GroupPartition place) {
         return jdbc.sql(
                         tables.in(
-                                "SELECT next_offset, reached_at FROM inbox_position WHERE (consumer, topic, partition) = (?, ?, ?)"))
+                                "SELECT next_offset, passed_offset, reached_at FROM inbox_position WHERE (consumer, topic, partition) = (?, ?, ?)"))
                 .params(
                         place.group(),
                         place.partition().topic(),
                         place.partition().partition())
-                .query((row, number) ->
-                        new Position(place, row.getLong(1), row.getTimestamp(2).toInstant()))
+                .query((row, number) -> new Position(
+                        place,
+                        row.getLong(1),
+                        row.getLong(2),
+                        row.getTimestamp(3).toInstant()))
                 .optional();
     }
 
+    /// Returns, by partition, the highest offset that the group has reached in a topic.
+    Map<Integer, Long> passedOffsets(String group, String topic) {
+        var offsets = new HashMap<Integer, Long>();
+        jdbc.sql(tables.in("""
+                    SELECT partition, greatest(passed_offset, next_offset) FROM inbox_position
+                    WHERE (consumer, topic) = (?, ?)\
+                    """)).params(group, topic).query(row -> {
+            offsets.put(row.getInt(1), row.getLong(2));
+        });
+        return offsets;
+    }
+
+    /// The records of a partition that the group has finished, and whose inbox rows may have expired. The time spares
+    /// newer records that had no effect, such as dead letters, and those that replace a truncated end of the log.
+    record Horizon(long passedOffset, Instant forgottenBefore) {
+        boolean covers(ConsumerRecord<?, ?> record) {
+            return record.offset() < passedOffset && record.timestamp() <= forgottenBefore.toEpochMilli();
+        }
+    }
+
+    /// @param topicIds the present topic id of each partition. The horizon of an earlier topic is left out
+    Map<TopicPartition, Horizon> horizons(String group, Map<TopicPartition, String> topicIds) {
+        var horizons = new HashMap<TopicPartition, Horizon>();
+        jdbc.sql(tables.in("""
+                    SELECT topic, partition, greatest(passed_offset, next_offset), forgotten_before FROM inbox_position
+                    WHERE consumer = ? AND forgotten_before IS NOT NULL AND (topic_id IS NULL OR topic_id = ANY (?))\
+                    """))
+                .params(group, topicIds.values().toArray(String[]::new))
+                .query(row -> {
+                    horizons.put(
+                            new TopicPartition(row.getString(1), row.getInt(2)),
+                            new Horizon(row.getLong(3), row.getTimestamp(4).toInstant()));
+                });
+        return horizons;
+    }
+
+    /// Whether the inbox has deleted any row of the group.
+    public boolean hasForgotten(String group) {
+        return jdbc.sql(
+                        tables.in(
+                                "SELECT EXISTS (SELECT FROM inbox_position WHERE consumer = ? AND forgotten_before IS NOT NULL)"))
+                .param(group)
+                .query(Boolean.class)
+                .single();
+    }
+
     /// Stores positions. The latest timestamp wins, as a partition's former owner may save after the new one. Also
-    /// deletes other groups' rows that are a year old, as some applications generate a group id at each start.
-    void save(List<Position> positions) {
+    /// deletes the groups that have not moved for a year, as some applications generate a group id at each start.
+    ///
+    /// @param topicIdOf returns null if the id is unknown, which keeps the stored one
+    void save(List<Position> positions, Function<GroupPartition, @Nullable String> topicIdOf) {
+        var places = positions.stream().map(Position::place).toList();
         var upsert = jdbc.sql(tables.in("""
-            WITH forgotten AS (
-                DELETE FROM inbox_position WHERE consumer <> ALL (:groups) AND reached_at < now() - interval '1 year')
-            INSERT INTO inbox_position AS stored (consumer, topic, partition, next_offset, reached_at)
-            SELECT * FROM unnest(:groups, :topics, :partitions, :offsets, :times::timestamptz[]) ORDER BY 1, 2, 3
-            ON CONFLICT (consumer, topic, partition) DO UPDATE
-            SET next_offset = excluded.next_offset, reached_at = excluded.reached_at
-            WHERE stored.reached_at <= excluded.reached_at\
-            """))
-                .param(
-                        "groups",
-                        positions.stream().map(it -> it.place().group()).toArray(String[]::new))
+                    WITH retired AS (
+                        DELETE FROM inbox_position WHERE consumer <> ALL (:groups) AND consumer IN (
+                            SELECT consumer FROM inbox_position GROUP BY 1 HAVING max(reached_at) < now() - interval '1 year'))
+                    INSERT INTO inbox_position AS stored (consumer, topic, partition, next_offset, reached_at, passed_offset, topic_id)
+                    SELECT * FROM unnest(:groups, :topics, :partitions, :offsets, :times::timestamptz[], :passed, :ids)
+                    ORDER BY 1, 2, 3
+                    ON CONFLICT (consumer, topic, partition) DO UPDATE
+                    SET next_offset = excluded.next_offset, reached_at = excluded.reached_at,
+                        topic_id = coalesce(excluded.topic_id, stored.topic_id),
+                        passed_offset = CASE WHEN excluded.topic_id <> stored.topic_id THEN excluded.next_offset
+                            ELSE greatest(excluded.passed_offset, stored.passed_offset, stored.next_offset) END,
+                        forgotten_before = CASE WHEN excluded.topic_id <> stored.topic_id THEN NULL
+                            ELSE stored.forgotten_before END
+                    WHERE stored.reached_at <= excluded.reached_at\
+                    """))
+                .param("groups", places.stream().map(GroupPartition::group).toArray(String[]::new))
                 .param(
                         "topics",
-                        positions.stream()
-                                .map(it -> it.place().partition().topic())
-                                .toArray(String[]::new))
+                        places.stream().map(it -> it.partition().topic()).toArray(String[]::new))
                 .param(
                         "partitions",
-                        positions.stream()
-                                .mapToInt(it -> it.place().partition().partition())
+                        places.stream()
+                                .mapToInt(it -> it.partition().partition())
                                 .toArray())
                 .param("offsets", positions.stream().mapToLong(Position::offset).toArray())
                 .param(
                         "times",
-                        positions.stream().map(it -> it.reachedAt().toString()).toArray(String[]::new));
+                        positions.stream().map(it -> it.reachedAt().toString()).toArray(String[]::new))
+                .param(
+                        "passed",
+                        positions.stream().mapToLong(Position::passedOffset).toArray())
+                .param("ids", places.stream().map(topicIdOf).toArray(String[]::new));
         transactions.executeWithoutResult(transaction -> upsert.update());
     }
 }

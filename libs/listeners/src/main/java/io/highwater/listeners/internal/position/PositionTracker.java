@@ -1,27 +1,38 @@
 package io.highwater.listeners.internal.position;
 
+import io.highwater.listeners.internal.client.DelegatingConsumer;
 import io.highwater.listeners.internal.position.PositionTable.Position;
+import io.highwater.listeners.internal.retry.ServerUnavailableException;
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.internal.outage.Failure;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.jdbc.BadSqlGrammarException;
 
 /// Copies the groups' offsets to the [PositionTable], and compares the copy with the start offset of a group that has
 /// no committed offset. It runs on its own thread, so that no consumer waits for the database.
@@ -39,6 +50,7 @@ public final class PositionTracker implements AutoCloseable {
     private final LostRecordsReporter losses;
     private final InstantSource clock;
     private final Map<GroupPartition, Position> latest = new ConcurrentHashMap<>();
+    private final Map<GroupPartition, TopicIds> topicIdsOf = new ConcurrentHashMap<>();
     private final Queue<Start> starts = new ConcurrentLinkedQueue<>();
     private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
             1,
@@ -47,6 +59,9 @@ public final class PositionTracker implements AutoCloseable {
 
     private Set<Position> saved = Set.of();
     private boolean hasWarned;
+
+    /// The last save does not wait for the cluster.
+    private volatile boolean isClosing;
 
     /// @param before the last position in this process, which may not yet be in the table
     private record Start(OffsetReset reset, @Nullable Position before) {}
@@ -60,52 +75,100 @@ public final class PositionTracker implements AutoCloseable {
                 this::synchronize, SAVE_PERIOD.toSeconds(), SAVE_PERIOD.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /// Decorates a consumer, so that its offset resets are tracked and reported.
+    /// Decorates a consumer, so that its positions are saved, and its offset resets are reported.
     ///
     /// @param consumer a consumer created with `auto.offset.reset=none`
-    /// @param policy the reset policy that the application has configured
-    public Consumer<byte[], byte[]> addTo(Consumer<byte[], byte[]> consumer, String group, ResetPolicy policy) {
-        return new OffsetResettingConsumer(consumer, group, policy, this, losses);
+    /// @param policy the reset policy that the application has configured; empty to leave resets to the container
+    public Consumer<byte[], byte[]> addTo(
+            Consumer<byte[], byte[]> consumer, String group, Optional<ResetPolicy> policy, TopicIds topicIds) {
+        if (policy.isPresent()) {
+            return new OffsetResettingConsumer(consumer, group, policy.get(), topicIds, this, losses);
+        }
+        return new DelegatingConsumer<>(consumer) {
+            @Override
+            protected void beforeCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+                reached(group, offsets, topicIds);
+            }
+        };
+    }
+
+    /// Creates what tells one consumer's workers which records the group has finished before.
+    public PassedOffsets passedOffsets(String group, TopicIds topicIds) {
+        return new PassedOffsets(group, this, table, topicIds);
+    }
+
+    /// Returns, by partition, the highest offset that the group has reached in a topic, saved or not.
+    Map<Integer, Long> passedOffsets(String group, String topic) {
+        Map<Integer, Long> offsets;
+        try {
+            offsets = table.passedOffsets(group, topic);
+        } catch (BadSqlGrammarException e) { // Without that table, the inbox deletes nothing.
+            return Map.of();
+        }
+        latest.forEach((place, position) -> {
+            if (place.group().equals(group) && place.partition().topic().equals(topic)) {
+                offsets.merge(place.partition().partition(), position.passedOffset(), Math::max);
+            }
+        });
+        return offsets;
     }
 
     /// Records committed offsets. The first offset of a partition is saved immediately.
-    void reached(Map<GroupPartition, Long> offsets) {
-        var areKnown = latest.keySet().containsAll(offsets.keySet());
-        offsets.forEach(this::note);
-        if (!areKnown) {
+    void reached(String group, Map<TopicPartition, OffsetAndMetadata> offsets, TopicIds topicIds) {
+        var known = latest.size();
+        offsets.forEach((partition, next) -> note(new GroupPartition(group, partition), next.offset(), topicIds));
+        if (latest.size() > known) {
             thread.execute(this::synchronize);
         }
     }
 
     /// Records the start offsets of partitions for which the group has no committed offset.
-    void started(List<OffsetReset> resets) {
+    void started(List<OffsetReset> resets, TopicIds topicIds) {
         for (var reset : resets) {
             starts.add(new Start(reset, latest.get(reset.place())));
-            note(reset.place(), reset.offset());
+            note(reset.place(), reset.offset(), topicIds);
         }
         thread.execute(this::synchronize);
     }
 
-    private void note(GroupPartition place, long offset) {
+    /// Forgets how far the group had come beyond the log's end, because the topic may be a new one.
+    void logEndsAt(GroupPartition place, long logEnd) {
+        latest.computeIfPresent(
+                place,
+                (_, old) -> new Position(place, old.offset(), Math.min(old.passedOffset(), logEnd), old.reachedAt()));
+    }
+
+    private void note(GroupPartition place, long offset, TopicIds topicIds) {
+        topicIdsOf.put(place, topicIds);
         latest.merge(
                 place,
-                new Position(place, offset, clock.instant()),
-                (old, next) -> old.offset() == offset ? old : next);
+                new Position(place, offset, offset, clock.instant()),
+                (old, next) -> old.offset() == offset
+                        ? old
+                        : new Position(place, offset, Math.max(offset, old.passedOffset()), next.reachedAt()));
+    }
+
+    /// Saves the positions now, and waits briefly for that.
+    public void flush() {
+        try {
+            thread.submit(this::synchronize).get(LAST_SAVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("the positions of the listeners are saved later", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void synchronize() {
         // Take the snapshot first, so that saving it cannot overwrite the position that a later start is compared with.
         var current = Set.copyOf(latest.values());
         try {
-            for (var start = starts.peek(); start != null; start = starts.peek()) {
-                compare(start);
-                starts.remove();
-            }
+            compareStarts();
             var changed = current.stream()
                     .filter(position -> !saved.contains(position))
                     .toList();
             if (!changed.isEmpty()) {
-                table.save(changed);
+                table.save(changed, this::topicIdOf);
             }
         } catch (RuntimeException e) {
             if (Failure.of(e) == Failure.INFRASTRUCTURE) {
@@ -118,11 +181,43 @@ public final class PositionTracker implements AutoCloseable {
         saved = current;
     }
 
-    /// Compares a start offset with the latest known position. A group without one is new, and has lost nothing.
-    private void compare(Start start) {
-        Stream.concat(table.find(start.reset().place()).stream(), Stream.ofNullable(start.before()))
-                .max(Comparator.comparing(Position::reachedAt))
-                .ifPresent(position -> compare(position.offset(), start.reset()));
+    private @Nullable String topicIdOf(GroupPartition place) {
+        try {
+            return isClosing
+                    ? null
+                    : Objects.requireNonNull(topicIdsOf.get(place))
+                            .of(place.partition().topic());
+        } catch (ServerUnavailableException e) {
+            LOG.debug("the topic id of {} is saved with a later position", place, e);
+            return null;
+        }
+    }
+
+    /// Compares each start offset with the latest known position. A group without one is new, and has lost nothing.
+    private void compareStarts() {
+        var ofNewGroups = new ArrayList<OffsetReset>();
+        for (var start = starts.peek(); start != null; start = starts.peek()) {
+            var reset = start.reset();
+            Stream.concat(table.find(reset.place()).stream(), Stream.ofNullable(start.before()))
+                    .max(Comparator.comparing(Position::reachedAt))
+                    .ifPresentOrElse(position -> compare(position.offset(), reset), () -> ofNewGroups.add(reset));
+            starts.remove();
+        }
+        ofNewGroups.stream()
+                .collect(Collectors.groupingBy(reset -> reset.place().group()))
+                .forEach(PositionTracker::logBeginning);
+    }
+
+    private static void logBeginning(String group, List<OffsetReset> resets) {
+        var positions = resets.stream()
+                .map(reset -> reset.place().partition() + "@" + reset.offset())
+                .sorted()
+                .collect(Collectors.joining(", "));
+        if (resets.stream().anyMatch(reset -> reset.logStart() > 0 && reset.offset() == reset.logStart())) {
+            LOG.warn("the new group {} begins at {}, because the records before that were deleted", group, positions);
+        } else {
+            LOG.info("the new group {} begins at {}", group, positions);
+        }
     }
 
     private void compare(long position, OffsetReset reset) {
@@ -144,13 +239,14 @@ public final class PositionTracker implements AutoCloseable {
         if (!hasWarned) {
             hasWarned = true;
             LOG.warn(
-                    "Cannot use the table inbox_position, so a group whose offsets have expired is treated as new: apply 3-inbox-positions.sql, and let the application write its table ({}).",
+                    "Cannot use the table inbox_position, so the inbox deletes nothing, and a group whose offsets have expired is treated as new: apply 3-inbox-positions.sql and 4-inbox-replays.sql, and let the application write its table ({}).",
                     LogText.of(NestedExceptionUtils.getMostSpecificCause(refusal)));
         }
     }
 
     @Override
     public void close() {
+        isClosing = true;
         thread.execute(this::synchronize);
         thread.shutdown();
         try {

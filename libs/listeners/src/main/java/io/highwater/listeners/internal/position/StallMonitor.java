@@ -174,7 +174,9 @@ public final class StallMonitor {
                     .get()
                     .offset();
             var loss = new Loss(
-                    Loss.Cause.TRUNCATED, position, new OffsetReset(new GroupPartition(group, partition), start, 0));
+                    Loss.Cause.TRUNCATED,
+                    position,
+                    new OffsetReset(new GroupPartition(group, partition), start, start, 0));
             member.consumer().commitAtStop(partition, start, () -> losses.report(loss));
         }
         LOG.warn(

@@ -56,6 +56,8 @@ public final class KeyQueue {
             .thenComparingLong(head -> head.sequence);
     private int turns;
     private long arrivals;
+    private int generation;
+    private boolean holdsRedrives;
     private boolean isTrialDue;
     private boolean isStopping;
 
@@ -100,9 +102,21 @@ public final class KeyQueue {
         }
     }
 
-    /// Whether the partition is assigned, and its records may start.
+    /// Drops all records, because a read model is built anew. Turns that start from now on have this generation.
+    public void beginGeneration(int next) {
+        generation = next;
+        revoke(List.copyOf(partitions.keySet()));
+    }
+
+    /// Sets whether redrives must wait, because they would overtake the earlier records of their keys.
+    public void holdRedrives(boolean isHeld) {
+        holdsRedrives = isHeld;
+    }
+
+    /// Whether the partition is assigned, and a redrive of its records may start.
     public boolean isServing(TopicPartition partition) {
         return !isStopping
+                && !holdsRedrives
                 && Optional.ofNullable(partitions.get(partition))
                         .filter(queue -> !queue.isPaused)
                         .isPresent();
@@ -245,7 +259,7 @@ public final class KeyQueue {
     }
 
     private Turn start(List<QueuedRecord> records, boolean isTrial, long nowNs) {
-        var turn = new Turn(records, accountOf(records.getFirst()), isTrial, nowNs);
+        var turn = new Turn(records, accountOf(records.getFirst()), isTrial, nowNs, generation);
         for (var queued : records) {
             placeOf(queued).remove(queued);
             running.add(queued.key);
@@ -291,7 +305,7 @@ public final class KeyQueue {
     /// Decides what follows a failure, and ends the turn unless that is a dead letter.
     Verdict failed(Turn turn, RecordFailure failure, long nowNs) {
         var verdict = Verdict.UNCOUNTED;
-        if (turn.queued().size() > 1 && failure.kind() != RecordFailure.Kind.OWN_OUTAGE) {
+        if (turn.queued().size() > 1 && !failure.concernsAll()) {
             turn.queued().forEach(queued -> queued.isOfFailedBatch = true); // Any of them may be at fault.
         } else if (contains(turn.first())) {
             verdict = judge(turn, failure, nowNs);

@@ -7,7 +7,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 ///
 /// @param account the source that is charged with the turn's time
 /// @param isTrial whether the record runs ahead of its turn, to show if an outage concerns other records too
-record Turn(List<QueuedRecord> queued, FairShare.Account account, boolean isTrial, long startNs) {
+/// @param generation the generation of the read model for which the records were fetched; 0 for other listeners
+record Turn(List<QueuedRecord> queued, FairShare.Account account, boolean isTrial, long startNs, int generation) {
+    TurnHandler.Work work() {
+        return new TurnHandler.Work(records(), attempt(), generation, first().redrive != null);
+    }
+
     List<ConsumerRecord<byte[], byte[]>> records() {
         return queued.stream().map(each -> each.record).toList();
     }

@@ -8,6 +8,13 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 ///
 /// Thread-safety: any thread.
 public interface TurnHandler {
+    /// The records of one turn.
+    ///
+    /// @param attempt the number of this attempt, starting at 1
+    /// @param generation the generation of the read model for which they were fetched; 0 for other listeners
+    /// @param isRedrive whether the one record is that of a dead letter
+    record Work(List<ConsumerRecord<byte[], byte[]>> records, int attempt, int generation, boolean isRedrive) {}
+
     /// Prepares a new worker's thread.
     void enterThread();
 
@@ -16,10 +23,9 @@ public interface TurnHandler {
 
     /// Handles the records in one transaction.
     ///
-    /// @param attempt the number of this attempt, starting at 1
     /// @return whether a handler was called. It is not for duplicates, unknown types and filtered records
     /// @throws RecordFailure if the records have not taken effect
-    boolean handle(List<ConsumerRecord<byte[], byte[]>> records, int attempt);
+    boolean handle(Work work);
 
     /// Classifies the failure of a turn whose [#handle] has not returned.
     RecordFailure explain(RuntimeException thrown);

@@ -94,7 +94,7 @@ public final class Workers {
             first.run();
             for (var next = take(); next.isPresent(); next = take()) {
                 var turn = next.get();
-                run(turn, () -> !turn.isWithdrawn() && handler.handle(turn.records(), turn.attempt()));
+                run(turn, () -> !turn.isWithdrawn() && handler.handle(turn.work()));
             }
         } catch (Throwable e) { // A handler's exceptions do not arrive here, but its errors do.
             LOG.error("a worker has failed, and its listener stops: {}", LogText.of(e));

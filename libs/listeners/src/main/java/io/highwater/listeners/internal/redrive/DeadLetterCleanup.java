@@ -5,6 +5,7 @@ import io.highwater.kafka.deadletter.DeadLetterTopics;
 import io.highwater.kafka.deadletter.Ledger;
 import io.highwater.kafka.deadletter.RedriveReader;
 import io.highwater.kafka.internal.Scan;
+import io.highwater.listeners.internal.client.DeadLetterClients;
 import io.highwater.listeners.internal.handle.TransactionalHandler;
 import io.highwater.listeners.internal.retry.ServerUnavailableException;
 import io.highwater.listeners.internal.topic.DeadLetterRetention;

@@ -76,7 +76,7 @@ public final class Attempts {
     /// @param isAlone whether no other record waits for the end of an outage
     public Optional<Wait> failed(RecordFailure failure, boolean isAlone, long nowNs) {
         if (failure.isOutage()) {
-            return inOutage(failure.kind(), isAlone, nowNs);
+            return inOutage(failure, isAlone, nowNs);
         }
         outage = null;
         var cause = Causes.causeOf(failure);
@@ -94,15 +94,15 @@ public final class Attempts {
                 : Optional.empty();
     }
 
-    private Optional<Wait> inOutage(RecordFailure.Kind kind, boolean isAlone, long nowNs) {
-        var isOwn = kind == RecordFailure.Kind.OWN_OUTAGE;
+    private Optional<Wait> inOutage(RecordFailure failure, boolean isAlone, long nowNs) {
+        var isOwn = failure.concernsAll();
         if (outage == null || outage.isOwn != isOwn) {
             outage = new Outage(nowNs, isOwn);
         }
         outage.failures++;
         var overtakenNs = outage.overtakenNs.orElse(nowNs);
         outage.aloneSinceNs = isAlone && isOvertaken() ? Math.max(outage.aloneSinceNs, overtakenNs) : nowNs;
-        var isOfTheMessage = kind == RecordFailure.Kind.LIKELY_OUTAGE
+        var isOfTheMessage = failure.kind() == RecordFailure.Kind.LIKELY_OUTAGE
                 && outage.failures >= policy.attempts()
                 && (nowNs - outage.aloneSinceNs >= PATIENCE_ALONE.toNanos()
                         || nowNs - overtakenNs >= PATIENCE_AMONG_OTHERS.toNanos());

@@ -28,7 +28,9 @@ public final class FailureReporter {
 
     /// Logs the beginning of an outage, but not its further failures.
     public void outage(RecordFailure failure) {
-        logOf(failure).down(reasonOf(failure));
+        if (failure.kind() != RecordFailure.Kind.RESET) {
+            logOf(failure).down(reasonOf(failure));
+        }
     }
 
     /// Logs the end of another server's outage, if there was one.
@@ -38,7 +40,9 @@ public final class FailureReporter {
 
     /// Names the server and the reason of an outage, for the health indicator.
     public String describe(RecordFailure outage) {
-        return logOf(outage).describe(reasonOf(outage));
+        return outage.kind() == RecordFailure.Kind.RESET
+                ? reasonOf(outage)
+                : logOf(outage).describe(reasonOf(outage));
     }
 
     private OutageLog logOf(RecordFailure outage) {

@@ -12,6 +12,9 @@ public final class RecordFailure extends RuntimeException {
         /// A probe has shown that the listener's database or broker is down.
         OWN_OUTAGE,
 
+        /// A replay clears the listener's read model. The records wait as in an outage, and are dropped if it succeeds.
+        RESET,
+
         /// Another server is down, as the application's `outage-exceptions` or a schema registry's client say.
         OUTAGE,
 
@@ -34,6 +37,11 @@ public final class RecordFailure extends RuntimeException {
 
     public Kind kind() {
         return kind;
+    }
+
+    /// Whether the failure is the same for all records, so that it says nothing about one.
+    public boolean concernsAll() {
+        return kind == Kind.OWN_OUTAGE || kind == Kind.RESET;
     }
 
     public boolean isOutage() {

@@ -19,7 +19,8 @@ public record TableSettings(
     ///
     /// @param outbox Name of the table outbox_event. With the suffix _scheduled, it also names
     ///     outbox_scheduled_message.
-    /// @param inbox Name of the table inbox_message. With the suffix _position, it also names inbox_position.
+    /// @param inbox Name of the table inbox_message. With the suffixes _position, _replay and _progress, it also
+    ///     names inbox_position, inbox_replay and inbox_progress.
     /// @param sagas Name of the table saga_instance. With the suffixes _input, _route and _element, it also names
     ///     saga_input, saga_route and saga_element.
     /// @param sagaLog Name of the table saga_log.
@@ -36,27 +37,19 @@ public record TableSettings(
         return new Tables(
                 name,
                 tablePrefix,
-                Map.of(
-                        "outbox_event",
-                        tables.outbox(),
-                        "outbox_scheduled_message",
-                        beside(tables.outbox(), "_scheduled"),
-                        "inbox_message",
-                        tables.inbox(),
-                        "inbox_position",
-                        beside(tables.inbox(), "_position"),
-                        "saga_instance",
-                        tables.sagas(),
-                        "saga_log",
-                        tables.sagaLog(),
-                        "saga_step",
-                        tables.sagaSteps(),
-                        "saga_input",
-                        beside(tables.sagas(), "_input"),
-                        "saga_route",
-                        beside(tables.sagas(), "_route"),
-                        "saga_element",
-                        beside(tables.sagas(), "_element")));
+                Map.ofEntries(
+                        Map.entry("outbox_event", tables.outbox()),
+                        Map.entry("outbox_scheduled_message", beside(tables.outbox(), "_scheduled")),
+                        Map.entry("inbox_message", tables.inbox()),
+                        Map.entry("inbox_position", beside(tables.inbox(), "_position")),
+                        Map.entry("inbox_replay", beside(tables.inbox(), "_replay")),
+                        Map.entry("inbox_progress", beside(tables.inbox(), "_progress")),
+                        Map.entry("saga_instance", tables.sagas()),
+                        Map.entry("saga_log", tables.sagaLog()),
+                        Map.entry("saga_step", tables.sagaSteps()),
+                        Map.entry("saga_input", beside(tables.sagas(), "_input")),
+                        Map.entry("saga_route", beside(tables.sagas(), "_route")),
+                        Map.entry("saga_element", beside(tables.sagas(), "_element"))));
     }
 
     /// Derives a dependent table's name, so that applications with separate main tables do not share it either.

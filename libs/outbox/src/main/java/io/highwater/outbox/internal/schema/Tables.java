@@ -20,6 +20,8 @@ public final class Tables {
             "relay_heartbeat",
             "inbox_message",
             "inbox_position",
+            "inbox_replay",
+            "inbox_progress",
             "saga_instance",
             "saga_log",
             "saga_input",

@@ -1,4 +1,4 @@
-package io.highwater.kafka.deadletter;
+package io.highwater.kafka.internal;
 
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -6,11 +6,11 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
 
 /// Waits for Kafka's futures in code that passes on Kafka's unchecked exceptions.
-final class Futures {
+public final class Futures {
 
     private Futures() {}
 
-    static <T> T get(Future<T> future) {
+    public static <T> T get(Future<T> future) {
         try {
             return future.get();
         } catch (ExecutionException e) {

@@ -1,8 +1,7 @@
-package io.highwater.listeners.internal.redrive;
+package io.highwater.listeners.internal.client;
 
 import io.highwater.kafka.deadletter.DeadLetterPurge;
 import io.highwater.kafka.internal.Scan;
-import io.highwater.listeners.internal.client.LimitedBytesDeserializer;
 import io.highwater.listeners.internal.topic.TopicProvisioner;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Kafka clients for dead letters and their notes. They lack the application's interceptors, which expect its messages.
 ///
 /// Thread-safety: none.
-final class DeadLetterClients implements AutoCloseable {
+public final class DeadLetterClients implements AutoCloseable {
 
     private static final Duration SCAN_TIMEOUT = Duration.ofMinutes(10);
 
@@ -28,18 +27,18 @@ final class DeadLetterClients implements AutoCloseable {
     private final Consumer<byte[], byte[]> consumer;
     private @Nullable Producer<byte[], byte[]> producer;
 
-    DeadLetterClients(Map<String, Object> connection) {
+    public DeadLetterClients(Map<String, Object> connection) {
         this.connection = TopicProvisioner.impatient(connection);
         this.consumer =
                 new KafkaConsumer<>(with(Scan.SETTINGS), new ByteArrayDeserializer(), new LimitedBytesDeserializer());
     }
 
-    Scan scan() {
+    public Scan scan() {
         return new Scan(consumer, SCAN_TIMEOUT);
     }
 
     /// Opens the producer when it is first needed, which in most applications is never.
-    Producer<byte[], byte[]> producer() {
+    public Producer<byte[], byte[]> producer() {
         if (producer == null) {
             producer = new KafkaProducer<>(
                     with(DeadLetterPurge.PRODUCER_SETTINGS), new ByteArraySerializer(), new ByteArraySerializer());
@@ -47,7 +46,7 @@ final class DeadLetterClients implements AutoCloseable {
         return producer;
     }
 
-    Admin newAdmin() {
+    public Admin newAdmin() {
         return Admin.create(connection);
     }
 

@@ -1,0 +1,238 @@
+package io.highwater.listeners.internal.readmodel;
+
+import io.highwater.listeners.internal.transaction.ListenerTransactions;
+import io.highwater.outbox.LogText;
+import io.highwater.outbox.consume.ReadModelStatus;
+import io.highwater.outbox.consume.ReadModelStatus.State;
+import io.highwater.outbox.consume.ReplayRefusedException;
+import io.highwater.outbox.consume.ReplayRequest;
+import io.highwater.outbox.internal.outage.OutageLog;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// One read model in this instance. It begins generations, keeps a copy of the current one for the consumers, and saves
+/// their progress. Every instance does the same, and each step can be repeated, so none is a leader.
+///
+/// Thread-safety: [#synchronize] by one thread, the rest by any.
+public final class ReadModel {
+    private static final Logger LOG = LoggerFactory.getLogger(ReadModel.class);
+    private static final ReplayRequest FIRST_BUILD = new ReplayRequest("the application", "the first build");
+
+    private final String group;
+    private final Context context;
+    private final Map<String, Object> connection;
+    private final Set<String> topics = new CopyOnWriteArraySet<>();
+    private final Set<Runnable> resetHandlers = new CopyOnWriteArraySet<>();
+    private final Map<TopicPartition, Reached> reached = new ConcurrentHashMap<>();
+    private final OutageLog problems;
+    private volatile @Nullable Generation current;
+    private volatile boolean hasConsumer;
+
+    /// What the read models of an application share.
+    ///
+    /// @param hasHandled whether a group has ever handled a message
+    /// @param deadLetterConnection the addresses and credentials of the cluster that has the dead letters
+    public record Context(
+            ReplayTables tables,
+            ListenerTransactions transactions,
+            TransactionOperations autoCommit,
+            Predicate<String> hasHandled,
+            Map<String, Object> deadLetterConnection) {}
+
+    private record Reached(int generation, long offset) {}
+
+    ReadModel(String group, Context context, Map<String, Object> connection) {
+        this.group = group;
+        this.context = context;
+        this.connection = connection;
+        this.problems = new OutageLog("the state of the read model " + group);
+    }
+
+    void addListener(Collection<String> itsTopics, Collection<? extends Runnable> itsResetHandlers) {
+        topics.addAll(itsTopics);
+        resetHandlers.addAll(itsResetHandlers);
+    }
+
+    /// Must be the first statement of a handler's transaction. No replay begins until that has ended.
+    ///
+    /// @param generation the generation for which the records were fetched
+    /// @throws ReplayBegunException if that is not the current one any more
+    public Generation enter(int generation) {
+        var known = current;
+        if (known == null || known.number != generation || !context.tables().enter(group, generation)) {
+            throw new ReplayBegunException(group);
+        }
+        return known;
+    }
+
+    /// Returns the generation that consumers must read for, or empty if they must wait. The first call has the topics
+    /// of a new model inspected, which is late on purpose: they may lose records until a listener starts.
+    Optional<Generation> toRead() {
+        hasConsumer = true;
+        return Optional.ofNullable(current).filter(it -> it.state() != State.NEEDS_OPERATOR);
+    }
+
+    void reached(int generation, TopicPartition partition, long offset) {
+        reached.put(partition, new Reached(generation, offset));
+    }
+
+    /// Saves the progress, loads the current generation, and finishes it if all instances are done.
+    void synchronize() {
+        if (!hasConsumer) {
+            return;
+        }
+        try {
+            context.autoCommit().executeWithoutResult(_ -> saveProgress());
+            var loaded = context.tables().current(group).orElseGet(this::register);
+            if (loaded.state() == State.NEEDS_OPERATOR && current == null) {
+                LOG.warn("the new read model {} {}", group, loaded.summary(group));
+            }
+            current = loaded;
+            if (loaded.state() == State.BUILDING && loaded.hasReachedEnds()) {
+                finishOrExtend(loaded);
+            }
+            problems.up();
+        } catch (InterruptException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            problems.down(NestedExceptionUtils.getMostSpecificCause(e).toString());
+        }
+    }
+
+    private void saveProgress() {
+        Map.copyOf(reached).forEach((partition, it) -> {
+            context.tables().advance(group, it.generation(), partition, it.offset());
+            reached.remove(partition, it);
+        });
+    }
+
+    private Generation register() {
+        var sources = sources();
+        var partitions = sources.measure();
+        var history = new History(partitions, sources.missingRecords(partitions, Map.of()), null);
+        exclusively(() -> {
+            if (context.tables().current(group).isEmpty()) {
+                context.tables().begin(group, 0, FIRST_BUILD, history);
+                if (context.hasHandled().test(group)) {
+                    context.tables().finish(group, 0);
+                }
+            }
+        });
+        return context.tables().current(group).orElseThrow();
+    }
+
+    private void finishOrExtend(Generation generation) {
+        if (!generation.hasRecentEnds()) {
+            var measured = sources().measure();
+            context.autoCommit().executeWithoutResult(_ -> context.tables().extend(group, generation.number, measured));
+            return;
+        }
+        if (generation.deadLettersUntil != null) {
+            deleteDeadLetters(generation, generation.deadLettersUntil);
+        }
+        if (context.autoCommit().execute(_ -> context.tables().finish(group, generation.number))) {
+            LOG.info("the read model {} has caught up, after {} offsets", group, generation.total());
+        }
+    }
+
+    private void deleteDeadLetters(Generation generation, Instant until) {
+        try {
+            letters().delete(generation, until, sources().measure());
+        } catch (AuthorizationException e) {
+            LOG.warn(
+                    "the read model {} has read the records of its earlier dead letters again, but may not delete those. Discard them: {}",
+                    group,
+                    e.getMessage());
+        }
+    }
+
+    /// Clears the model and begins its next generation, in one transaction.
+    ///
+    /// @param seen the generation that the caller means to replace. If it is replaced already, nothing happens
+    void replay(ReplayRequest request, int seen) {
+        var letters = letters().find();
+        var isBegun = new AtomicBoolean();
+        exclusively(() -> {
+            var previous = context.tables().current(group);
+            if (previous.map(Generation::number).orElse(0) != seen) {
+                return;
+            }
+            // The ends are measured under the lock, so that they lie behind all that any instance has handled.
+            var sources = sources();
+            var partitions = sources.measure();
+            var missing = sources.missingRecords(
+                    partitions, previous.map(it -> it.partitions).orElse(Map.of()));
+            if (!missing.isEmpty() && !request.acceptsMissingRecords()) {
+                throw new ReplayRefusedException(
+                        "The read model %s would be incomplete, because %s. Accept the missing records to replay the rest."
+                                .formatted(group, missing));
+            }
+            resetHandlers.forEach(Runnable::run);
+            context.tables().begin(group, seen + 1, request, letters.addTo(partitions, missing));
+            isBegun.set(true);
+        });
+        if (isBegun.get()) {
+            LOG.info(
+                    "the read model {} is cleared for replay {}, by {} ({})",
+                    group,
+                    seen + 1,
+                    LogText.of(request.operator()),
+                    LogText.of(request.reason()));
+        }
+    }
+
+    private void exclusively(Runnable work) {
+        context.transactions().execute(group, "the reset of its read model", _ -> {
+            context.tables().lock(group);
+            work.run();
+        });
+    }
+
+    ReadModelStatus status() {
+        return context.tables()
+                .current(group)
+                .map(it -> new ReadModelStatus(
+                        group,
+                        it.state(),
+                        it.number,
+                        it.state() == State.CAUGHT_UP ? it.total() : it.read(),
+                        it.total(),
+                        it.timeLeft().orElse(null),
+                        it.summary(group),
+                        it.number == 0 ? List.of() : context.tables().replays(group)))
+                .orElseGet(() ->
+                        new ReadModelStatus(group, State.NOT_STARTED, 0, 0, 0, null, "has not started", List.of()));
+    }
+
+    /// Describes a replay, a wait for an operator, or why the state cannot be loaded.
+    Optional<String> waitingFor() {
+        return problems.waitingFor()
+                .or(() -> Optional.ofNullable(current)
+                        .filter(it -> it.isReplaying() || it.state() == State.NEEDS_OPERATOR)
+                        .map(it -> "the read model %s, which %s".formatted(group, it.summary(group))));
+    }
+
+    private SourceTopics sources() {
+        return new SourceTopics(Set.copyOf(topics), connection);
+    }
+
+    private ReplacedLetters letters() {
+        return new ReplacedLetters(group, Set.copyOf(topics), context.deadLetterConnection());
+    }
+}
