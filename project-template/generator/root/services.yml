@@ -2,8 +2,9 @@
 meetings:
   port: 8050
   database: meetings
-  reads: [saga_replies]
+  reads: [saga_replies, meetings_events]
   writes: [meetings_events]
+  groups: [meetings-counts]
   page: /sagas
 
 # Highwater provides the relay and the console.

@@ -56,6 +56,7 @@ class ArchitectureTest {
         rebalance | ''
         redis     | ''
         redrive   | ''
+        replay    | directory
         secure    | postgres
         tenant    | ''
         """)

@@ -27,8 +27,7 @@ record CatalogParser(String file) {
             "database",
             "redis",
             "reads",
-            "writes",
-            "prefix",
+            "writes", "groups", "prefix",
             "module",
             "settings",
             "external",
@@ -44,6 +43,7 @@ record CatalogParser(String file) {
     private static final Format DATABASE =
             new Format("(?!pg_|(postgres|relay|template[01])$)[a-z][a-z0-9_]{0,55}", "a database such as gift_cards");
     private static final Format TOPIC = new Format("[\\w.-]{1,249}", "the name of a topic");
+private static final Format GROUP = new Format(TOPIC.regex, "the name of a consumer group");
     /// The spellings of true that Spring Boot accepts in YAML.
     private static final String TRUE = "(?i:true|yes|on)";
 
@@ -93,8 +93,9 @@ record CatalogParser(String file) {
                 text(values.get("heap"), HEAP, "128m"),
                 text(values.get("database"), DATABASE, ""),
                 text(values.get("redis"), BOOLEAN, "false").matches(TRUE),
-                topics(values.get("reads")),
-                topics(values.get("writes")),
+                names(values.get("reads"), TOPIC),
+names(values.get("writes"), TOPIC),
+names(values.get("groups"), GROUP),
                 text(values.get("prefix"), TOPIC, ""),
                 text(values.get("module"), NAME, name),
                 settings,
@@ -117,9 +118,9 @@ record CatalogParser(String file) {
         return values;
     }
 
-    private List<String> topics(@Nullable Node node) {
-        Stream<Node> topics = node instanceof SequenceNode list ? list.getValue().stream() : Stream.ofNullable(node);
-        return topics.map(topic -> text(topic, TOPIC)).distinct().toList();
+    private List<String> names(@Nullable Node node, Format format) {
+Stream<Node> names = node instanceof SequenceNode list ? list.getValue().stream() : Stream.ofNullable(node);
+        return names.map(name -> text(name, format)).distinct().toList();
     }
 
     private String text(@Nullable Node node, Format format, String otherwise) {

@@ -122,6 +122,14 @@ public record ServiceCatalog(List<ServiceDefinition> services) {
                 .toList();
     }
 
+    /// Returns the names of the services that can have read models, because they read topics and have a database.
+    public List<String> consumersWithDatabase() {
+        return applications().stream()
+                .filter(service -> service.hasDatabase() && !service.reads().isEmpty())
+                .map(ServiceDefinition::name)
+                .toList();
+    }
+
     /// Returns the names of the applications that read the topic.
     public List<String> readersOf(String topic) {
         return applications().stream()

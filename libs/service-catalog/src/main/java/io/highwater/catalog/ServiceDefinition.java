@@ -1,5 +1,6 @@
 package io.highwater.catalog;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 
@@ -12,6 +13,7 @@ import java.util.Map;
 /// @param redis whether the service receives the Redis password
 /// @param reads the topics that the service consumes, the busiest first
 /// @param writes the topics that the service writes through its outbox
+/// @param furtherGroups the consumer groups of the service beside the usual ones, such as those of read models
 /// @param prefix the prefix of topics, groups and transactional ids that the service generates, as Kafka Streams does
 /// @param module the directory of the Maven module, and the name of its jar; defaults to `name`
 /// @param settings the Spring properties with which the runner starts the service
@@ -25,7 +27,7 @@ public record ServiceDefinition(
         String database,
         boolean redis,
         List<String> reads,
-        List<String> writes,
+        List<String> writes, List<String> furtherGroups,
         String prefix,
         String module,
         Map<String, String> settings,
@@ -35,6 +37,7 @@ public record ServiceDefinition(
     public ServiceDefinition {
         reads = List.copyOf(reads);
         writes = List.copyOf(writes);
+furtherGroups = List.copyOf(furtherGroups);
         settings = Map.copyOf(settings);
     }
 
@@ -46,9 +49,9 @@ public record ServiceDefinition(
         return !database.isEmpty();
     }
 
-    /// Returns the consumer groups of the service's listeners and, by the saga library's default, of its sagas.
+    /// Returns the consumer groups of the service's listeners, of its sagas by their default, and the further ones.
     public List<String> groups() {
-        return List.of(name, name + "-sagas");
+        return Stream.concat(Stream.of(name, name + "-sagas"), furtherGroups.stream()).toList();
     }
 
     /// Returns whether the consumer group belongs to this service.

@@ -1,5 +1,7 @@
 package io.highwater.runner.command;
 
+import java.util.Optional;
+import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.launch.Installation;
 import io.highwater.runner.topology.Ports;
@@ -38,7 +40,7 @@ import picocli.CommandLine.UseDefaultConverter;
             TenantCommand.class,
             DeadLettersCommand.class,
             RedriveCommand.class,
-            DiscardCommand.class,
+            DiscardCommand.class, ReplayCommand.class,
             CheckCommand.class,
             MoveCommand.class,
             CopyCommand.class,
@@ -132,5 +134,12 @@ public final class Highwater implements Callable<Integer> {
 
     public String url() {
         return url;
+    }
+
+    /// Returns the bearer token for the services at an address, which is empty for this directory's platform.
+    public Optional<String> tokenFor(String address) {
+        // This data directory's token must not be sent to other machines. Container host names have no domain.
+        boolean isOwn = address.isEmpty() || address.matches("http://(\\{service}|localhost|127\\.0\\.0\\.1)(:\\d+)?/*");
+        return isOwn ? new Tokens(directory().secrets()).ofRunner() : Tokens.given();
     }
 }

@@ -1,5 +1,7 @@
 package io.highwater.runner.directory;
 
+import java.net.URI;
+import io.highwater.runner.PlatformException;
 import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.topology.Instance;
 import io.highwater.runner.topology.Ports;
@@ -39,6 +41,23 @@ public interface Addresses {
             return local(directory.ports()).of(instance.name());
         };
         return any.with(in(directory).token());
+    }
+
+    /// Parses the value of `--url`, in which `{service}` may stand for a service's name.
+    ///
+    /// @throws PlatformException if it is no HTTP address
+    static URI parse(String url) {
+        try {
+            URI uri = URI.create(url.replace("{service}", "service"));
+            if (uri.getHost() != null && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
+                return uri;
+            }
+        } catch (IllegalArgumentException e) {
+            // Rejected below, like a URL with another scheme.
+        }
+        throw new PlatformException(
+                "--url takes an address such as http://localhost:8081 or http://{service}:8080 but got '%s'"
+                        .formatted(url));
     }
 
     /// Returns addresses on `localhost`.

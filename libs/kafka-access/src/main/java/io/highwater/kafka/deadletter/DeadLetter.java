@@ -116,13 +116,13 @@ public record DeadLetter(ConsumerRecord<byte[], byte[]> record) {
                         || headers.lastHeader(DeadLetterHeaders.REDRIVES) != null);
     }
 
-    public TopicPartition originalPartition() {
+    TopicPartition originalPartition() {
         var partition = number(DeadLetterHeaders.ORIGINAL_PARTITION).orElse(record.partition());
         return new TopicPartition(DeadLetterTopics.originOf(record.topic()), (int) partition);
     }
 
     /// Returns the record's offset in its original partition, or -1 if it is unknown.
-    public long originalOffset() {
+    long originalOffset() {
         return number(DeadLetterHeaders.ORIGINAL_OFFSET).orElse(-1);
     }
 

@@ -1,10 +1,11 @@
 -- The replay of a read model that has last handled the message. Null stands for the first build.
 ALTER TABLE inbox_message ADD COLUMN IF NOT EXISTS replay_generation integer;
 
--- What remains of expired inbox rows: in the topic with this id, the group has finished all records below
--- passed_offset, and the inbox may lack those with a timestamp before forgotten_before.
+-- What remains of expired inbox rows: in the topic with this id, the group has finished the records from
+-- first_offset up to passed_offset, and the inbox may lack those with a timestamp before forgotten_before.
 ALTER TABLE inbox_position
     ADD COLUMN IF NOT EXISTS topic_id         text,
+    ADD COLUMN IF NOT EXISTS first_offset     bigint NOT NULL DEFAULT 0,
     ADD COLUMN IF NOT EXISTS passed_offset    bigint NOT NULL DEFAULT 0,
     ADD COLUMN IF NOT EXISTS forgotten_before timestamptz;
 UPDATE inbox_position
@@ -37,6 +38,6 @@ CREATE TABLE IF NOT EXISTS inbox_progress (
     start_offset bigint   NOT NULL,
     next_offset  bigint   NOT NULL,
     end_offset   bigint   NOT NULL,
-    dead_offsets bigint[] NOT NULL, -- those of the dead letters that it replaces
+    dead_offsets bigint[] NOT NULL, -- the dead letters that had never taken effect when it began
     PRIMARY KEY (consumer, topic, partition)
 );

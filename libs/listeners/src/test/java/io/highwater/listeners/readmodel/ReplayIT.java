@@ -115,6 +115,32 @@ class ReplayIT extends AccountsFixture {
                 });
     }
 
+    @Test
+    void anOldMessageThatFailsInAReplayIsNotAnnouncedAgainByTheNextOrByARedrive() {
+        sendEntries(3);
+
+        application(Accounts.class).run(context -> {
+            var accounts = context.getBean(Accounts.class);
+            awaitWholeTable();
+            listener(context).stop();
+            expireInbox(context);
+            listener(context).start();
+            for (var hook : List.of(failing(1, 2), failing(2))) {
+                accounts.hook = hook;
+                context.getBean(ReadModels.class).replay(name, REQUEST);
+                awaitCaughtUp(context);
+            }
+            accounts.hook = failing();
+            try (var operator = new TestOperator(TestBroker.bootstrapServers(), name)) {
+                assertThat(operator.waiting()).hasSize(1);
+                operator.redrive();
+            }
+
+            awaitWholeTable();
+            assertEachAnnouncedOnce();
+        });
+    }
+
     private int waitingLocks() {
         return jdbc.sql("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted")
                 .query(Integer.class)

@@ -81,6 +81,32 @@ class ResetOffsetsIT extends AccountsFixture {
     }
 
     @Test
+    void aGroupThatBeganAtTheEndCanReadTheHistoryOnce() {
+        sendEntries(4);
+
+        application(Bookings.class)
+                .withPropertyValues("spring.kafka.consumer.auto-offset-reset=latest")
+                .run(context -> {
+                    awaitThat(() -> assertThat(jdbc.sql("SELECT next_offset FROM inbox_position WHERE consumer = ?")
+                                    .param(name)
+                                    .query(Long.class)
+                                    .list())
+                            .containsExactly(4L));
+                    sendEntries(2);
+                    awaitTableOf(number -> number > 4);
+                    for (var reset = 0; reset < 2; reset++) {
+                        listener(context).stop();
+                        expireInbox(context);
+                        resetOffsets();
+                        sendEntries(1);
+                        listener(context).start();
+
+                        awaitWholeTable();
+                    }
+                });
+    }
+
+    @Test
     void aNewTopicOfTheSameNameIsHandledThoughItsRecordsAreAsOld() {
         sendEntries(10);
         application(Bookings.class).run(context -> {

@@ -1,5 +1,6 @@
 package com.example.myproject.meetings;
 
+import java.util.Map;
 import com.example.myproject.contracts.MeetingsMessages;
 import io.highwater.outbox.consume.TopicSettings;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -14,8 +15,9 @@ public class MeetingsApplication {
         SpringApplication.run(MeetingsApplication.class, args);
     }
 
-    @Bean
-    NewTopic events(TopicSettings topics) {
-        return topics.topic(MeetingsMessages.EVENTS);
+    /// The events are kept for ever, so that a read model can be built from them at any time.
+@Bean
+NewTopic events(TopicSettings topics) {
+        return topics.topic(MeetingsMessages.EVENTS).configs(Map.of("retention.ms", "-1"));
     }
 }

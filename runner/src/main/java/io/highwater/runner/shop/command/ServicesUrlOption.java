@@ -27,11 +27,9 @@ final class ServicesUrlOption {
     }
 
     Addresses addresses(Highwater highwater) {
-        // This data directory's token must not be sent to other machines. Container host names have no domain.
-        boolean isOwn = !isGiven(highwater)
-                || url(highwater).matches("http://(\\{service}|localhost|127\\.0\\.0\\.1)(:\\d+)?/*");
+        
         return (isGiven(highwater) ? at(url(highwater)) : Addresses.local(highwater.ports()))
-                .with(isOwn ? new Tokens(highwater.directory().secrets()).ofRunner() : Tokens.given());
+                .with(highwater.tokenFor(url(highwater)));
     }
 
     /// Fails fast if a service that orders need was left out of the running platform and is unavailable.
@@ -52,26 +50,12 @@ final class ServicesUrlOption {
     /// Any other URL is that of order-service; the others are on the same host, with the same port offset.
     static Addresses at(String url) {
         String root = url.replaceAll("/+$", "");
-        URI uri = parse(root.replace("{service}", ShopServices.ORDER), url);
+        URI uri = Addresses.parse(url);
         if (root.contains("{service}")) {
             return service -> root.replace("{service}", service);
         }
         Ports usual = Ports.of(0, Map.of());
         int distance = uri.getPort() < 0 ? 0 : uri.getPort() - usual.of(ShopServices.ORDER);
         return service -> "%s://%s:%s".formatted(uri.getScheme(), uri.getHost(), usual.of(service) + distance);
-    }
-
-    private static URI parse(String root, String url) {
-        try {
-            URI uri = URI.create(root);
-            if (uri.getHost() != null && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
-                return uri;
-            }
-        } catch (IllegalArgumentException e) {
-            // Rejected below, like a URL with another scheme.
-        }
-        throw new PlatformException(
-                "--url takes an address such as http://localhost:8081 or http://{service}:8080 but got '%s'"
-                        .formatted(url));
     }
 }

@@ -3,11 +3,13 @@ package io.highwater.listeners.internal.handle;
 import io.highwater.listeners.internal.decode.Delivery;
 import io.highwater.listeners.internal.queue.RecordKey;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 
 /// The messages of one transaction, as the [InboxCheck] has sorted them.
@@ -50,19 +52,18 @@ final class Admitted {
         return isReplayed() && replayed.size() < open.size();
     }
 
-    /// Splits a mixed batch in two, keeping each partition's order. The first part is not mixed.
-    List<List<Delivery>> split() {
-        var first = new ArrayList<Delivery>();
-        var second = new ArrayList<Delivery>();
-        var postponed = new HashSet<TopicPartition>();
+    /// Splits a mixed batch into parts that are not, keeping each partition's order. Even parts are the replayed ones.
+    Collection<List<Delivery>> split() {
+        var parts = new TreeMap<Integer, List<Delivery>>();
+        var lastParts = new HashMap<TopicPartition, Integer>();
         for (var delivery : open) {
             var partition = RecordKey.partitionOf(delivery.record());
-            if (replayed.contains(delivery) != replayed.contains(open.getFirst())) {
-                postponed.add(partition);
-            }
-            (postponed.contains(partition) ? second : first).add(delivery);
+            int last = lastParts.getOrDefault(partition, 0);
+            var part = (last % 2 == 0) == replayed.contains(delivery) ? last : last + 1;
+            lastParts.put(partition, part);
+            parts.computeIfAbsent(part, _ -> new ArrayList<>()).add(delivery);
         }
-        second.addAll(duplicates);
-        return List.of(first, second);
+        parts.lastEntry().getValue().addAll(duplicates);
+        return parts.values();
     }
 }

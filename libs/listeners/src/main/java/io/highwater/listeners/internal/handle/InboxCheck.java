@@ -5,10 +5,12 @@ import io.highwater.listeners.internal.position.PassedOffsets;
 import io.highwater.listeners.internal.queue.TurnHandler;
 import io.highwater.listeners.internal.readmodel.Generation;
 import io.highwater.listeners.internal.readmodel.ReadModel;
+import io.highwater.listeners.internal.readmodel.ReplayedHeader;
 import io.highwater.outbox.Inbox;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /// Decides which messages of one turn reach the handlers, and stores their inbox rows.
@@ -46,9 +48,7 @@ public final class InboxCheck {
     /// Must be called before the transaction. The record of a dead letter is behind the position, but is not finished.
     void prepare(List<Delivery> deliveries) {
         if (!work.isRedrive() && deliveries.stream().anyMatch(Delivery::once)) {
-            context.transactions()
-                    .timeout()
-                    .run(group, "the lookup of its position", () -> reread = passed.among(work.records()));
+            lookUp(() -> reread = passed.among(work.records()));
         }
     }
 
@@ -89,7 +89,7 @@ public final class InboxCheck {
             } else if (!accepted.unknown().remove(identityOf(delivery))) {
                 repeated(delivery, admitted);
             } else if (!isForgotten.test(delivery)) {
-                admitted.open(delivery, false);
+                admitted.open(delivery, work.isRedrive() && ReplayedHeader.isOn(delivery.record(), group));
             } else if (isAwaited.test(delivery)) {
                 admitted.open(delivery, !generation.orElseThrow().wasDeadLetter(delivery.record()));
             } else {
@@ -98,6 +98,22 @@ public final class InboxCheck {
             }
         }
         return admitted;
+    }
+
+    /// Must be called for a record that has failed, before it can become a dead letter.
+    void noteFailure(ConsumerRecord<byte[], byte[]> record) {
+        if (!work.isRedrive()
+                && readModel.filter(model -> model.replays(record)).isPresent()) {
+            lookUp(() -> {
+                if (passed.among(List.of(record)).forgotten().test(record)) {
+                    ReplayedHeader.addTo(record, group);
+                }
+            });
+        }
+    }
+
+    private void lookUp(Runnable queries) {
+        context.transactions().timeout().run(group, "the lookup of its position", queries);
     }
 
     private Predicate<Delivery> forgotten() {

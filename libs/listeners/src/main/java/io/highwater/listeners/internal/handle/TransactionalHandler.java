@@ -54,6 +54,26 @@ public record TransactionalHandler(
     /// @return whether a handler was called
     /// @throws RecordFailure if the records have not taken effect
     public boolean handle(List<ConsumerRecord<byte[], byte[]>> fetched, Invoker invoker, InboxCheck check) {
+        try {
+            return attempt(fetched, invoker, check);
+        } catch (RecordFailure failure) {
+            if (fetched.size() == 1 && !failure.concernsAll()) {
+                noteFailure(fetched.getFirst(), check);
+            }
+            throw failure;
+        }
+    }
+
+    /// The record waits as in an outage if this fails, or its dead letter would lack what the check has to add.
+    private static void noteFailure(ConsumerRecord<byte[], byte[]> record, InboxCheck check) {
+        try {
+            check.noteFailure(record);
+        } catch (RuntimeException e) {
+            throw new RecordFailure(Kind.OUTAGE, e);
+        }
+    }
+
+    private boolean attempt(List<ConsumerRecord<byte[], byte[]>> fetched, Invoker invoker, InboxCheck check) {
         var wasCalled = new AtomicBoolean();
         try {
             var records = withoutWithdrawals(fetched);

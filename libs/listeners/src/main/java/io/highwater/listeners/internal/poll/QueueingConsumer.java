@@ -41,7 +41,8 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
     /// Under the consumer protocol, even the shortest poll must wait for the client's background thread.
     private static final Duration SHORTEST_POLL = Duration.ofMillis(5);
 
-    /// The poll while some workers run. They cannot end a poll when they free memory, or call the consumer.
+    /// The poll while some workers run, or a read model is built. Workers cannot end a poll when they free memory, or
+    /// call the consumer.
     private static final Duration BUSY_POLL = Duration.ofMillis(50);
 
     /// The time between polls while all workers are taken, during which handlers can call the consumer at once.
@@ -102,7 +103,8 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
     }
 
     private Duration limited(Duration timeout) {
-        var limit = workers.read(KeyQueue::runningTurns) > 0 ? BUSY_POLL : workers.untilNextTurn();
+        var isBusy = workers.read(KeyQueue::runningTurns) > 0 || cursor.filter(ReadModelCursor::isChanging).isPresent();
+var limit = isBusy ? BUSY_POLL : workers.untilNextTurn();
         return Collections.max(List.of(SHORTEST_POLL, Collections.min(List.of(limit, timeout))));
     }
 
@@ -235,7 +237,7 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
     private void drop(Collection<TopicPartition> partitions) {
         committer.revoked(partitions);
         passed.revoked(partitions);
-        cursor.ifPresent(it -> it.revoked(partitions));
+        cursor.ifPresent(it -> it.forget(partitions));
         pausedForPoll.removeAll(partitions);
         workers.update(queue -> queue.revoke(partitions));
     }
@@ -273,6 +275,7 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
             committer.assigned(partitions);
+            cursor.ifPresent(it -> it.forget(partitions));
             try {
                 ofContainer.onPartitionsAssigned(partitions);
             } finally {

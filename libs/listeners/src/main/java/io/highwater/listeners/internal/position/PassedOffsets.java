@@ -1,5 +1,6 @@
 package io.highwater.listeners.internal.position;
 
+import io.highwater.listeners.internal.position.PositionTable.Passed;
 import io.highwater.listeners.internal.queue.RecordKey;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ public final class PassedOffsets {
     private final Map<TopicPartition, Long> nextFetched = new HashMap<>();
 
     /// The passed offsets of each topic, as they were when the consumer last began or went back in it.
-    private volatile Map<String, Map<Integer, Long>> loaded = new ConcurrentHashMap<>();
+    private volatile Map<String, Map<Integer, Passed>> loaded = new ConcurrentHashMap<>();
 
     PassedOffsets(String group, PositionTracker tracker, PositionTable table, TopicIds topicIds) {
         this.group = group;
@@ -56,16 +57,20 @@ public final class PassedOffsets {
     public Reread among(List<? extends ConsumerRecord<?, ?>> records) {
         var partitions = new HashMap<TopicPartition, String>();
         for (var record : records) {
-            if (record.offset() < passedOffsetOf(record)) {
+            var passed = passedOf(record);
+            if (passed.contains(record.offset())) {
                 partitions.put(RecordKey.partitionOf(record), topicIds.of(record.topic()));
+            } else if (record.offset() < passed.firstOffset()) {
+                var place = new GroupPartition(group, RecordKey.partitionOf(record));
+                tracker.backfills(place, record.offset(), passed.firstOffset(), topicIds);
             }
         }
         return new Reread(partitions);
     }
 
-    private long passedOffsetOf(ConsumerRecord<?, ?> record) {
-        return loaded.computeIfAbsent(record.topic(), topic -> tracker.passedOffsets(group, topic))
-                .getOrDefault(record.partition(), 0L);
+    private Passed passedOf(ConsumerRecord<?, ?> record) {
+        return loaded.computeIfAbsent(record.topic(), topic -> tracker.passed(group, topic))
+                .getOrDefault(record.partition(), Passed.NONE);
     }
 
     /// Returns the answer for records that must not count as finished, whatever their offsets.

@@ -51,23 +51,50 @@ public final class PositionTable {
                 .optional();
     }
 
-    /// Returns, by partition, the highest offset that the group has reached in a topic.
-    Map<Integer, Long> passedOffsets(String group, String topic) {
-        var offsets = new HashMap<Integer, Long>();
+    /// The offsets that a group has finished in one partition, or has jumped over since it began.
+    ///
+    /// @param firstOffset 0 unless the group has begun behind records that the log had
+    record Passed(long firstOffset, long nextOffset) {
+        static final Passed NONE = new Passed(0, 0);
+
+        boolean contains(long offset) {
+            return offset >= firstOffset && offset < nextOffset;
+        }
+    }
+
+    /// Returns what the group has passed in each partition of a topic.
+    Map<Integer, Passed> passed(String group, String topic) {
+        var offsets = new HashMap<Integer, Passed>();
         jdbc.sql(tables.in("""
-                    SELECT partition, greatest(passed_offset, next_offset) FROM inbox_position
+                    SELECT partition, first_offset, greatest(passed_offset, next_offset) FROM inbox_position
                     WHERE (consumer, topic) = (?, ?)\
                     """)).params(group, topic).query(row -> {
-            offsets.put(row.getInt(1), row.getLong(2));
+            offsets.put(row.getInt(1), new Passed(row.getLong(2), row.getLong(3)));
         });
         return offsets;
     }
 
+    /// Stores the offset below which the group has read nothing.
+    void setFirstOffset(GroupPartition place, long offset) {
+        var upsert = jdbc.sql(tables.in("""
+                    INSERT INTO inbox_position (consumer, topic, partition, next_offset, reached_at, first_offset)
+                    VALUES (?, ?, ?, ?, 'epoch', ?)
+                    ON CONFLICT (consumer, topic, partition) DO UPDATE SET first_offset = excluded.first_offset\
+                    """))
+                .params(
+                        place.group(),
+                        place.partition().topic(),
+                        place.partition().partition(),
+                        offset,
+                        offset);
+        transactions.executeWithoutResult(transaction -> upsert.update());
+    }
+
     /// The records of a partition that the group has finished, and whose inbox rows may have expired. The time spares
     /// newer records that had no effect, such as dead letters, and those that replace a truncated end of the log.
-    record Horizon(long passedOffset, Instant forgottenBefore) {
+    record Horizon(Passed passed, Instant forgottenBefore) {
         boolean covers(ConsumerRecord<?, ?> record) {
-            return record.offset() < passedOffset && record.timestamp() <= forgottenBefore.toEpochMilli();
+            return passed.contains(record.offset()) && record.timestamp() <= forgottenBefore.toEpochMilli();
         }
     }
 
@@ -75,14 +102,17 @@ public final class PositionTable {
     Map<TopicPartition, Horizon> horizons(String group, Map<TopicPartition, String> topicIds) {
         var horizons = new HashMap<TopicPartition, Horizon>();
         jdbc.sql(tables.in("""
-                    SELECT topic, partition, greatest(passed_offset, next_offset), forgotten_before FROM inbox_position
+                    SELECT topic, partition, first_offset, greatest(passed_offset, next_offset), forgotten_before
+                    FROM inbox_position
                     WHERE consumer = ? AND forgotten_before IS NOT NULL AND (topic_id IS NULL OR topic_id = ANY (?))\
                     """))
                 .params(group, topicIds.values().toArray(String[]::new))
                 .query(row -> {
                     horizons.put(
                             new TopicPartition(row.getString(1), row.getInt(2)),
-                            new Horizon(row.getLong(3), row.getTimestamp(4).toInstant()));
+                            new Horizon(
+                                    new Passed(row.getLong(3), row.getLong(4)),
+                                    row.getTimestamp(5).toInstant()));
                 });
         return horizons;
     }
@@ -98,21 +128,24 @@ public final class PositionTable {
     }
 
     /// Stores positions. The latest timestamp wins, as a partition's former owner may save after the new one. Also
-    /// deletes the groups that have not moved for a year, as some applications generate a group id at each start.
+    /// deletes other groups' rows that are a year old, as some applications generate a group id at each
+    /// start, unless
+    /// they stand for expired inbox rows.
     ///
     /// @param topicIdOf returns null if the id is unknown, which keeps the stored one
     void save(List<Position> positions, Function<GroupPartition, @Nullable String> topicIdOf) {
         var places = positions.stream().map(Position::place).toList();
         var upsert = jdbc.sql(tables.in("""
                     WITH retired AS (
-                        DELETE FROM inbox_position WHERE consumer <> ALL (:groups) AND consumer IN (
-                            SELECT consumer FROM inbox_position GROUP BY 1 HAVING max(reached_at) < now() - interval '1 year'))
+                        DELETE FROM inbox_position
+                        WHERE consumer <> ALL (:groups) AND reached_at < now() - interval '1 year' AND forgotten_before IS NULL)
                     INSERT INTO inbox_position AS stored (consumer, topic, partition, next_offset, reached_at, passed_offset, topic_id)
                     SELECT * FROM unnest(:groups, :topics, :partitions, :offsets, :times::timestamptz[], :passed, :ids)
                     ORDER BY 1, 2, 3
                     ON CONFLICT (consumer, topic, partition) DO UPDATE
                     SET next_offset = excluded.next_offset, reached_at = excluded.reached_at,
                         topic_id = coalesce(excluded.topic_id, stored.topic_id),
+                        first_offset = CASE WHEN excluded.topic_id <> stored.topic_id THEN 0 ELSE stored.first_offset END,
                         passed_offset = CASE WHEN excluded.topic_id <> stored.topic_id THEN excluded.next_offset
                             ELSE greatest(excluded.passed_offset, stored.passed_offset, stored.next_offset) END,
                         forgotten_before = CASE WHEN excluded.topic_id <> stored.topic_id THEN NULL

@@ -1,6 +1,7 @@
 package io.highwater.listeners.internal.position;
 
 import io.highwater.listeners.internal.client.DelegatingConsumer;
+import io.highwater.listeners.internal.position.PositionTable.Passed;
 import io.highwater.listeners.internal.position.PositionTable.Position;
 import io.highwater.listeners.internal.retry.ServerUnavailableException;
 import io.highwater.outbox.LogText;
@@ -51,6 +52,9 @@ public final class PositionTracker implements AutoCloseable {
     private final InstantSource clock;
     private final Map<GroupPartition, Position> latest = new ConcurrentHashMap<>();
     private final Map<GroupPartition, TopicIds> topicIdsOf = new ConcurrentHashMap<>();
+    /// The first offsets of the groups that have gone back to read what lies before them.
+    private final Map<GroupPartition, Long> backfills = new ConcurrentHashMap<>();
+
     private final Queue<Start> starts = new ConcurrentLinkedQueue<>();
     private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
             1,
@@ -97,17 +101,21 @@ public final class PositionTracker implements AutoCloseable {
         return new PassedOffsets(group, this, table, topicIds);
     }
 
-    /// Returns, by partition, the highest offset that the group has reached in a topic, saved or not.
-    Map<Integer, Long> passedOffsets(String group, String topic) {
-        Map<Integer, Long> offsets;
+    /// Returns what the group has passed in each partition of a topic, saved or not.
+    Map<Integer, Passed> passed(String group, String topic) {
+        Map<Integer, Passed> offsets;
         try {
-            offsets = table.passedOffsets(group, topic);
+            offsets = table.passed(group, topic);
         } catch (BadSqlGrammarException e) { // Without that table, the inbox deletes nothing.
             return Map.of();
         }
         latest.forEach((place, position) -> {
             if (place.group().equals(group) && place.partition().topic().equals(topic)) {
-                offsets.merge(place.partition().partition(), position.passedOffset(), Math::max);
+                offsets.merge(
+                        place.partition().partition(),
+                        new Passed(0, position.passedOffset()),
+                        (stored, own) ->
+                                new Passed(stored.firstOffset(), Math.max(stored.nextOffset(), own.nextOffset())));
             }
         });
         return offsets;
@@ -129,6 +137,14 @@ public final class PositionTracker implements AutoCloseable {
             note(reset.place(), reset.offset(), topicIds);
         }
         thread.execute(this::synchronize);
+    }
+
+    /// Notes that a group reads a record below its first offset. Once it is back there, it has passed those too.
+    void backfills(GroupPartition place, long offset, long firstOffset, TopicIds topicIds) {
+        if (!backfills.containsKey(place)) {
+            note(place, offset, topicIds);
+            backfills.put(place, firstOffset);
+        }
     }
 
     /// Forgets how far the group had come beyond the log's end, because the topic may be a new one.
@@ -170,6 +186,7 @@ public final class PositionTracker implements AutoCloseable {
             if (!changed.isEmpty()) {
                 table.save(changed, this::topicIdOf);
             }
+            endBackfills();
         } catch (RuntimeException e) {
             if (Failure.of(e) == Failure.INFRASTRUCTURE) {
                 LOG.debug("the positions of the listeners are saved when the database is back", e);
@@ -179,6 +196,15 @@ public final class PositionTracker implements AutoCloseable {
             warnOnce(e);
         }
         saved = current;
+    }
+
+    private void endBackfills() {
+        backfills.forEach((place, firstOffset) -> {
+            if (Objects.requireNonNull(latest.get(place)).offset() >= firstOffset) {
+                table.setFirstOffset(place, 0);
+                backfills.remove(place);
+            }
+        });
     }
 
     private @Nullable String topicIdOf(GroupPartition place) {
@@ -200,12 +226,20 @@ public final class PositionTracker implements AutoCloseable {
             var reset = start.reset();
             Stream.concat(table.find(reset.place()).stream(), Stream.ofNullable(start.before()))
                     .max(Comparator.comparing(Position::reachedAt))
-                    .ifPresentOrElse(position -> compare(position.offset(), reset), () -> ofNewGroups.add(reset));
+                    .ifPresentOrElse(
+                            position -> compare(position.offset(), reset), () -> ofNewGroups.add(begin(reset)));
             starts.remove();
         }
         ofNewGroups.stream()
                 .collect(Collectors.groupingBy(reset -> reset.place().group()))
                 .forEach(PositionTracker::logBeginning);
+    }
+
+    private OffsetReset begin(OffsetReset reset) {
+        if (reset.offset() > reset.logStart()) {
+            table.setFirstOffset(reset.place(), reset.offset());
+        }
+        return reset;
     }
 
     private static void logBeginning(String group, List<OffsetReset> resets) {

@@ -24,8 +24,7 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
 ///
 /// A listener that has handled messages before it was declared a read model begins as caught up.
 public final class Generation {
-    /// If reaching the measured ends took longer, more than ordinary lag may have gathered behind them.
-    private static final Duration LAST_STRETCH = Duration.ofSeconds(5);
+    private static final Duration SHORT_STRETCH = Duration.ofSeconds(5);
 
     final int number;
     final String missingRecords;
@@ -88,8 +87,11 @@ public final class Generation {
         return read() == total();
     }
 
+    /// Whether reaching the measured ends took so little that no backlog can have gathered behind them. A tenth of the
+    /// whole time counts as little too, because retries and ordinary lag can make every stretch take a minute.
     boolean hasRecentEnds() {
-        return ages.ofEnds().compareTo(LAST_STRETCH) <= 0;
+        return ages.ofEnds().compareTo(SHORT_STRETCH) <= 0
+                || ages.ofEnds().multipliedBy(10).compareTo(ages.ofStart()) <= 0;
     }
 
     long read() {

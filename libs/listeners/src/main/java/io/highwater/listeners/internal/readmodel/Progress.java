@@ -6,7 +6,7 @@ import java.util.Set;
 ///
 /// @param nextOffset all records below it are finished
 /// @param endOffset the log's end when it was last measured
-/// @param deadOffsets the records that were dead letters when the replay began
+/// @param deadOffsets the records that were dead letters when the replay began, and had never taken effect
 record Progress(String topicId, long startOffset, long nextOffset, long endOffset, Set<Long> deadOffsets) {
     long total() {
         return endOffset - startOffset;

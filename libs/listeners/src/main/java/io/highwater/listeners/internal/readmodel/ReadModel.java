@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
@@ -81,11 +82,23 @@ public final class ReadModel {
         return known;
     }
 
+    /// Whether the current replay awaits this record, and did not find it among the dead letters.
+    public boolean replays(ConsumerRecord<?, ?> record) {
+        var known = current;
+        return known != null && known.awaits(record) && !known.wasDeadLetter(record);
+    }
+
     /// Returns the generation that consumers must read for, or empty if they must wait. The first call has the topics
     /// of a new model inspected, which is late on purpose: they may lose records until a listener starts.
     Optional<Generation> toRead() {
         hasConsumer = true;
         return Optional.ofNullable(current).filter(it -> it.state() != State.NEEDS_OPERATOR);
+    }
+
+    /// Whether the model is about to start, or is being built.
+    boolean isChanging() {
+        var known = current;
+        return problems.waitingFor().isEmpty() && (known == null || known.state() == State.BUILDING);
     }
 
     void reached(int generation, TopicPartition partition, long offset) {
@@ -144,16 +157,16 @@ public final class ReadModel {
             return;
         }
         if (generation.deadLettersUntil != null) {
-            deleteDeadLetters(generation, generation.deadLettersUntil);
+            deleteDeadLetters(generation.deadLettersUntil);
         }
         if (context.autoCommit().execute(_ -> context.tables().finish(group, generation.number))) {
             LOG.info("the read model {} has caught up, after {} offsets", group, generation.total());
         }
     }
 
-    private void deleteDeadLetters(Generation generation, Instant until) {
+    private void deleteDeadLetters(Instant until) {
         try {
-            letters().delete(generation, until, sources().measure());
+            letters().delete(until);
         } catch (AuthorizationException e) {
             LOG.warn(
                     "the read model {} has read the records of its earlier dead letters again, but may not delete those. Discard them: {}",
@@ -198,10 +211,11 @@ public final class ReadModel {
     }
 
     private void exclusively(Runnable work) {
-        context.transactions().execute(group, "the reset of its read model", _ -> {
-            context.tables().lock(group);
-            work.run();
-        });
+        context.transactions()
+                .execute(context.transactions().readCommitted(), group, "the reset of its read model", _ -> {
+                    context.tables().lock(group);
+                    work.run();
+                });
     }
 
     ReadModelStatus status() {

@@ -59,21 +59,31 @@ public final class ReadModelCursor {
             aligned.clear();
         }
         for (var partition : assignment) {
-            if (aligned.add(partition) && (isReplaced || next.state() == State.BUILDING)) {
-                seek(partition, next, isReplaced);
+            if (!aligned.contains(partition)) {
+                try {
+                    seek(partition, next, isReplaced);
+                    aligned.add(partition);
+                } catch (IllegalStateException e) {
+                    // The client's background thread has just taken the partition away.
+                }
             }
         }
         return Set.of();
     }
 
-    /// A partition without progress was added after the generation began, so its committed offset is valid.
+    /// Committed offsets are valid once a generation has caught up, and for a partition that was added after it began.
     private void seek(TopicPartition partition, Generation next, boolean hasDroppedRecords) {
         var progress = next.partitions.get(partition);
-        if (progress != null) {
+        if (progress != null && (hasDroppedRecords || next.state() == State.BUILDING)) {
             consumer.seek(partition, new OffsetAndMetadata(progress.nextOffset()));
         } else if (hasDroppedRecords) {
             consumer.seekToBeginning(List.of(partition));
         }
+    }
+
+    /// Whether [#align] or [#reportIfDue] will soon have work.
+    public boolean isChanging() {
+        return model.isChanging();
     }
 
     /// Passes the progress on while the model is being built.
@@ -93,7 +103,9 @@ public final class ReadModelCursor {
         });
     }
 
-    public void revoked(Collection<TopicPartition> partitions) {
+    /// Must be called for partitions that are revoked, and for those that are assigned: under the consumer protocol, a
+    /// revoked one stays in the assignment for a moment, and may be aligned once more.
+    public void forget(Collection<TopicPartition> partitions) {
         aligned.removeAll(Set.copyOf(partitions));
     }
 }

@@ -3,7 +3,9 @@ package io.highwater.listeners.internal.readmodel;
 import io.highwater.kafka.deadletter.DeadLetter;
 import io.highwater.kafka.deadletter.DeadLetterPurge;
 import io.highwater.kafka.deadletter.DeadLetterTopics;
+import io.highwater.kafka.internal.Scan;
 import io.highwater.listeners.internal.client.DeadLetterClients;
+import io.highwater.listeners.internal.queue.RecordKey;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -11,7 +13,8 @@ import java.util.HashSet;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param connection the addresses and credentials of the cluster that has the dead letters
 record ReplacedLetters(String group, Set<String> topics, Map<String, Object> connection) {
-    /// The original offsets of dead letters, and the time of the latest, which is null if there is none.
+    /// @param offsets the original offsets of the dead letters that have never taken effect
+    /// @param until the time of the latest dead letter; null if there is none
     record Found(
             Map<TopicPartition, Set<Long>> offsets,
             @Nullable Instant until) {
@@ -34,41 +38,71 @@ record ReplacedLetters(String group, Set<String> topics, Map<String, Object> con
         }
     }
 
+    /// The timestamp tells a record from one at the same offset of an earlier topic.
+    private record Origin(TopicPartition partition, long offset, long timestampMs) {
+        static Origin of(ConsumerRecord<?, ?> record) {
+            return new Origin(RecordKey.partitionOf(record), record.offset(), record.timestamp());
+        }
+    }
+
     Found find() {
         var offsets = new HashMap<TopicPartition, Set<Long>>();
         var times = new LongSummaryStatistics();
         try (var clients = new DeadLetterClients(connection)) {
-            for (var topic : topics) {
-                requireComplete(DeadLetterTopics.visit(clients.scan(), topic + DeadLetterTopics.SUFFIX, letter -> {
-                    if (letter.group().equals(group)) {
-                        offsets.computeIfAbsent(letter.originalPartition(), _ -> new HashSet<>())
-                                .add(letter.originalOffset());
-                        times.accept(letter.failedAt().toEpochMilli());
-                    }
-                }));
-            }
+            visit(clients.scan(), letter -> {
+                times.accept(letter.failedAt().toEpochMilli());
+                if (!ReplayedHeader.isOn(letter.record(), group)) {
+                    var origin = Origin.of(letter.original());
+                    offsets.computeIfAbsent(origin.partition(), _ -> new HashSet<>())
+                            .add(origin.offset());
+                }
+            });
         }
         return new Found(offsets, times.getCount() == 0 ? null : Instant.ofEpochMilli(times.getMax()));
     }
 
-    /// @param generation a replay that has reached its ends
-    /// @param now the partitions as they are now, because retention may have overtaken the replay
-    void delete(Generation generation, Instant until, Map<TopicPartition, Progress> now) {
-        Predicate<DeadLetter> isReplaced = letter -> {
-            var replayed = generation.partitions.get(letter.originalPartition());
-            var present = now.get(letter.originalPartition());
-            return letter.group().equals(group)
-                    && !letter.failedAt().isAfter(until)
-                    && replayed != null
-                    && present != null
-                    && replayed.deadOffsets().contains(letter.originalOffset())
-                    && letter.originalOffset() >= present.startOffset()
-                    && letter.originalOffset() < replayed.endOffset();
-        };
+    /// Must be called when a replay has reached its ends.
+    ///
+    /// @param until the time of the latest dead letter before that replay
+    void delete(Instant until) {
         try (var clients = new DeadLetterClients(connection);
                 var admin = clients.newAdmin()) {
+            var replayed = originsInTopics(clients.scan());
             var purge = new DeadLetterPurge(clients.scan(), admin, clients.producer(), InstantSource.system());
-            topics.forEach(topic -> requireComplete(purge.run(topic + DeadLetterTopics.SUFFIX, isReplaced)));
+            for (var topic : topics) {
+                requireComplete(purge.run(
+                        topic + DeadLetterTopics.SUFFIX,
+                        letter -> letter.group().equals(group)
+                                && !letter.failedAt().isAfter(until)
+                                && replayed.contains(Origin.of(letter.original()))));
+            }
+        }
+    }
+
+    /// Returns the origins of those dead letters whose records the topics still have.
+    private Set<Origin> originsInTopics(Scan scan) {
+        var origins = new HashSet<Origin>();
+        visit(scan, letter -> origins.add(Origin.of(letter.original())));
+        var ranges = new HashMap<TopicPartition, Scan.Range>();
+        origins.forEach(origin -> ranges.merge(origin.partition(), Scan.Range.of(origin.offset()), Scan.Range::span));
+        var whole = scan.wholeOf(topics);
+        ranges.replaceAll((partition, range) -> range.within(whole.getOrDefault(partition, new Scan.Range(0, 0))));
+        var found = new HashSet<Origin>();
+        requireComplete(scan.readAll(ranges, record -> {
+            if (origins.contains(Origin.of(record))) {
+                found.add(Origin.of(record));
+            }
+        }));
+        return found;
+    }
+
+    private void visit(Scan scan, Consumer<DeadLetter> visitor) {
+        for (var topic : topics) {
+            requireComplete(DeadLetterTopics.visit(scan, topic + DeadLetterTopics.SUFFIX, letter -> {
+                if (letter.group().equals(group)) {
+                    visitor.accept(letter);
+                }
+            }));
         }
     }
 

@@ -14,6 +14,7 @@ import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 import org.springframework.transaction.support.AbstractTransactionStatus;
@@ -28,6 +29,7 @@ public final class ListenerTransactions {
     private static final Logger LOG = LoggerFactory.getLogger(ListenerTransactions.class);
 
     private final HandlerTransaction byDefault;
+    private final HandlerTransaction readCommitted;
     private final DataSource database;
     private final JdbcClient jdbc;
     private final CommitCheck commitCheck;
@@ -37,6 +39,9 @@ public final class ListenerTransactions {
     public ListenerTransactions(
             PlatformTransactionManager manager, DataSource database, TransactionGuard guard, HandlerTimeout timeout) {
         this.byDefault = new HandlerTransaction("the handler", manager, new DefaultTransactionAttribute());
+        var latestRows = new DefaultTransactionAttribute();
+        latestRows.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+        this.readCommitted = new HandlerTransaction("the handler", manager, latestRows);
         this.database = database;
         this.jdbc = JdbcClient.create(database);
         this.commitCheck = new CommitCheck(database);
@@ -51,6 +56,11 @@ public final class ListenerTransactions {
     /// Returns the transaction of a handler without `@Transactional`.
     public HandlerTransaction byDefault() {
         return byDefault;
+    }
+
+    /// Returns a transaction that sees what others commit while it waits for a lock, whatever the database's default.
+    public HandlerTransaction readCommitted() {
+        return readCommitted;
     }
 
     /// @throws SetupException if the primary transaction manager does not manage the inbox's data source
