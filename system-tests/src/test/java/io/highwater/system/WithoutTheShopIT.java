@@ -64,11 +64,13 @@ class WithoutTheShopIT {
                     .contains("BookPharmacy.v1");
             assertThat(platform.runner(TIMEOUT, "replay", "venue").output())
                     .contains("'venue' is no read model", "send mail or take money", "Read models: meetings-counts");
-            assertThat(platform.runner(TIMEOUT, "replay", "meetings-counts", "--reason", "once more").output())
+            assertThat(platform.runner(TIMEOUT, "replay", "meetings-counts", "--reason", "once more")
+                            .output())
                     .contains("meetings-counts has caught up");
             assertThat(platform.rows("meetings", "SELECT state || ' ' || meetings FROM meeting_count"))
                     .containsExactlyInAnyOrder("ANNOUNCED 2", "CONFIRMED 1", "CALLED_OFF 1");
-            assertThat(platform.rows("meetings", "SELECT operator || ': ' || reason FROM inbox_replay WHERE generation > 0"))
+            assertThat(platform.rows(
+                            "meetings", "SELECT operator || ': ' || reason FROM inbox_replay WHERE generation > 0"))
                     .containsExactlyInAnyOrder("olga: a new column", "runner: once more");
             assertThat(scaled.get().exitCode()).as(scaled.get().output()).isZero();
             assertThat(platform.runner(TIMEOUT, "status").output())
@@ -133,7 +135,8 @@ class WithoutTheShopIT {
         assertThat(page.locator("main .badge")).hasText("caught up");
         browser.inspect(page);
 
-        for (String path : List.of("/",
+        for (String path : List.of(
+                "/",
                 chain,
                 "/sagas",
                 meeting,
@@ -149,7 +152,8 @@ class WithoutTheShopIT {
                 "/cluster/topics/meetings_events",
                 "/cluster/topics/meetings_events/records",
                 "/cluster/groups",
-                "/cluster/group?name=pharmacy", "/cluster/read-models",
+                "/cluster/group?name=pharmacy",
+                "/cluster/read-models",
                 "/break")) {
             assertThat(page.navigate(path).status()).as(path).isEqualTo(200);
             assertThat(page.locator(".problem:not([data-late])")).hasCount(0);

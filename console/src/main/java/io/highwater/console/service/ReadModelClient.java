@@ -1,12 +1,12 @@
 package io.highwater.console.service;
 
-import org.springframework.web.service.annotation.GetExchange;
-import org.springframework.web.service.annotation.HttpExchange;
+import io.highwater.console.access.Operator;
 import java.time.Instant;
 import java.util.List;
-import io.highwater.console.access.Operator;
-import org.springframework.web.service.annotation.PostExchange;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.annotation.PostExchange;
 
 /// The REST client for one service's read models.
 @HttpExchange(url = "/actuator/readmodels", accept = "application/json")

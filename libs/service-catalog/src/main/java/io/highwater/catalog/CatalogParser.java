@@ -27,7 +27,9 @@ record CatalogParser(String file) {
             "database",
             "redis",
             "reads",
-            "writes", "groups", "prefix",
+            "writes",
+            "groups",
+            "prefix",
             "module",
             "settings",
             "external",
@@ -43,7 +45,7 @@ record CatalogParser(String file) {
     private static final Format DATABASE =
             new Format("(?!pg_|(postgres|relay|template[01])$)[a-z][a-z0-9_]{0,55}", "a database such as gift_cards");
     private static final Format TOPIC = new Format("[\\w.-]{1,249}", "the name of a topic");
-private static final Format GROUP = new Format(TOPIC.regex, "the name of a consumer group");
+    private static final Format GROUP = new Format(TOPIC.regex, "the name of a consumer group");
     /// The spellings of true that Spring Boot accepts in YAML.
     private static final String TRUE = "(?i:true|yes|on)";
 
@@ -94,8 +96,8 @@ private static final Format GROUP = new Format(TOPIC.regex, "the name of a consu
                 text(values.get("database"), DATABASE, ""),
                 text(values.get("redis"), BOOLEAN, "false").matches(TRUE),
                 names(values.get("reads"), TOPIC),
-names(values.get("writes"), TOPIC),
-names(values.get("groups"), GROUP),
+                names(values.get("writes"), TOPIC),
+                names(values.get("groups"), GROUP),
                 text(values.get("prefix"), TOPIC, ""),
                 text(values.get("module"), NAME, name),
                 settings,
@@ -119,7 +121,7 @@ names(values.get("groups"), GROUP),
     }
 
     private List<String> names(@Nullable Node node, Format format) {
-Stream<Node> names = node instanceof SequenceNode list ? list.getValue().stream() : Stream.ofNullable(node);
+        Stream<Node> names = node instanceof SequenceNode list ? list.getValue().stream() : Stream.ofNullable(node);
         return names.map(name -> text(name, format)).distinct().toList();
     }
 

@@ -1,8 +1,8 @@
 package io.highwater.catalog;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// One entry of `services.yml`. An omitted string is empty, unless it has a default.
 ///
@@ -27,7 +27,8 @@ public record ServiceDefinition(
         String database,
         boolean redis,
         List<String> reads,
-        List<String> writes, List<String> furtherGroups,
+        List<String> writes,
+        List<String> furtherGroups,
         String prefix,
         String module,
         Map<String, String> settings,
@@ -37,7 +38,7 @@ public record ServiceDefinition(
     public ServiceDefinition {
         reads = List.copyOf(reads);
         writes = List.copyOf(writes);
-furtherGroups = List.copyOf(furtherGroups);
+        furtherGroups = List.copyOf(furtherGroups);
         settings = Map.copyOf(settings);
     }
 
@@ -51,7 +52,8 @@ furtherGroups = List.copyOf(furtherGroups);
 
     /// Returns the consumer groups of the service's listeners, of its sagas by their default, and the further ones.
     public List<String> groups() {
-        return Stream.concat(Stream.of(name, name + "-sagas"), furtherGroups.stream()).toList();
+        return Stream.concat(Stream.of(name, name + "-sagas"), furtherGroups.stream())
+                .toList();
     }
 
     /// Returns whether the consumer group belongs to this service.

@@ -1,14 +1,14 @@
 package io.highwater.runner.command;
 
-import java.util.Optional;
-import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.launch.Installation;
+import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.topology.Ports;
 import io.highwater.runner.topology.Project;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,7 +40,8 @@ import picocli.CommandLine.UseDefaultConverter;
             TenantCommand.class,
             DeadLettersCommand.class,
             RedriveCommand.class,
-            DiscardCommand.class, ReplayCommand.class,
+            DiscardCommand.class,
+            ReplayCommand.class,
             CheckCommand.class,
             MoveCommand.class,
             CopyCommand.class,
@@ -139,7 +140,8 @@ public final class Highwater implements Callable<Integer> {
     /// Returns the bearer token for the services at an address, which is empty for this directory's platform.
     public Optional<String> tokenFor(String address) {
         // This data directory's token must not be sent to other machines. Container host names have no domain.
-        boolean isOwn = address.isEmpty() || address.matches("http://(\\{service}|localhost|127\\.0\\.0\\.1)(:\\d+)?/*");
+        boolean isOwn =
+                address.isEmpty() || address.matches("http://(\\{service}|localhost|127\\.0\\.0\\.1)(:\\d+)?/*");
         return isOwn ? new Tokens(directory().secrets()).ofRunner() : Tokens.given();
     }
 }

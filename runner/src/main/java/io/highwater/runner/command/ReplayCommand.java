@@ -1,13 +1,15 @@
 package io.highwater.runner.command;
 
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.runner.directory.Addresses;
-import io.eventuate.tram.commands.common.Command;
-import io.highwater.runner.topology.Instance;
-import java.util.List;
 import io.highwater.runner.replay.ReadModelsClient;
 import io.highwater.runner.replay.ReplayTool;
-import io.highwater.catalog.ServiceCatalog;
+import io.highwater.runner.topology.Instance;
+import java.util.List;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(
         name = "replay",
@@ -36,7 +38,8 @@ final class ReplayCommand extends PlatformCommand {
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description = "The address of the application, or a pattern for all services, such as http://{service}:8080.")
+            description =
+                    "The address of the application, or a pattern for all services, such as http://{service}:8080.")
     private String url = "";
 
     @Override
@@ -60,7 +63,9 @@ final class ReplayCommand extends PlatformCommand {
         if (root.isEmpty()) {
             var layout = highwater().directory().layout();
             var local = Addresses.local(highwater().ports());
-            return services.map(service -> Stream.concat(Stream.of(service), layout.instancesOf(service).stream().map(Instance::name))
+            return services.map(service -> Stream.concat(
+                            Stream.of(service),
+                            layout.instancesOf(service).stream().map(Instance::name))
                     .distinct()
                     .map(local::of)
                     .toList());

@@ -1,10 +1,10 @@
 package io.highwater.runner.directory;
 
-import java.net.URI;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.topology.Instance;
 import io.highwater.runner.topology.Ports;
+import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 

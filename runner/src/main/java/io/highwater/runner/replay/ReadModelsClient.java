@@ -1,19 +1,19 @@
 package io.highwater.runner.replay;
 
-import java.time.Duration;
+import io.highwater.runner.PlatformException;
+import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.io.IOException;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
+import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.highwater.runner.PlatformException;
-import java.net.URI;
 import java.util.function.UnaryOperator;
-import java.net.http.HttpResponse;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Calls `/actuator/readmodels` of one service. Any of its instances gives the same answers.
 ///
@@ -39,7 +39,8 @@ public record ReadModelsClient(List<String> instances, Optional<String> token) {
     }
 
     /// The request names the generation that it replaces, so a second instance does not repeat what the first has done.
-    void replay(Status seen, String operator, String reason, boolean acceptsMissingRecords) throws InterruptedException {
+    void replay(Status seen, String operator, String reason, boolean acceptsMissingRecords)
+            throws InterruptedException {
         var body = JsonMapper.shared()
                 .writeValueAsString(Map.of(
                         "group", seen.group(),

@@ -1,14 +1,14 @@
 package io.highwater.runner.replay;
 
-import java.util.ArrayList;
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.Retry;
+import io.highwater.runner.replay.ReadModelsClient.Status;
+import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.highwater.runner.PlatformException;
-import java.io.PrintStream;
-import io.highwater.runner.replay.ReadModelsClient.Status;
-import io.highwater.runner.directory.Retry;
 
 /// Finds the service that has a read model, begins its replay, and prints the progress.
 public record ReplayTool(List<ReadModelsClient> services, PrintStream out) {
@@ -54,7 +54,9 @@ public record ReplayTool(List<ReadModelsClient> services, PrintStream out) {
                                 + " Read models: %s")
                         .formatted(
                                 group,
-                                problems.isEmpty() ? "" : " of the services that answer (%s)".formatted(String.join("; ", problems)),
+                                problems.isEmpty()
+                                        ? ""
+                                        : " of the services that answer (%s)".formatted(String.join("; ", problems)),
                                 groups.isEmpty() ? "none" : String.join(", ", groups))));
     }
 
@@ -77,7 +79,8 @@ public record ReplayTool(List<ReadModelsClient> services, PrintStream out) {
                     .ask(service::list).stream()
                             .filter(it -> it.group().equals(group))
                             .findFirst()
-                            .orElseThrow(() -> new PlatformException("its service has no read model '%s' any more".formatted(group)));
+                            .orElseThrow(() -> new PlatformException(
+                                    "its service has no read model '%s' any more".formatted(group)));
             if (!status.summary().equals(shown)) {
                 print(status);
                 shown = status.summary();

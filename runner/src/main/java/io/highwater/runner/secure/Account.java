@@ -49,7 +49,8 @@ record Account(ServiceDefinition service) {
         service.writes().forEach(topic -> acls.addAll(onTopic(topic, AclOperation.CREATE, AclOperation.DESCRIBE)));
         for (String topic : service.reads()) {
             acls.addAll(onTopic(topic, AclOperation.CREATE, AclOperation.READ, AclOperation.DESCRIBE_CONFIGS));
-acls.addAll(onTopic(topic + DeadLetterTopics.SUFFIX,
+            acls.addAll(onTopic(
+                    topic + DeadLetterTopics.SUFFIX,
                     AclOperation.CREATE,
                     AclOperation.READ,
                     AclOperation.WRITE,

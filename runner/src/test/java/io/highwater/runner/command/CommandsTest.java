@@ -36,7 +36,7 @@ class CommandsTest {
             "redrive orders_events --group billing --grep text --overtaken --dry-run --plan 1-2 --rate 5 --reason text --bootstrap-servers kafka:9092",
             "discard orders_events --group billing --grep text --dry-run --plan 1-2 --reason text --bootstrap-servers kafka:9092",
             "replay counts --accept-missing-records --reason text --detach --url http://localhost:8050",
-"check --bootstrap-servers kafka:9092",
+            "check --bootstrap-servers kafka:9092",
             "move --to kafka:9092 --to-config file --dry-run --no-class-archives --health-timeout 480",
             "copy --from old:9092 --from-config file --to new:9092 --to-config file --dry-run");
 

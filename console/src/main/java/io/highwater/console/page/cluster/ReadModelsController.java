@@ -1,24 +1,24 @@
 package io.highwater.console.page.cluster;
 
-import io.highwater.console.audit.AuditLog;
-import org.springframework.stereotype.Controller;
-import org.springframework.web.bind.annotation.GetMapping;
-import java.util.Map;
-import org.springframework.web.servlet.ModelAndView;
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.console.access.Operator;
-import java.util.Optional;
-import org.springframework.web.bind.annotation.PostMapping;
+import io.highwater.console.audit.AuditLog;
+import io.highwater.console.audit.Reason;
 import io.highwater.console.reading.ProblemException;
-import io.highwater.console.service.ReadModelClient;
 import io.highwater.console.reading.Reading;
 import io.highwater.console.reading.Readings;
-import io.highwater.console.audit.Reason;
+import io.highwater.console.service.ReadModelClient;
+import io.highwater.console.service.ServiceClients;
+import io.highwater.console.settings.ServiceAddresses;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import io.highwater.console.settings.ServiceAddresses;
-import io.highwater.catalog.ServiceCatalog;
-import io.highwater.console.service.ServiceClients;
-import java.util.TreeMap;
+import org.springframework.web.servlet.ModelAndView;
 
 /// Shows the services' read models with their progress, and replays one after a prompt for the reason.
 @Controller

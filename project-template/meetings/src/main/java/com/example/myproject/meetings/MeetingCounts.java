@@ -36,6 +36,8 @@ class MeetingCounts {
 
     @GetMapping("/meeting-counts")
     List<Count> counts() {
-        return jdbc.sql("SELECT state, meetings FROM meeting_count ORDER BY state").query(Count.class).list();
+        return jdbc.sql("SELECT state, meetings FROM meeting_count ORDER BY state")
+                .query((row, _) -> new Count(row.getString("state"), row.getLong("meetings")))
+                .list();
     }
 }

@@ -1,8 +1,8 @@
 package com.example.myproject.meetings;
 
-import java.util.Map;
 import com.example.myproject.contracts.MeetingsMessages;
 import io.highwater.outbox.consume.TopicSettings;
+import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -16,8 +16,8 @@ public class MeetingsApplication {
     }
 
     /// The events are kept for ever, so that a read model can be built from them at any time.
-@Bean
-NewTopic events(TopicSettings topics) {
+    @Bean
+    NewTopic events(TopicSettings topics) {
         return topics.topic(MeetingsMessages.EVENTS).configs(Map.of("retention.ms", "-1"));
     }
 }

@@ -1,10 +1,8 @@
 package io.highwater.runner.shop.command;
 
-import io.highwater.runner.PlatformException;
 import io.highwater.runner.command.Highwater;
 import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.launch.ExternalApplication;
-import io.highwater.runner.secure.Tokens;
 import io.highwater.runner.shop.ShopServices;
 import io.highwater.runner.topology.Ports;
 import java.net.URI;
@@ -27,7 +25,7 @@ final class ServicesUrlOption {
     }
 
     Addresses addresses(Highwater highwater) {
-        
+
         return (isGiven(highwater) ? at(url(highwater)) : Addresses.local(highwater.ports()))
                 .with(highwater.tokenFor(url(highwater)));
     }

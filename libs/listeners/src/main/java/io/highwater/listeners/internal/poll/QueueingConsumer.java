@@ -103,8 +103,9 @@ final class QueueingConsumer extends NonCommittingConsumer<byte[], byte[]> {
     }
 
     private Duration limited(Duration timeout) {
-        var isBusy = workers.read(KeyQueue::runningTurns) > 0 || cursor.filter(ReadModelCursor::isChanging).isPresent();
-var limit = isBusy ? BUSY_POLL : workers.untilNextTurn();
+        var isBusy = workers.read(KeyQueue::runningTurns) > 0
+                || cursor.filter(ReadModelCursor::isChanging).isPresent();
+        var limit = isBusy ? BUSY_POLL : workers.untilNextTurn();
         return Collections.max(List.of(SHORTEST_POLL, Collections.min(List.of(limit, timeout))));
     }
 

@@ -20,7 +20,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /// application without read models has no such thread.
 public final class ReadModelManager implements ReadModels, SmartLifecycle {
     private static final Duration PERIOD = Duration.ofSeconds(1);
-private static final Duration BUSY_PERIOD = Duration.ofMillis(250);
+    private static final Duration BUSY_PERIOD = Duration.ofMillis(250);
 
     private final Declarations declarations;
     private final Semaphore wakeUps = new Semaphore(0);
@@ -99,9 +99,9 @@ private static final Duration BUSY_PERIOD = Duration.ofMillis(250);
         try {
             while (!Thread.interrupted()) {
                 var models = declarations.models().values();
-models.forEach(ReadModel::synchronize);
-var period = models.stream().anyMatch(ReadModel::isChanging) ? BUSY_PERIOD : PERIOD;
-if (wakeUps.tryAcquire(period.toMillis(), TimeUnit.MILLISECONDS)) {
+                models.forEach(ReadModel::synchronize);
+                var period = models.stream().anyMatch(ReadModel::isChanging) ? BUSY_PERIOD : PERIOD;
+                if (wakeUps.tryAcquire(period.toMillis(), TimeUnit.MILLISECONDS)) {
                     wakeUps.drainPermits();
                 }
             }
