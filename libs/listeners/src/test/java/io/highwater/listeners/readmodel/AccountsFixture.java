@@ -2,6 +2,7 @@ package io.highwater.listeners.readmodel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.highwater.listeners.mapping.RecordsFixture;
 import io.highwater.outbox.consume.ReadModels;
@@ -154,12 +155,15 @@ abstract class AccountsFixture extends RecordsFixture {
         jdbc.sql("UPDATE inbox_message SET received_at = received_at - interval '15 days' WHERE consumer = ?")
                 .param(name)
                 .update();
-        context.getBean(CleanupJob.class).run();
-        assertThat(jdbc.sql("SELECT count(*) FROM inbox_message WHERE consumer = ?")
-                        .param(name)
-                        .query(Integer.class)
-                        .single())
-                .isZero();
+        // The application's own run of the clean-up may hold some rows meanwhile.
+        await().atMost(Duration.ofMinutes(5)).pollDelay(Duration.ZERO).untilAsserted(() -> {
+            context.getBean(CleanupJob.class).run();
+            assertThat(jdbc.sql("SELECT count(*) FROM inbox_message WHERE consumer = ?")
+                            .param(name)
+                            .query(Integer.class)
+                            .single())
+                    .isZero();
+        });
     }
 
     static MessageListenerContainer listener(ApplicationContext context) {
