@@ -243,14 +243,18 @@ public final class PositionTracker implements AutoCloseable {
     }
 
     private static void logBeginning(String group, List<OffsetReset> resets) {
+        var isAtZero = resets.stream().allMatch(reset -> reset.offset() == 0);
         var positions = resets.stream()
-                .map(reset -> reset.place().partition() + "@" + reset.offset())
+                .map(reset -> isAtZero
+                        ? reset.place().partition().topic()
+                        : reset.place().partition() + "@" + reset.offset())
+                .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));
         if (resets.stream().anyMatch(reset -> reset.logStart() > 0 && reset.offset() == reset.logStart())) {
             LOG.warn("the new group {} begins at {}, because the records before that were deleted", group, positions);
         } else {
-            LOG.info("the new group {} begins at {}", group, positions);
+            LOG.info("the new group {} begins at {}{}", group, isAtZero ? "the start of " : "", positions);
         }
     }
 

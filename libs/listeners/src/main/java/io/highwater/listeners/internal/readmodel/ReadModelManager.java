@@ -24,7 +24,7 @@ public final class ReadModelManager implements ReadModels, SmartLifecycle {
 
     private final Declarations declarations;
     private final Semaphore wakeUps = new Semaphore(0);
-    private @Nullable Thread thread;
+    private volatile @Nullable Thread thread;
     private boolean isRunning;
 
     public ReadModelManager(Declarations declarations) {
@@ -91,13 +91,15 @@ public final class ReadModelManager implements ReadModels, SmartLifecycle {
 
     private void startThreadIfNeeded() {
         if (isRunning && thread == null && !declarations.models().isEmpty()) {
-            thread = Thread.ofPlatform().daemon().name("read-models").start(this::run);
+            var starting = Thread.ofPlatform().daemon().name("read-models").unstarted(this::run);
+            thread = starting;
+            starting.start();
         }
     }
 
     private void run() {
         try {
-            while (!Thread.interrupted()) {
+            while (Thread.currentThread().equals(thread)) {
                 var models = declarations.models().values();
                 models.forEach(ReadModel::synchronize);
                 var period = models.stream().anyMatch(ReadModel::isChanging) ? BUSY_PERIOD : PERIOD;
@@ -113,9 +115,10 @@ public final class ReadModelManager implements ReadModels, SmartLifecycle {
     @Override
     public synchronized void stop() {
         isRunning = false;
-        if (thread != null) {
-            thread.interrupt();
-            thread = null;
+        var stopping = thread;
+        thread = null;
+        if (stopping != null) {
+            stopping.interrupt();
         }
     }
 
