@@ -33,8 +33,10 @@ public interface ReadModelClient {
     /// @param missingRecords what the operator has accepted to be missing, or empty
     record Replay(String operator, String reason, String missingRecords, Instant startedAt) {}
 
+    /// Actuator takes all values as text.
+    ///
     /// @param generation the generation that the operator has seen, so that a form that is sent twice replays once
-    record Request(String group, int generation, String operator, String reason, boolean acceptMissingRecords) {}
+    record Request(String group, String generation, String operator, String reason, String acceptMissingRecords) {}
 
     @GetExchange
     Report list(Operator operator);

@@ -44,10 +44,10 @@ public record ReadModelsClient(List<String> instances, Optional<String> token) {
         var body = JsonMapper.shared()
                 .writeValueAsString(Map.of(
                         "group", seen.group(),
-                        "generation", seen.generation(),
+                        "generation", String.valueOf(seen.generation()),
                         "operator", operator,
                         "reason", reason,
-                        "acceptMissingRecords", acceptsMissingRecords));
+                        "acceptMissingRecords", String.valueOf(acceptsMissingRecords)));
         send(request -> request.timeout(REPLAY_TIMEOUT)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body)));

@@ -68,7 +68,8 @@ final class ReadModelsController {
             @RequestParam int generation,
             @RequestParam(defaultValue = "false") boolean acceptMissingRecords,
             @RequestParam String reason) {
-        var request = new ReadModelClient.Request(group, generation, operator.name(), reason, acceptMissingRecords);
+        var request = new ReadModelClient.Request(
+                group, String.valueOf(generation), operator.name(), reason, String.valueOf(acceptMissingRecords));
         audit.run(
                 operator,
                 "Replay the read model " + group + (acceptMissingRecords ? ", also if records are missing" : ""),

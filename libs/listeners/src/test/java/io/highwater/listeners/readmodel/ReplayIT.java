@@ -188,6 +188,8 @@ class ReplayIT extends AccountsFixture {
                     .isEqualTo(409);
             assertThat(endpoint.replay(null, name, " ", "", true, null).getStatus())
                     .isEqualTo(400);
+            assertThat(endpoint.replay(null, name, "olga", "", true, 7).getStatus())
+                    .isEqualTo(409);
             assertThatThrownBy(() -> models.replay("mailer", ACCEPTING))
                     .isInstanceOf(ReplayRefusedException.class)
                     .hasMessageContainingAll("mailer", "@ResetHandler", "send mail or take money");

@@ -177,14 +177,19 @@ public final class ReadModel {
 
     /// Clears the model and begins its next generation, in one transaction.
     ///
-    /// @param seen the generation that the caller means to replace. If it is replaced already, nothing happens
+    /// @param seen the generation that the caller means to replace. If the next one has begun, nothing happens
     void replay(ReplayRequest request, int seen) {
         var letters = letters().find();
         var isBegun = new AtomicBoolean();
         exclusively(() -> {
             var previous = context.tables().current(group);
-            if (previous.map(Generation::number).orElse(0) != seen) {
+            int number = previous.map(Generation::number).orElse(0);
+            if (number > 0 && number == seen + 1) {
                 return;
+            }
+            if (number != seen) {
+                throw new ReplayRefusedException(
+                        "The read model %s is at generation %s, not %s.".formatted(group, number, seen));
             }
             // The ends are measured under the lock, so that they lie behind all that any instance has handled.
             var sources = sources();
