@@ -23,7 +23,7 @@ public record ReadModelsClient(List<String> instances, Optional<String> token) {
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
-    /// A replay waits for the running handlers and for the reset, each of which may take a minute by default.
+    /// A replay looks through the dead letters, and its reset may then take the handlers' timeout, a minute by default.
     private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(3);
 
     /// @param state `NOT_STARTED`, `NEEDS_OPERATOR`, `BUILDING` or `CAUGHT_UP`

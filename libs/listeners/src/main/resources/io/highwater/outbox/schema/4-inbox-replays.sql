@@ -6,6 +6,7 @@ ALTER TABLE inbox_message ADD COLUMN IF NOT EXISTS replay_generation integer;
 ALTER TABLE inbox_position
     ADD COLUMN IF NOT EXISTS topic_id         text,
     ADD COLUMN IF NOT EXISTS first_offset     bigint NOT NULL DEFAULT 0,
+    ADD COLUMN IF NOT EXISTS backfill_offset  bigint, -- becomes first_offset once the group has read from here up to that
     ADD COLUMN IF NOT EXISTS passed_offset    bigint NOT NULL DEFAULT 0,
     ADD COLUMN IF NOT EXISTS forgotten_before timestamptz;
 UPDATE inbox_position

@@ -49,7 +49,7 @@ class ResetOffsetsIT extends AccountsFixture {
     @ValueSource(strings = {"earliest", "none"})
     void recordsWhoseInboxRowsHaveExpiredAreSkippedAndTheLogSaysSoOnce(String policy, CapturedOutput log)
             throws Exception {
-        resetOffsets();
+        resetOffsets(0);
 
         application(Bookings.class)
                 .withBean(SimpleMeterRegistry.class)
@@ -61,7 +61,7 @@ class ResetOffsetsIT extends AccountsFixture {
                     listener(context).stop();
                     expireInbox(context);
                     context.getBean(Bookings.class).accounts.hook = failing();
-                    resetOffsets();
+                    resetOffsets(0);
                     sendEntries(5);
 
                     listener(context).start();
@@ -81,7 +81,7 @@ class ResetOffsetsIT extends AccountsFixture {
     }
 
     @Test
-    void aGroupThatBeganAtTheEndCanReadTheHistoryOnce() {
+    void aGroupThatBeganAtTheEndCanReadEachPartOfTheHistoryOnce() {
         sendEntries(4);
 
         application(Bookings.class)
@@ -94,14 +94,14 @@ class ResetOffsetsIT extends AccountsFixture {
                             .containsExactly(4L));
                     sendEntries(2);
                     awaitTableOf(number -> number > 4);
-                    for (var reset = 0; reset < 2; reset++) {
+                    for (var offset : List.of(2, 0, 0)) {
                         listener(context).stop();
                         expireInbox(context);
-                        resetOffsets();
+                        resetOffsets(offset);
                         sendEntries(1);
                         listener(context).start();
 
-                        awaitWholeTable();
+                        awaitTableOf(number -> number > offset);
                     }
                 });
     }
@@ -169,10 +169,10 @@ class ResetOffsetsIT extends AccountsFixture {
                                 .formatted(name))));
     }
 
-    private void resetOffsets() {
-        var beginning = Map.of(new TopicPartition(name, 0), new OffsetAndMetadata(0));
-        awaitThat(() -> assertThat(
-                        admin.alterConsumerGroupOffsets(name, beginning).all())
-                .succeedsWithin(Duration.ofSeconds(10)));
+    private void resetOffsets(long offset) {
+        var offsets = Map.of(new TopicPartition(name, 0), new OffsetAndMetadata(offset));
+        awaitThat(
+                () -> assertThat(admin.alterConsumerGroupOffsets(name, offsets).all())
+                        .succeedsWithin(Duration.ofSeconds(10)));
     }
 }

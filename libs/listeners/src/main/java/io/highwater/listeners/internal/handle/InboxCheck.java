@@ -6,11 +6,11 @@ import io.highwater.listeners.internal.queue.TurnHandler;
 import io.highwater.listeners.internal.readmodel.Generation;
 import io.highwater.listeners.internal.readmodel.ReadModel;
 import io.highwater.listeners.internal.readmodel.ReplayedHeader;
+import io.highwater.listeners.internal.retry.RecordFailure;
 import io.highwater.outbox.Inbox;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /// Decides which messages of one turn reach the handlers, and stores their inbox rows.
@@ -100,15 +100,24 @@ public final class InboxCheck {
         return admitted;
     }
 
-    /// Must be called for a record that has failed, before it can become a dead letter.
-    void noteFailure(ConsumerRecord<byte[], byte[]> record) {
-        if (!work.isRedrive()
-                && readModel.filter(model -> model.replays(record)).isPresent()) {
-            lookUp(() -> {
-                if (passed.among(List.of(record)).forgotten().test(record)) {
-                    ReplayedHeader.addTo(record, group);
-                }
-            });
+    /// Must be called for each failure, before its record can become a dead letter. Returns that
+    /// failure, or an outage if
+    /// it cannot tell whether the dead letter needs the [ReplayedHeader].
+    public RecordFailure noted(RecordFailure failure) {
+        var record = work.records().getFirst();
+        var mayBecomeLetter = work.records().size() == 1 && !work.isRedrive() && !failure.concernsAll();
+        try {
+            if (mayBecomeLetter
+                    && readModel.filter(model -> model.replays(record)).isPresent()) {
+                lookUp(() -> {
+                    if (passed.among(List.of(record)).forgotten().test(record)) {
+                        ReplayedHeader.addTo(record, group);
+                    }
+                });
+            }
+            return failure;
+        } catch (RuntimeException e) {
+            return new RecordFailure(RecordFailure.Kind.OUTAGE, e);
         }
     }
 

@@ -57,19 +57,7 @@ public record TransactionalHandler(
         try {
             return attempt(fetched, invoker, check);
         } catch (RecordFailure failure) {
-            if (fetched.size() == 1 && !failure.concernsAll()) {
-                noteFailure(fetched.getFirst(), check);
-            }
-            throw failure;
-        }
-    }
-
-    /// The record waits as in an outage if this fails, or its dead letter would lack what the check has to add.
-    private static void noteFailure(ConsumerRecord<byte[], byte[]> record, InboxCheck check) {
-        try {
-            check.noteFailure(record);
-        } catch (RuntimeException e) {
-            throw new RecordFailure(Kind.OUTAGE, e);
+            throw check.noted(failure);
         }
     }
 

@@ -69,13 +69,16 @@ public record TypedListener(
 
             @Override
             public boolean handle(Work work) {
-                var check = new InboxCheck(handler.group(), handler.context(), work, passed, readModel);
-                return handler.handle(work.records(), invokers.create(consumer, work.attempt()), check);
+                return handler.handle(work.records(), invokers.create(consumer, work.attempt()), checkOf(work));
             }
 
             @Override
-            public RecordFailure explain(RuntimeException thrown) {
-                return handler.explain(thrown);
+            public RecordFailure explain(Work work, RuntimeException thrown) {
+                return checkOf(work).noted(handler.explain(thrown));
+            }
+
+            private InboxCheck checkOf(Work work) {
+                return new InboxCheck(handler.group(), handler.context(), work, passed, readModel);
             }
         };
     }

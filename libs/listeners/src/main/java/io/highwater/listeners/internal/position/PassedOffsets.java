@@ -57,20 +57,18 @@ public final class PassedOffsets {
     public Reread among(List<? extends ConsumerRecord<?, ?>> records) {
         var partitions = new HashMap<TopicPartition, String>();
         for (var record : records) {
-            var passed = passedOf(record);
+            var ofTopic = loaded.computeIfAbsent(
+                    record.topic(), topic -> new ConcurrentHashMap<>(tracker.passed(group, topic)));
+            var passed = ofTopic.getOrDefault(record.partition(), Passed.NONE);
             if (passed.contains(record.offset())) {
                 partitions.put(RecordKey.partitionOf(record), topicIds.of(record.topic()));
             } else if (record.offset() < passed.firstOffset()) {
                 var place = new GroupPartition(group, RecordKey.partitionOf(record));
-                tracker.backfills(place, record.offset(), passed.firstOffset(), topicIds);
+                tracker.beginBackfill(place, record.offset(), topicIds);
+                ofTopic.put(record.partition(), new Passed(record.offset(), passed.nextOffset()));
             }
         }
         return new Reread(partitions);
-    }
-
-    private Passed passedOf(ConsumerRecord<?, ?> record) {
-        return loaded.computeIfAbsent(record.topic(), topic -> tracker.passed(group, topic))
-                .getOrDefault(record.partition(), Passed.NONE);
     }
 
     /// Returns the answer for records that must not count as finished, whatever their offsets.

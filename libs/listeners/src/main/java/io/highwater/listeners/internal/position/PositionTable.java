@@ -2,6 +2,7 @@ package io.highwater.listeners.internal.position;
 
 import io.highwater.outbox.internal.schema.Tables;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ public final class PositionTable {
         return offsets;
     }
 
-    /// Stores the offset below which the group has read nothing.
+    /// Stores the offset below which a new group has read nothing. The row's time lets any position replace it.
     void setFirstOffset(GroupPartition place, long offset) {
         var upsert = jdbc.sql(tables.in("""
                     INSERT INTO inbox_position (consumer, topic, partition, next_offset, reached_at, first_offset)
@@ -88,6 +89,23 @@ public final class PositionTable {
                         offset,
                         offset);
         transactions.executeWithoutResult(transaction -> upsert.update());
+    }
+
+    /// Stores that the group has gone back to a position below its first offset.
+    void beginBackfill(Position position) {
+        var place = position.place();
+        var update = jdbc.sql(tables.in("""
+                    UPDATE inbox_position
+                    SET backfill_offset = least(backfill_offset, :offset), next_offset = :offset, reached_at = :at,
+                        passed_offset = greatest(passed_offset, next_offset)
+                    WHERE (consumer, topic, partition) = (:group, :topic, :partition)\
+                    """))
+                .param("offset", position.offset())
+                .param("at", position.reachedAt().atOffset(ZoneOffset.UTC))
+                .param("group", place.group())
+                .param("topic", place.partition().topic())
+                .param("partition", place.partition().partition());
+        transactions.executeWithoutResult(transaction -> update.update());
     }
 
     /// The records of a partition that the group has finished, and whose inbox rows may have expired. The time spares
@@ -138,14 +156,17 @@ public final class PositionTable {
         var upsert = jdbc.sql(tables.in("""
                     WITH retired AS (
                         DELETE FROM inbox_position
-                        WHERE consumer <> ALL (:groups) AND reached_at < now() - interval '1 year' AND forgotten_before IS NULL)
+                        WHERE consumer <> ALL (:groups) AND forgotten_before IS NULL
+                          AND reached_at > 'epoch' AND reached_at < now() - interval '1 year')
                     INSERT INTO inbox_position AS stored (consumer, topic, partition, next_offset, reached_at, passed_offset, topic_id)
                     SELECT * FROM unnest(:groups, :topics, :partitions, :offsets, :times::timestamptz[], :passed, :ids)
                     ORDER BY 1, 2, 3
                     ON CONFLICT (consumer, topic, partition) DO UPDATE
                     SET next_offset = excluded.next_offset, reached_at = excluded.reached_at,
                         topic_id = coalesce(excluded.topic_id, stored.topic_id),
-                        first_offset = CASE WHEN excluded.topic_id <> stored.topic_id THEN 0 ELSE stored.first_offset END,
+                        first_offset = CASE WHEN excluded.topic_id <> stored.topic_id THEN 0
+                            WHEN excluded.next_offset < stored.first_offset THEN stored.first_offset
+                            ELSE least(stored.first_offset, stored.backfill_offset) END,
                         passed_offset = CASE WHEN excluded.topic_id <> stored.topic_id THEN excluded.next_offset
                             ELSE greatest(excluded.passed_offset, stored.passed_offset, stored.next_offset) END,
                         forgotten_before = CASE WHEN excluded.topic_id <> stored.topic_id THEN NULL

@@ -52,9 +52,6 @@ public final class PositionTracker implements AutoCloseable {
     private final InstantSource clock;
     private final Map<GroupPartition, Position> latest = new ConcurrentHashMap<>();
     private final Map<GroupPartition, TopicIds> topicIdsOf = new ConcurrentHashMap<>();
-    /// The first offsets of the groups that have gone back to read what lies before them.
-    private final Map<GroupPartition, Long> backfills = new ConcurrentHashMap<>();
-
     private final Queue<Start> starts = new ConcurrentLinkedQueue<>();
     private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
             1,
@@ -139,12 +136,10 @@ public final class PositionTracker implements AutoCloseable {
         thread.execute(this::synchronize);
     }
 
-    /// Notes that a group reads a record below its first offset. Once it is back there, it has passed those too.
-    void backfills(GroupPartition place, long offset, long firstOffset, TopicIds topicIds) {
-        if (!backfills.containsKey(place)) {
-            note(place, offset, topicIds);
-            backfills.put(place, firstOffset);
-        }
+    /// Stores that a group is about to handle a record below its first offset. It waits for the database.
+    void beginBackfill(GroupPartition place, long offset, TopicIds topicIds) {
+        note(place, offset, topicIds); // An unsaved position from before would seem to end the backfill.
+        table.beginBackfill(new Position(place, offset, offset, clock.instant()));
     }
 
     /// Forgets how far the group had come beyond the log's end, because the topic may be a new one.
@@ -186,7 +181,6 @@ public final class PositionTracker implements AutoCloseable {
             if (!changed.isEmpty()) {
                 table.save(changed, this::topicIdOf);
             }
-            endBackfills();
         } catch (RuntimeException e) {
             if (Failure.of(e) == Failure.INFRASTRUCTURE) {
                 LOG.debug("the positions of the listeners are saved when the database is back", e);
@@ -196,15 +190,6 @@ public final class PositionTracker implements AutoCloseable {
             warnOnce(e);
         }
         saved = current;
-    }
-
-    private void endBackfills() {
-        backfills.forEach((place, firstOffset) -> {
-            if (Objects.requireNonNull(latest.get(place)).offset() >= firstOffset) {
-                table.setFirstOffset(place, 0);
-                backfills.remove(place);
-            }
-        });
     }
 
     private @Nullable String topicIdOf(GroupPartition place) {

@@ -28,5 +28,5 @@ public interface TurnHandler {
     boolean handle(Work work);
 
     /// Classifies the failure of a turn whose [#handle] has not returned.
-    RecordFailure explain(RuntimeException thrown);
+    RecordFailure explain(Work work, RuntimeException thrown);
 }

@@ -191,20 +191,20 @@ public final class Workers {
                 .forEach((stuck, turn) -> timeout.abandonIfStuck(stuck).ifPresent(call -> {
                     turns.remove(stuck);
                     threads.remove(stuck);
-                    turns.put(start(handler, () -> run(turn, () -> outcomeOf(call, handler))), turn);
+                    turns.put(start(handler, () -> run(turn, () -> outcomeOf(call, turn, handler))), turn);
                 })));
     }
 
-    private static boolean outcomeOf(HandlerTimeout.AbandonedCall call, TurnHandler handler) {
+    private static boolean outcomeOf(HandlerTimeout.AbandonedCall call, Turn turn, TurnHandler handler) {
         if (call.hasCommitted()) {
             return false;
         }
         try {
             call.afterRollback().run(call.failure());
         } catch (RuntimeException e) {
-            throw handler.explain(e);
+            throw handler.explain(turn.work(), e);
         }
-        throw handler.explain(call.failure());
+        throw handler.explain(turn.work(), call.failure());
     }
 
     /// Rethrows the `Error` that has ended a worker, so that it stops the container.

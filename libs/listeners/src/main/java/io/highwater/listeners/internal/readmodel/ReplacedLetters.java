@@ -45,6 +45,15 @@ record ReplacedLetters(String group, Set<String> topics, Map<String, Object> con
         }
     }
 
+    /// Neighbouring records, which one scan reads. The records between distant dead letters are not read.
+    private record Stretch(TopicPartition partition, long number) {
+        private static final int OFFSETS = 10_000;
+
+        static Stretch of(Origin origin) {
+            return new Stretch(origin.partition(), origin.offset() / OFFSETS);
+        }
+    }
+
     Found find() {
         var offsets = new HashMap<TopicPartition, Set<Long>>();
         var times = new LongSummaryStatistics();
@@ -67,7 +76,7 @@ record ReplacedLetters(String group, Set<String> topics, Map<String, Object> con
     void delete(Instant until) {
         try (var clients = new DeadLetterClients(connection);
                 var admin = clients.newAdmin()) {
-            var replayed = originsInTopics(clients.scan());
+            var replayed = originsInTopics(clients.scan(), until);
             var purge = new DeadLetterPurge(clients.scan(), admin, clients.producer(), InstantSource.system());
             for (var topic : topics) {
                 requireComplete(purge.run(
@@ -79,20 +88,27 @@ record ReplacedLetters(String group, Set<String> topics, Map<String, Object> con
         }
     }
 
-    /// Returns the origins of those dead letters whose records the topics still have.
-    private Set<Origin> originsInTopics(Scan scan) {
+    /// Returns the origins of the dead letters up to this time whose records the topics still have.
+    private Set<Origin> originsInTopics(Scan scan, Instant until) {
         var origins = new HashSet<Origin>();
-        visit(scan, letter -> origins.add(Origin.of(letter.original())));
-        var ranges = new HashMap<TopicPartition, Scan.Range>();
-        origins.forEach(origin -> ranges.merge(origin.partition(), Scan.Range.of(origin.offset()), Scan.Range::span));
-        var whole = scan.wholeOf(topics);
-        ranges.replaceAll((partition, range) -> range.within(whole.getOrDefault(partition, new Scan.Range(0, 0))));
-        var found = new HashSet<Origin>();
-        requireComplete(scan.readAll(ranges, record -> {
-            if (origins.contains(Origin.of(record))) {
-                found.add(Origin.of(record));
+        visit(scan, letter -> {
+            if (!letter.failedAt().isAfter(until)) {
+                origins.add(Origin.of(letter.original()));
             }
-        }));
+        });
+        var stretches = new HashMap<Stretch, Scan.Range>();
+        origins.forEach(
+                origin -> stretches.merge(Stretch.of(origin), Scan.Range.of(origin.offset()), Scan.Range::span));
+        var whole = scan.wholeOf(topics);
+        var found = new HashSet<Origin>();
+        stretches.forEach((stretch, range) -> {
+            var inLog = range.within(whole.getOrDefault(stretch.partition(), new Scan.Range(0, 0)));
+            requireComplete(scan.readAll(Map.of(stretch.partition(), inLog), record -> {
+                if (origins.contains(Origin.of(record))) {
+                    found.add(Origin.of(record));
+                }
+            }));
+        });
         return found;
     }
 
