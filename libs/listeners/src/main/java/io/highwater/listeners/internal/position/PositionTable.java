@@ -147,8 +147,7 @@ public final class PositionTable {
 
     /// Stores positions. The latest timestamp wins, as a partition's former owner may save after the new one. Also
     /// deletes other groups' rows that are a year old, as some applications generate a group id at each
-    /// start, unless
-    /// they stand for expired inbox rows.
+    /// start, unless they stand for expired inbox rows.
     ///
     /// @param topicIdOf returns null if the id is unknown, which keeps the stored one
     void save(List<Position> positions, Function<GroupPartition, @Nullable String> topicIdOf) {
