@@ -36,7 +36,7 @@ class MeetingCounts {
 
     @GetMapping("/meeting-counts")
     List<Count> counts() {
-        return jdbc.sql("SELECT state, meetings FROM meeting_count ORDER BY state")
+        return jdbc.sql("SELECT state, meetings FROM meeting_count")
                 .query((row, _) -> new Count(row.getString("state"), row.getLong("meetings")))
                 .list();
     }
