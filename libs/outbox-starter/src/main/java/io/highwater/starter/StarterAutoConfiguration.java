@@ -1,5 +1,6 @@
 package io.highwater.starter;
 
+import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
 import io.highwater.listeners.ListenersAutoConfiguration;
 import io.highwater.listeners.internal.retry.DeliveryFailures;
 import io.highwater.outbox.internal.schema.Schema;
@@ -43,9 +44,9 @@ public final class StarterAutoConfiguration {
     /// Checks the tables that the service's Flyway has made, because the mode `none` leaves them unchecked.
     @Bean
     @ConditionalOnBooleanProperty(name = "spring.flyway.enabled", matchIfMissing = true)
-    InitializingBean highwaterTablesCheck(Schemas schemas, SchemaSetup setup, List<Schema> declared) {
-        return () -> declared.stream()
-                .filter(schema -> !setup.isTestWithoutPostgres() && schemas.versionOf(schema) > 0)
-                .forEach(schemas::validate);
+    InitializingBean highwaterTablesCheck(Schemas schemas, SchemaSetup setup, List<Schema> declared, ScheduledMessageTable scheduled) {
+return () -> { if (!setup.isTestWithoutPostgres()) {
+declared.stream().filter(schema -> schemas.versionOf(schema) > 0).forEach(schemas::validate);
+scheduled.validate(); } };
     }
 }

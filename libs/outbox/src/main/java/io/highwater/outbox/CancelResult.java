@@ -3,7 +3,7 @@ package io.highwater.outbox;
 /// The outcome of cancelling or replacing the latest scheduled message with a given name. It is final once the caller's
 /// transaction commits.
 public enum CancelResult {
-    /// The message was waiting, and will not be published.
+    /// The message was waiting or paused, and will not be published. A recurring schedule has ended.
     CANCELLED,
 
     /// The message was already moved to the outbox, and is published.

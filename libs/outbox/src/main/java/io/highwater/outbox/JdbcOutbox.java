@@ -5,6 +5,7 @@ import io.highwater.outbox.internal.message.PayloadWriter;
 import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.outbox.internal.row.Row;
 import io.highwater.outbox.internal.row.RowInserter;
+import io.highwater.outbox.internal.scheduling.ScheduledMessageStore;
 import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
 import java.time.Clock;
@@ -19,14 +20,14 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public final class JdbcOutbox implements Outbox {
     private final RowFactory factory;
     private final RowInserter inserter;
-    private final MessageScheduler scheduler;
-    private final boolean isScheduling;
+    private final ScheduledMessageStore scheduled;
 
     /// @param source the producer's name in every message, such as `/order-service`
     /// @throws io.highwater.outbox.schema.SetupException if two serializers have the same topic or class
     public JdbcOutbox(
             JdbcClient jdbc,
             Tables tables,
+            ScheduledMessageStore scheduled,
             TransactionGuard guard,
             PayloadWriter payloads,
             List<OutboxSerializer> serializers,
@@ -35,21 +36,7 @@ public final class JdbcOutbox implements Outbox {
             Clock clock) {
         this.inserter = new RowInserter(jdbc, tables, source);
         this.factory = new RowFactory(source, guard::require, new MessageEncoder(payloads, serializers), traces, clock);
-        this.scheduler = new MessageScheduler(jdbc, tables, source);
-        this.isScheduling = false;
-    }
-
-    private JdbcOutbox(JdbcOutbox original, boolean isScheduling) {
-        this.factory = original.factory;
-        this.inserter = original.inserter;
-        this.scheduler = original.scheduler;
-        this.isScheduling = isScheduling;
-    }
-
-    /// Returns a copy that also accepts messages with a [Schedule], for an application that builds its own outbox.
-    /// It still needs `highwater.outbox.scheduling.enabled=true`, which adds their table and sends them.
-    public JdbcOutbox withScheduling() {
-        return new JdbcOutbox(this, true);
+        this.scheduled = scheduled;
     }
 
     @Override
@@ -63,22 +50,22 @@ public final class JdbcOutbox implements Outbox {
 
     @Override
     public ScheduleResult append(OutboxMessage message, Schedule schedule) {
-        requireScheduling(isScheduling);
+
         var row = failingTransaction(() -> factory.rowOf(message, schedule));
         return CurrentMessage.isReplayed()
                 ? new ScheduleResult(
                         UUID.fromString(row.id()),
                         schedule.dueAt(factory.clock().instant()),
                         CancelResult.NOT_FOUND)
-                : scheduler.schedule(row, schedule);
+                : scheduled.save(row, factory.source(), schedule);
     }
 
     @Override
     public CancelResult cancel(String name) {
-        requireScheduling(isScheduling);
+
         factory.requireTransaction().accept("a scheduled message was cancelled");
         Objects.requireNonNull(name, "the name is null");
-        return CurrentMessage.isReplayed() ? CancelResult.NOT_FOUND : scheduler.cancel(name);
+        return CurrentMessage.isReplayed() ? CancelResult.NOT_FOUND : scheduled.cancel(name);
     }
 
     @Override
@@ -86,20 +73,8 @@ public final class JdbcOutbox implements Outbox {
         factory.encoder().validate(message);
     }
 
-    static void requireScheduling(boolean isScheduling) {
-        if (!isScheduling) {
-            throw new IllegalStateException("this outbox takes no scheduled messages: set"
-                    + " highwater.outbox.scheduling.enabled=true,"
-                    + " and call withScheduling() on a JdbcOutbox of your own");
-        }
-    }
-
     RowFactory factory() {
         return factory;
-    }
-
-    boolean isScheduling() {
-        return isScheduling;
     }
 
     /// Aborts the transaction if the message is refused, even if the caller catches the exception. Otherwise a `catch`

@@ -25,10 +25,11 @@ public interface Outbox {
     }
 
     /// Appends a message that is published when it is due, and replaces a waiting message of the same name.
-    /// Payload, headers, trace context and causation id are captured by this call. Requires
-    /// `highwater.outbox.scheduling.enabled=true`, and also throws the exceptions of [#append(OutboxMessage)].
+    /// Payload, headers, trace context and causation id are captured by this call. A recurring schedule keeps its
+    /// place if its recurrence is unchanged. This also throws the exceptions of [#append(OutboxMessage)].
     ///
-    /// @throws IllegalStateException if scheduling is not enabled
+    /// @throws IllegalArgumentException if the schedule recurs, and has no name
+    /// @throws io.highwater.outbox.schema.SetupException if the table of scheduled messages is missing or outdated
     /// @throws org.springframework.dao.DataIntegrityViolationException if a limit of the [Schedule] is exceeded.
     ///     The transaction then fails, even if the exception is caught
     /// @throws UnsupportedOperationException if the implementation does not override this method
@@ -39,7 +40,7 @@ public interface Outbox {
     /// Cancels the scheduled message with this name, unless it was already moved to the outbox. Blocks while
     /// another transaction is sending or changing that message.
     ///
-    /// @throws IllegalStateException without a transaction of the outbox's data source, or without scheduling
+    /// @throws IllegalStateException without a transaction of the outbox's data source
     /// @throws UnsupportedOperationException if the implementation does not override this method
     default CancelResult cancel(String name) {
         throw new UnsupportedOperationException(getClass().getName() + " does not schedule messages");

@@ -3,6 +3,7 @@ package io.highwater.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.outbox.internal.row.Row;
+import io.highwater.outbox.internal.scheduling.Occurrence;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -23,6 +24,24 @@ public final class RecordedMessage {
         this.row = row;
         this.source = source;
         this.time = time;
+    }
+
+    RecordedMessage at(Instant other) {
+        return new RecordedMessage(message, row, source, other);
+    }
+
+    RecordedMessage as(Occurrence occurrence) {
+        var sent = new Row(
+                occurrence.idIn(row.id()).toString(),
+                row.content(),
+                row.type(),
+                row.subject(),
+                row.traceparent(),
+                row.tracestate(),
+                row.correlationId(),
+                row.causationId(),
+                occurrence.addTo(row.headers()));
+        return new RecordedMessage(message, sent, source, occurrence.time());
     }
 
     public String topic() {

@@ -1,12 +1,15 @@
 package io.highwater.outbox;
 
+import io.highwater.outbox.internal.scheduling.DueOccurrences;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An in-memory model of the outbox tables. Not thread-safe.
@@ -15,8 +18,12 @@ final class Recording {
     private final List<Scheduled> waiting = new ArrayList<>();
     private final Set<String> sentNames = new HashSet<>();
 
-    private record Scheduled(
-            RecordedMessage message, @Nullable String name) {}
+    private record Scheduled(RecordedMessage message, Schedule schedule) {
+        @Nullable
+        String name() {
+            return schedule.name();
+        }
+    }
 
     Recording copy() {
         var copy = new Recording();
@@ -35,10 +42,18 @@ final class Recording {
     }
 
     /// Schedules the message, and returns the outcome for the earlier message with that name.
-    CancelResult schedule(RecordedMessage message, @Nullable String name, Instant now) {
+    CancelResult schedule(RecordedMessage message, Schedule schedule, Instant now) {
+        var name = schedule.name();
+        var placed = waiting.stream()
+                .filter(it -> schedule.recurrence() != null
+                        && Objects.equals(name, it.name())
+                        && schedule.recurrence().equals(it.schedule().recurrence()))
+                .map(it -> message.at(it.message().time()))
+                .findAny()
+                .orElse(message);
         var previous = name == null ? CancelResult.NOT_FOUND : cancel(name);
         sentNames.remove(name);
-        waiting.add(new Scheduled(message, name));
+        waiting.add(new Scheduled(placed, schedule));
         sendDue(now);
         return previous;
     }
@@ -51,12 +66,25 @@ final class Recording {
     }
 
     void sendDue(Instant now) {
-        var due = waiting.stream()
-                .filter(it -> !it.message().time().isAfter(now))
-                .sorted(Comparator.comparing(it -> it.message().time()))
-                .toList();
+        var due =
+                waiting.stream().filter(it -> !it.message().time().isAfter(now)).toList();
         waiting.removeIf(it -> !it.message().time().isAfter(now));
-        due.forEach(it -> sent.add(it.message()));
-        due.stream().map(Scheduled::name).filter(Objects::nonNull).forEach(sentNames::add);
+        due.stream()
+                .flatMap(it -> end(it, now))
+                .sorted(Comparator.comparing(RecordedMessage::time))
+                .forEach(sent::add);
+    }
+
+    /// Returns the messages of a due entry, and renews the entry if it recurs.
+    private Stream<RecordedMessage> end(Scheduled due, Instant now) {
+        var message = due.message();
+        var schedule = due.schedule();
+        if (schedule.recurrence() == null) {
+            Optional.ofNullable(due.name()).ifPresent(sentNames::add);
+            return Stream.of(message);
+        }
+        var occurrences = DueOccurrences.simulated(schedule.recurrence(), schedule.missed(), message.time(), now);
+        waiting.add(new Scheduled(message.at(occurrences.next()), schedule));
+        return occurrences.messages().stream().map(message::as);
     }
 }

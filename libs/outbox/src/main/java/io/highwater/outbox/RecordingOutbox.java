@@ -3,10 +3,12 @@ package io.highwater.outbox;
 import io.highwater.outbox.internal.message.PayloadWriter;
 import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.outbox.internal.row.Row;
+import io.highwater.outbox.scheduling.RecurringMessage;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class RecordingOutbox implements Outbox {
     private final RowFactory factory;
     private final JsonMapper json;
-    private final boolean isScheduling;
+    private final Supplier<Collection<RecurringMessage>> declared;
     private final Supplier<Optional<Outbox>> table;
     private Recording committed = new Recording();
     private Duration advanced = Duration.ZERO;
@@ -50,27 +52,35 @@ public final class RecordingOutbox implements Outbox {
                         TraceContext.NONE,
                         Clock.systemUTC()),
                 json,
-                true,
+                List::of,
                 Optional::empty);
     }
 
     private RecordingOutbox(
-            RowFactory factory, JsonMapper json, boolean isScheduling, Supplier<Optional<Outbox>> table) {
+            RowFactory factory,
+            JsonMapper json,
+            Supplier<Collection<RecurringMessage>> declared,
+            Supplier<Optional<Outbox>> table) {
         this.table = table;
         this.factory = factory;
         this.json = json;
-        this.isScheduling = isScheduling;
+        this.declared = declared;
     }
 
     /// Creates an outbox with the serializers, settings and transaction requirement of the real `outbox`.
     ///
     /// @param json the mapper with which `outbox` writes payloads
     /// @param hasTable evaluated for each unscheduled message; if true, the message goes to `outbox`
-    public static RecordingOutbox insteadOf(JdbcOutbox outbox, JsonMapper json, BooleanSupplier hasTable) {
+    /// @param declared the schedules that begin anew at each [#reset]
+    public static RecordingOutbox insteadOf(
+            JdbcOutbox outbox,
+            JsonMapper json,
+            BooleanSupplier hasTable,
+            Supplier<Collection<RecurringMessage>> declared) {
         return new RecordingOutbox(
                 outbox.factory(),
                 json,
-                outbox.isScheduling(),
+                declared,
                 () -> hasTable.getAsBoolean() ? Optional.of(outbox) : Optional.empty());
     }
 
@@ -97,10 +107,23 @@ public final class RecordingOutbox implements Outbox {
         committed.sendDue(now());
     }
 
-    /// Discards all committed messages, including scheduled ones.
+    /// Discards all committed messages, including scheduled ones. Declared schedules begin anew.
     public synchronized void reset() {
         committed = new Recording();
         advanced = Duration.ZERO;
+        var rows = new RowFactory(factory.source(), _ -> {}, factory.encoder(), factory.traces(), factory.clock());
+        var now = Instant.now();
+        for (var bean : declared.get()) {
+            var row = rows.rowOf(bean.message(), bean.schedule());
+            committed.schedule(
+                    new RecordedMessage(
+                            bean.message(),
+                            row,
+                            factory.source(),
+                            bean.schedule().dueAt(now)),
+                    bean.schedule(),
+                    now);
+        }
     }
 
     /// Returns the mapper that writes the payloads.
@@ -122,22 +145,23 @@ public final class RecordingOutbox implements Outbox {
 
     @Override
     public ScheduleResult append(OutboxMessage message, Schedule schedule) {
-        JdbcOutbox.requireScheduling(isScheduling);
+
         var row = failingTransaction(() -> factory.rowOf(message, schedule));
         var present = Instant.now();
         var dueAt = schedule.dueAt(present);
         synchronized (this) {
-            var recorded = new RecordedMessage(message, row, factory.source(), dueAt.plus(advanced));
             var now = present.plus(advanced);
-            var previous = asOfThisTransaction().schedule(recorded, schedule.name(), now);
-            change(recording -> recording.schedule(recorded, schedule.name(), now));
+            var first = schedule.recurrence() == null ? dueAt.plus(advanced) : schedule.dueAt(now);
+            var recorded = new RecordedMessage(message, row, factory.source(), first);
+            var previous = asOfThisTransaction().schedule(recorded, schedule, now);
+            change(recording -> recording.schedule(recorded, schedule, now));
             return new ScheduleResult(UUID.fromString(row.id()), dueAt, previous);
         }
     }
 
     @Override
     public synchronized CancelResult cancel(String name) {
-        JdbcOutbox.requireScheduling(isScheduling);
+
         factory.requireTransaction().accept("a scheduled message was cancelled");
         var result = asOfThisTransaction().cancel(Objects.requireNonNull(name, "the name is null"));
         change(recording -> recording.cancel(name));

@@ -10,6 +10,7 @@ import io.highwater.contracts.MessageType;
 import io.highwater.outbox.internal.message.PayloadWriter;
 import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.internal.scheduling.ScheduledMessageStore;
 import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.internal.transaction.CommitCheck;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
@@ -60,6 +61,9 @@ class PayloadFormatsIT {
 
     @Autowired
     private TransactionGuard guard;
+
+    @Autowired
+    private ScheduledMessageStore scheduled;
 
     @Autowired
     private JdbcClient jdbc;
@@ -360,6 +364,7 @@ class PayloadFormatsIT {
         return new JdbcOutbox(
                 jdbc,
                 Tables.DEFAULT,
+                scheduled,
                 guard,
                 new PayloadWriter(JsonMapper.shared()),
                 Arrays.asList(serializers),

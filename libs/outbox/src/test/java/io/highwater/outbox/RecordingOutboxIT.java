@@ -36,7 +36,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.ObjectMapper;
 
 /// Runs a test slice on its own H2 database, although the settings specify PostgreSQL. Its beans are lazy.
-@JdbcTest(properties = {"highwater.outbox.scheduling.enabled=true", "spring.main.lazy-initialization=true"})
+@JdbcTest(properties = "spring.main.lazy-initialization=true")
 @AutoConfigureTestDatabase(replace = AutoConfigureTestDatabase.Replace.NONE)
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
 class RecordingOutboxIT {

@@ -51,7 +51,6 @@ import org.springframework.transaction.support.TransactionTemplate;
             "spring.datasource.username=later",
             "spring.datasource.password=later",
             "spring.datasource.hikari.auto-commit=false",
-            "highwater.outbox.scheduling.enabled=true",
             "highwater.outbox.scheduling.poll-interval=10ms",
             "highwater.outbox.scheduling.batch-size=20"
         })

@@ -14,6 +14,8 @@ import io.highwater.outbox.internal.housekeeping.OutboxUpkeep;
 import io.highwater.outbox.internal.message.MessageTypeOwners;
 import io.highwater.outbox.internal.message.PayloadWriter;
 import io.highwater.outbox.internal.message.TraceContext;
+import io.highwater.outbox.internal.scheduling.DeclaredSchedules;
+import io.highwater.outbox.internal.scheduling.ScheduledMessageStore;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
 import io.highwater.outbox.internal.scheduling.SchedulingConfiguration;
 import io.highwater.outbox.internal.scheduling.SchedulingSettings;
@@ -128,7 +130,7 @@ public final class JdbcOutboxAutoConfiguration {
             List<Schema> declared,
             SchemaSetup setup,
             OutboxSettings outbox,
-            SchedulingSettings scheduling) {
+            ScheduledMessageTable scheduled) {
         var schemas = new Schemas(dataSource, tables, outbox.publication());
         if (!setup.usesDatabase()) {
             return schemas;
@@ -139,14 +141,11 @@ public final class JdbcOutboxAutoConfiguration {
             declared.forEach(migrates ? schemas::migrate : schemas::validate);
             var table = new OutboxTable(dataSource, tables, outbox.publication());
             table.requireOwn();
-            var scheduled = new ScheduledMessageTable(JdbcClient.create(dataSource), tables);
-            if (scheduling.enabled()) {
-                scheduled.requireHeadersColumn();
-            } else {
-                scheduled.warnOfWaitingMessages();
-            }
             if (migrates) {
+                scheduled.migrate();
                 table.restorePublication();
+            } else {
+                scheduled.validate();
             }
             Optional.of(outbox.relayRole())
                     .filter(role -> !role.isBlank())
@@ -169,7 +168,8 @@ public final class JdbcOutboxAutoConfiguration {
             SchemaSetup setup,
             TransactionGuard guard,
             OutboxSettings settings,
-            SchedulingSettings scheduling,
+            ScheduledMessageStore scheduled,
+            DeclaredSchedules declared,
             Environment environment,
             MessageTypeOwners types,
             ObjectProvider<JsonMapper> json,
@@ -177,20 +177,21 @@ public final class JdbcOutboxAutoConfiguration {
             ObjectProvider<TraceContext> traces,
             ObjectProvider<Clock> clock) {
         var mapper = json.getIfUnique(JsonMapper::shared);
-        var plain = new JdbcOutbox(
+        var outbox = new JdbcOutbox(
                 JdbcClient.create(dataSource),
                 tables,
+                scheduled,
                 guard,
                 new PayloadWriter(mapper, types),
                 serializers.orderedStream().toList(),
                 traces.getIfUnique(() -> TraceContext.NONE),
                 settings.sourceOf(environment.getProperty("spring.application.name", "application")),
                 clock.getIfUnique(Clock::systemUTC));
-        var outbox = scheduling.enabled() ? plain.withScheduling() : plain;
+
         BooleanSupplier hasTable =
                 () -> TestDatabases.hasOutboxTable(dataSource, tables, !setup.isTestWithoutPostgres());
         return setup.mayRecord() && !hasTable.getAsBoolean()
-                ? RecordingOutbox.insteadOf(outbox, mapper, hasTable)
+                ? RecordingOutbox.insteadOf(outbox, mapper, hasTable, declared::all)
                 : outbox;
     }
 

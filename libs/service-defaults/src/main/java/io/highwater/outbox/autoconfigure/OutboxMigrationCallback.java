@@ -1,5 +1,6 @@
 package io.highwater.outbox.autoconfigure;
 
+import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
 import io.highwater.outbox.internal.schema.SagaStepTable;
@@ -22,17 +23,6 @@ final class OutboxMigrationCallback implements Callback {
     private static final String OUTBOX = "classpath:db/outbox";
     private static final String PARTICIPANT = "classpath:db/participant";
     private static final String SCRIPT = "V0_1__outbox.sql";
-
-    private final boolean hasScheduling;
-
-    OutboxMigrationCallback() {
-        this(false);
-    }
-
-    /// @param hasScheduling whether to add the table of scheduled messages; with the starter, nothing else does
-    OutboxMigrationCallback(boolean hasScheduling) {
-        this.hasScheduling = hasScheduling;
-    }
 
     @Override
     public boolean supports(Event event, Context context) {
@@ -62,8 +52,8 @@ final class OutboxMigrationCallback implements Callback {
                                         .filter(schema -> reads(context, PARTICIPANT) && hasScripts(schema)))
                         .filter(schema -> schemas.versionOf(schema) > 0)
                         .forEach(schemas::migrate);
-                if (hasScheduling && reads(context, OUTBOX) && schemas.versionOf(OutboxTable.SCHEMA) > 0) {
-                    schemas.migrate(ScheduledMessageTable.SCHEMA);
+                if ( reads(context, OUTBOX) && schemas.versionOf(OutboxTable.SCHEMA) > 0) {
+                    new ScheduledMessageTable(database, Tables.DEFAULT).migrate();
                 }
             }
         }

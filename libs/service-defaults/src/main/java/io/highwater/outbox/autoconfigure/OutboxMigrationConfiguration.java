@@ -8,8 +8,6 @@ import org.springframework.core.env.Environment;
 @Configuration(proxyBeanMethods = false)
 final class OutboxMigrationConfiguration {
     @Bean
-    OutboxMigrationCallback highwaterOutboxMigrationCallback(Environment environment) {
-        return new OutboxMigrationCallback(
-                environment.getProperty("highwater.outbox.scheduling.enabled", Boolean.class, false));
+    OutboxMigrationCallback highwaterOutboxMigrationCallback() { return new OutboxMigrationCallback();
     }
 }

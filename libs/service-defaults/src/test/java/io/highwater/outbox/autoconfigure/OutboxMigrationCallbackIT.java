@@ -43,21 +43,17 @@ class OutboxMigrationCallbackIT {
     }
 
     @Test
-    void theTableOfScheduledMessagesComesOnlyWithScheduling() {
+    void theTableOfScheduledMessagesComesWithTheOutbox() {
         var other = new DriverManagerDataSource(TestDatabase.jdbcUrl("payments"), "payments", "payments");
         var schemas = new Schemas(other);
 
-        shop().dataSource(other)
-                .callbacks(new OutboxMigrationCallback(false))
-                .load()
-                .migrate();
-        assertThat(schemas.versionOf(ScheduledMessageTable.SCHEMA)).isZero();
+        
 
         shop().dataSource(other)
-                .callbacks(new OutboxMigrationCallback(true))
+                .callbacks(new OutboxMigrationCallback())
                 .load()
                 .migrate();
-        assertThat(schemas.versionOf(ScheduledMessageTable.SCHEMA)).isOne();
+        assertThat(schemas.versionOf(ScheduledMessageTable.SCHEMA)).isEqualTo(2);
     }
 
     private FluentConfiguration shop() {

@@ -3,6 +3,7 @@ package io.highwater.outbox.internal.scheduling;
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.internal.outage.Failure;
 import io.highwater.outbox.internal.outage.OutageLog;
+import io.highwater.outbox.internal.scheduling.OverdueMessages.Overdue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,38 +34,57 @@ final class DueMessagePoller implements SmartLifecycle {
     /// The duration after which a poll counts as stuck.
     private static final Duration LONGEST_POLL = Duration.ofSeconds(5);
 
-    private final DueMessageMover mover;
+    /// How often an instance that has never met a scheduled message looks for those of other instances.
+    private static final Duration WHILE_UNUSED = Duration.ofSeconds(5);
+
+    private final ScheduledMessageTable table;
+    private final OverdueMessages due;
+    private final DueMessageMover single;
+    private final List<Mover> movers;
     private final TransactionOperations autoCommit;
     private final SchedulingSettings settings;
+    private final Runnable beforeStart;
     private final boolean isAutoStartup;
     private final OutageLog outages = new OutageLog("the database (scheduled messages)");
-    private volatile Measurement latest = new Measurement(Duration.ZERO, System.nanoTime());
+    private volatile Measurement latest = new Measurement(Overdue.NOTHING, System.nanoTime());
     private @Nullable Running running;
 
-    private record Measurement(Duration overdue, long atNs) {}
+    private record Measurement(Overdue overdue, long atNs) {
+        Duration age() {
+            return Duration.ofNanos(System.nanoTime() - atNs);
+        }
+    }
 
     /// The polling thread and its stop latch. An interrupt is not used, because it would reach the connection pool.
     private record Running(Thread thread, CountDownLatch stop) {}
 
+    /// @param beforeStart stores the declared schedules, so that none is sent in its former version
     DueMessagePoller(
-            DueMessageMover mover,
+            ScheduledMessageTable table,
+            DeclaredSchedules declared,
             TransactionOperations autoCommit,
             SchedulingSettings settings,
+            Runnable beforeStart,
             boolean isAutoStartup) {
-        this.mover = mover;
+        this.table = table;
+        this.due = new OverdueMessages(table, declared);
+        this.single = new DueMessageMover(table);
+        this.movers = List.of(single, new OccurrenceMover(table, declared, table::now));
         this.autoCommit = autoCommit;
         this.settings = settings;
+        this.beforeStart = beforeStart;
         this.isAutoStartup = isAutoStartup;
     }
 
-    /// Returns how long the oldest due message has been due. While polls fail or hang, this is an upper bound.
-    Duration overdue() {
+    /// Returns the oldest due message. While polls fail or hang, its time is an upper bound.
+    Overdue overdue() {
         var measured = latest;
-        var age = Duration.ofNanos(System.nanoTime() - measured.atNs());
-        var isCurrent = age.compareTo(settings.pollInterval().plus(LONGEST_POLL)) < 0;
-        return isCurrent || !isAutoStartup
-                ? measured.overdue()
-                : measured.overdue().plus(age);
+        var overdue = measured.overdue();
+        var isExpected = table.isInUse() || outages.waitingFor().isPresent();
+        var isStale = measured.age().compareTo(settings.pollInterval().plus(LONGEST_POLL)) >= 0;
+        return isExpected && isStale && isAutoStartup
+                ? new Overdue(overdue.time().plus(measured.age()), overdue.message())
+                : overdue;
     }
 
     /// Returns why the latest poll failed, or empty if it succeeded.
@@ -80,6 +100,7 @@ final class DueMessagePoller implements SmartLifecycle {
     @Override
     public synchronized void start() {
         if (running == null) {
+            beforeStart.run();
             var stop = new CountDownLatch(1);
             running = new Running(
                     Thread.ofPlatform().name("highwater-scheduling").daemon().start(() -> pollUntil(stop)), stop);
@@ -88,9 +109,14 @@ final class DueMessagePoller implements SmartLifecycle {
 
     private void pollUntil(CountDownLatch stop) {
         try {
-            var pause = Duration.ZERO;
-            while (!stop.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
-                pause = poll() ? BETWEEN_BATCHES : settings.pollInterval();
+            var hasMoved = poll();
+            var polledNs = System.nanoTime();
+            while (!stop.await(
+                    (hasMoved ? BETWEEN_BATCHES : settings.pollInterval()).toMillis(), TimeUnit.MILLISECONDS)) {
+                if (table.isInUse() || System.nanoTime() - polledNs >= WHILE_UNUSED.toNanos()) {
+                    hasMoved = poll();
+                    polledNs = System.nanoTime();
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -100,11 +126,9 @@ final class DueMessagePoller implements SmartLifecycle {
     /// Returns whether a batch was processed. No failure may end the thread, not even an `OutOfMemoryError`.
     private boolean poll() {
         try {
-            boolean hasMoved = autoCommit.execute(scope -> {
-                var overdue = mover.overdue();
-                latest = new Measurement(overdue.orElse(Duration.ZERO), System.nanoTime());
-                return overdue.isPresent() && moveDue();
-            });
+            var oldest = table.isInUse() || table.hasMessages() ? oldestDue() : Optional.<Overdue>empty();
+            latest = new Measurement(oldest.orElse(Overdue.NOTHING), System.nanoTime());
+            var hasMoved = oldest.isPresent() && autoCommit.execute(_ -> moveDue());
             outages.up();
             return hasMoved;
         } catch (RuntimeException | Error e) {
@@ -113,15 +137,24 @@ final class DueMessagePoller implements SmartLifecycle {
         }
     }
 
+    private Optional<Overdue> oldestDue() {
+        table.use();
+        return autoCommit.execute(_ -> due.oldest());
+    }
+
     private boolean moveDue() {
-        moveOneByOne(mover.nextRetries(RETRIES_PER_POLL));
-        try {
-            return mover.moveBatch(settings.batchSize()) > 0;
-        } catch (DataAccessException e) {
-            requireFaultOfMessage(e);
-            moveOneByOne(mover.nextBatch(settings.batchSize()));
-            return true;
+        moveOneByOne(due.nextRetries(RETRIES_PER_POLL));
+        var hasMoved = false;
+        for (var mover : movers) {
+            try {
+                hasMoved |= mover.moveBatch(settings.batchSize());
+            } catch (DataAccessException e) {
+                requireFaultOfMessage(e);
+                moveOneByOne(mover.nextBatch(settings.batchSize()));
+                hasMoved = true;
+            }
         }
+        return hasMoved;
     }
 
     /// Moves messages individually, so that one that the outbox table rejects does not block the others.
@@ -129,11 +162,11 @@ final class DueMessagePoller implements SmartLifecycle {
         var errors = new ArrayList<String>();
         for (long rowId : rowIds) {
             try {
-                mover.moveOne(rowId);
+                movers.forEach(mover -> mover.moveOne(rowId));
             } catch (DataAccessException e) {
                 requireFaultOfMessage(e);
                 errors.add(reasonOf(e));
-                mover.postpone(rowId, errors.getLast());
+                due.postpone(rowId, errors.getLast());
             }
         }
         if (!errors.isEmpty()) {
@@ -152,11 +185,11 @@ final class DueMessagePoller implements SmartLifecycle {
         if (Failure.of(failure) == Failure.INFRASTRUCTURE) {
             throw failure;
         }
-        mover.moveBatch(0);
+        single.moveBatch(0);
     }
 
     /// Returns only the first line of the error, because PostgreSQL quotes the row in later lines.
-    private static String reasonOf(Throwable thrown) {
+    static String reasonOf(Throwable thrown) {
         var cause = NestedExceptionUtils.getMostSpecificCause(thrown);
         return Optional.ofNullable(cause.getMessage())
                 .flatMap(message -> message.lines().findFirst())

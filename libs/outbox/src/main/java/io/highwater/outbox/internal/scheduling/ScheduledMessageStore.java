@@ -1,116 +1,174 @@
 package io.highwater.outbox.internal.scheduling;
 
+import static io.highwater.outbox.internal.scheduling.DeclaredSchedules.IS_SENT_HERE;
+import static io.highwater.outbox.internal.scheduling.ScheduledMessageTable.ADVANCED;
 import static io.highwater.outbox.internal.scheduling.ScheduledMessageTable.END;
 import static io.highwater.outbox.internal.scheduling.ScheduledMessageTable.eachColumn;
 
+import io.highwater.outbox.CancelResult;
+import io.highwater.outbox.Schedule;
+import io.highwater.outbox.ScheduleResult;
 import io.highwater.outbox.internal.row.Column;
 import io.highwater.outbox.internal.row.Row;
-import io.highwater.outbox.internal.schema.Tables;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.Optional;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Stores, replaces and cancels scheduled messages in the caller's transaction. A change locks the named row until the
 /// commit, and [DueMessageMover] moves only rows that it can lock, so exactly one of them wins a race for a message.
 ///
 /// Thread-safety: any thread.
 public final class ScheduledMessageStore {
-    /// Upserts a message by name. `greatest` ignores whichever of the time and the delay is null.
-    private static final String SAVE =
-            """
-        INSERT INTO outbox_scheduled_message AS stored (name, due_at, id, source, %s)
-        VALUES (:name,
-            greatest(clock_timestamp(), :time::timestamptz, clock_timestamp() + :micros * interval '1 microsecond'),
-            :id::uuid, :source, %s)
+    /// Upserts a message by name. `greatest` ignores whichever of the time and the delay is null. A schedule with the
+    /// same recurrence keeps its place, and one that was paused stays so.
+    private static final String SAVE = """
+        INSERT INTO outbox_scheduled_message AS stored
+            (name, state, recurrence, missed, declared, due_at, id, source, %1$s)
+        VALUES (:name, :state, :recurrence, :missed, :declared,
+            coalesce(:first::timestamptz,
+                greatest(clock_timestamp(), :time::timestamptz, clock_timestamp() + :micros * interval '1 microsecond')),
+            :id::uuid, :source, %2$s)
         ON CONFLICT (name) DO UPDATE SET
-            previous_state = stored.state, state = 'WAITING', ended_at = NULL, retry_at = NULL, error = NULL,
-            due_at = excluded.due_at, appended_at = excluded.appended_at, id = excluded.id, source = excluded.source, %s
-        RETURNING row_id, due_at, due_at <= clock_timestamp() AS is_due, previous_state\
-        """.formatted(eachColumn("%s"), eachColumn(":%s"), eachColumn("%1$s = excluded.%1$s"));
+            previous_state = stored.state, ended_at = NULL, retry_at = NULL, error = NULL,
+            state = CASE WHEN stored.recurrence IS NOT NULL AND excluded.recurrence IS NOT NULL
+                THEN stored.state ELSE excluded.state END,
+            due_at = CASE WHEN %4$s THEN stored.due_at ELSE excluded.due_at END,
+            id = CASE WHEN %4$s THEN stored.id ELSE excluded.id END,
+            advanced_micros = CASE WHEN %4$s THEN stored.advanced_micros ELSE 0 END,
+            recurrence = excluded.recurrence, missed = excluded.missed, declared = excluded.declared,
+            appended_at = excluded.appended_at, source = excluded.source, %3$s
+        RETURNING row_id, id, due_at + %5$s AS due_at, state = 'WAITING' AND due_at <= clock_timestamp() AS is_due,
+            previous_state\
+        """.formatted(
+                    eachColumn("%s"),
+                    eachColumn(":%s"),
+                    eachColumn("%1$s = excluded.%1$s"),
+                    "stored.recurrence = excluded.recurrence",
+                    ADVANCED);
 
-    private static final String LOCK = "SELECT state FROM outbox_scheduled_message WHERE name = ? FOR UPDATE";
     private static final String CANCEL =
             "UPDATE outbox_scheduled_message SET state = 'CANCELLED', " + END + " WHERE name = ?";
-    private static final String DELETE_ENDED = """
+
+    private static final String DELETE = """
         DELETE FROM outbox_scheduled_message WHERE row_id = ANY (ARRAY(
-            SELECT row_id FROM outbox_scheduled_message
-            WHERE ended_at < ? ORDER BY ended_at LIMIT ? FOR UPDATE SKIP LOCKED))\
+            SELECT row_id FROM outbox_scheduled_message WHERE %s LIMIT :limit FOR UPDATE SKIP LOCKED))\
         """;
 
-    private final JdbcClient jdbc;
-    private final String save;
-    private final String lock;
-    private final String cancel;
-    private final String deleteEnded;
+    private final ScheduledMessageTable table;
+    private final DeclaredSchedules declared;
+    private final DueMessageMover mover;
+    private final InstantSource databaseClock;
 
-    /// A message is `WAITING` until it is `SENT`, which means moved into the outbox, or `CANCELLED`.
-    public enum State {
-        WAITING,
-        SENT,
-        CANCELLED
+    private record Saved(long rowId, boolean isDue, ScheduleResult result) {}
+
+    public ScheduledMessageStore(ScheduledMessageTable table, DeclaredSchedules declared, InstantSource databaseClock) {
+        this.table = table;
+        this.declared = declared;
+        this.mover = new DueMessageMover(table);
+        this.databaseClock = databaseClock;
     }
 
-    /// @param previous the prior state of the message with the same name; empty if there was none
-    public record Saved(long rowId, Instant dueAt, boolean isDue, Optional<State> previous) {}
-
-    public ScheduledMessageStore(JdbcClient jdbc, Tables tables) {
-        this.jdbc = jdbc;
-        this.save = tables.in(SAVE);
-        this.lock = tables.in(LOCK);
-        this.cancel = tables.in(CANCEL);
-        this.deleteEnded = tables.in(DELETE_ENDED);
-    }
-
-    /// Stores a message, replacing any with the same name. Either `time` or `delay` is null.
-    public Saved save(Row row, String source, @Nullable String name, @Nullable Instant time, @Nullable Duration delay) {
-        var statement = jdbc.sql(save)
-                .param("name", name, Types.VARCHAR)
-                .param("time", time == null ? null : timestampOf(time), Types.TIMESTAMP_WITH_TIMEZONE)
-                .param("micros", delay == null ? null : microsOf(delay), Types.BIGINT)
+    /// Stores a message, replacing any with the same name. One that is due already goes into the outbox.
+    ///
+    /// @throws io.highwater.outbox.schema.SetupException if the message could not be sent
+    public ScheduleResult save(Row row, String source, Schedule schedule) {
+        table.use();
+        var recurrence = schedule.recurrence();
+        var statement = table.sql(SAVE)
+                .param("name", schedule.name(), Types.VARCHAR)
+                .param("state", recurrence == null ? "WAITING" : "RECURRING")
+                .param("recurrence", Objects.toString(recurrence, null), Types.VARCHAR)
+                .param("missed", recurrence == null ? null : schedule.missed().name(), Types.VARCHAR)
+                .param("declared", recurrence != null && declared.has(String.valueOf(schedule.name())))
+                .param("first", timestampOf(firstOccurrenceOf(schedule)), Types.TIMESTAMP_WITH_TIMEZONE)
+                .param("time", timestampOf(schedule.time()), Types.TIMESTAMP_WITH_TIMEZONE)
+                .param("micros", microsOf(schedule.delay()), Types.BIGINT)
                 .param("id", row.id())
                 .param("source", source);
         for (var column : Column.ALL) {
             statement = statement.param(column.name(), column.value().apply(row), Types.VARCHAR);
         }
-        return statement.query((saved, number) -> savedOf(saved)).single();
-    }
-
-    /// Cancels the message if it is waiting, and returns its prior state.
-    public Optional<State> cancel(String name) {
-        var found = jdbc.sql(lock).param(name).query(String.class).optional().map(State::valueOf);
-        if (found.equals(Optional.of(State.WAITING))) {
-            jdbc.sql(cancel).param(name).update();
+        var saved = statement
+                .query((stored, _) -> new Saved(
+                        stored.getLong("row_id"),
+                        stored.getBoolean("is_due"),
+                        new ScheduleResult(
+                                stored.getObject("id", UUID.class),
+                                stored.getObject("due_at", OffsetDateTime.class).toInstant(),
+                                resultOf(stored.getString("previous_state")))))
+                .single();
+        if (saved.isDue()) {
+            mover.moveAtOnce(saved.rowId());
         }
-        return found;
+        return saved.result();
     }
 
-    /// Deletes the rows of named messages that were sent or cancelled before `time`, and returns their number.
+    private @Nullable Instant firstOccurrenceOf(Schedule schedule) {
+        if (schedule.recurrence() == null) {
+            return null;
+        }
+        var now = databaseClock.instant();
+        return schedule.recurrence().next(now, now);
+    }
+
+    /// Cancels the message with this name, unless it has ended.
+    public CancelResult cancel(String name) {
+        table.use();
+        var result = resultOf(table.sql("SELECT state FROM outbox_scheduled_message WHERE name = ? FOR UPDATE")
+                .param(name)
+                .query(String.class)
+                .optional()
+                .orElse(null));
+        if (result == CancelResult.CANCELLED) {
+            table.sql(CANCEL).param(name).update();
+        }
+        return result;
+    }
+
+    /// Deletes messages that ended before `time`, the actions before it, and schedules that have been due since then
+    /// without an instance that declares them. Returns the largest of the three numbers.
     int deleteEndedBefore(Instant time, int limit) {
-        return jdbc.sql(deleteEnded).params(timestampOf(time), limit).update();
+        if (!table.exists()) {
+            return 0;
+        }
+        var deleted = 0;
+        for (var statement : List.of(
+                DELETE.formatted("ended_at < :time ORDER BY ended_at"),
+                DELETE.formatted("ended_at IS NULL AND state = 'RECURRING' AND due_at < :time AND NOT " + IS_SENT_HERE),
+                "DELETE FROM outbox_scheduled_action WHERE taken_at < :time")) {
+            var rows = table.sql(statement)
+                    .param("time", timestampOf(time))
+                    .param("limit", limit)
+                    .param("declared", declared.names())
+                    .update();
+            deleted = Math.max(deleted, Math.min(rows, limit));
+        }
+        return deleted;
     }
 
     /// Clamps to the epoch, because an `Instant` can be earlier than any PostgreSQL timestamp.
-    private static OffsetDateTime timestampOf(Instant time) {
-        return (time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time).atOffset(ZoneOffset.UTC);
+    static @Nullable OffsetDateTime timestampOf(@Nullable Instant time) {
+        return time == null ? null : (time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time).atOffset(ZoneOffset.UTC);
     }
 
-    private static long microsOf(Duration delay) {
-        return Math.max(0, TimeUnit.MICROSECONDS.convert(delay));
+    private static @Nullable Long microsOf(@Nullable Duration delay) {
+        return delay == null ? null : Math.max(0, TimeUnit.MICROSECONDS.convert(delay));
     }
 
-    private static Saved savedOf(ResultSet row) throws SQLException {
-        return new Saved(
-                row.getLong("row_id"),
-                row.getObject("due_at", OffsetDateTime.class).toInstant(),
-                row.getBoolean("is_due"),
-                Optional.ofNullable(row.getString("previous_state")).map(State::valueOf));
+    private static CancelResult resultOf(@Nullable String stateBefore) {
+        return switch (stateBefore) {
+            case null -> CancelResult.NOT_FOUND;
+            case "CANCELLED" -> CancelResult.NOT_FOUND;
+            case "SENT" -> CancelResult.TOO_LATE;
+            default -> CancelResult.CANCELLED;
+        };
     }
 }

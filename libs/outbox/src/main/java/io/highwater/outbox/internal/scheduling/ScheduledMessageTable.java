@@ -2,18 +2,26 @@ package io.highwater.outbox.internal.scheduling;
 
 import static java.util.stream.Collectors.joining;
 
+import io.highwater.outbox.LogText;
 import io.highwater.outbox.internal.row.Column;
 import io.highwater.outbox.internal.schema.Catalog;
 import io.highwater.outbox.internal.schema.Schema;
+import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.schema.SetupException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `outbox_scheduled_message`, and its startup checks.
+/// The table `outbox_scheduled_message`. An application that schedules nothing may lack it, so it is required only at
+/// its first use.
+///
+/// Thread-safety: any thread.
 public final class ScheduledMessageTable {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledMessageTable.class);
     private static final String NAME = "outbox_scheduled_message";
@@ -21,49 +29,110 @@ public final class ScheduledMessageTable {
     public static final Schema SCHEMA = new Schema(
             "scheduled messages",
             NAME,
-            List.of("io/highwater/outbox/scheduling/1-scheduled-messages.sql"),
-            List.of(new Schema.Mark(1, NAME, "row_id", "previous_state", "due_at", "a unique key (name)")));
+            List.of(
+                    "io/highwater/outbox/scheduling/1-scheduled-messages.sql",
+                    "io/highwater/outbox/scheduling/2-recurring-messages.sql"),
+            List.of(
+                    new Schema.Mark(1, NAME, "row_id", "previous_state", "due_at", "a unique key (name)"),
+                    new Schema.Mark(2, NAME, "recurrence", "missed", "declared", "advanced_micros")));
 
-    /// The SQL assignments that clear the content of a sent or cancelled named message, keeping name and id.
-    static final String END = "ended_at = now(), retry_at = NULL, error = NULL, " + eachColumn("%s = NULL");
+    /// The SQL assignments that clear the content of a sent or cancelled message, keeping name and id.
+    static final String END = "ended_at = now(), retry_at = NULL, error = NULL, recurrence = NULL, declared = false, "
+            + eachColumn("%s = NULL");
+
+    /// The SQL expression for how far a test has advanced a row's time.
+    static final String ADVANCED = "advanced_micros * interval '1 microsecond'";
 
     private final JdbcClient jdbc;
     private final Tables tables;
     private final Catalog catalog;
+    private final Schemas schemas;
+    private volatile boolean isInUse;
 
-    public ScheduledMessageTable(JdbcClient jdbc, Tables tables) {
-        this.jdbc = jdbc;
+    public ScheduledMessageTable(DataSource database, Tables tables) {
+        this.jdbc = JdbcClient.create(database);
         this.tables = tables;
         this.catalog = new Catalog(jdbc, tables);
+        this.schemas = new Schemas(database, tables, "");
     }
 
-    /// @throws SetupException if the outbox table's column `headers` is the application's own
-    public void requireHeadersColumn() {
+    /// Creates or upgrades the table. If it cannot be created, this is only logged.
+    ///
+    /// @throws SetupException if the table exists and cannot be upgraded, because messages may wait in it
+    public void migrate() {
+        try {
+            schemas.migrate(SCHEMA);
+        } catch (SetupException e) {
+            if (exists()) {
+                throw e;
+            }
+            LOG.warn("Scheduled messages will be refused. {}", LogText.of(e.getMessage()));
+        }
+    }
+
+    /// @throws SetupException if the table exists, and lacks a script
+    public void validate() {
+        if (exists()) {
+            schemas.validate(SCHEMA);
+        }
+    }
+
+    /// Checks that a message could be stored and sent. From then on, the table [is in use][#isInUse].
+    ///
+    /// @throws SetupException if the table is missing or outdated, or the outbox's `headers` is the
+    /// application's own
+    public void use() {
+        if (isInUse) {
+            return;
+        }
+        schemas.validate(SCHEMA);
         if (!catalog.hasPlainColumn("outbox_event", "headers", "text")) {
             throw new SetupException(tables.in("Scheduled messages need the column headers of outbox_event as nullable"
-                    + " text without a default: rename your own column, and start again."));
+                    + " text without a default: rename your own column."));
         }
+        isInUse = true;
     }
 
-    /// Warns if messages are waiting although scheduling is disabled, so that they are not stranded unnoticed.
-    public void warnOfWaitingMessages() {
+    /// Whether this instance has scheduled a message, or has found one.
+    boolean isInUse() {
+        return isInUse;
+    }
+
+    /// Whether there is a table of this name that is the library's.
+    boolean exists() {
         try {
-            if (catalog.versionOf(SCHEMA) > 0 && hasWaitingMessages()) {
-                LOG.warn(
-                        "Messages wait in {}, but this instance does not send them: set"
-                                + " highwater.outbox.scheduling.enabled=true, unless another instance has it.",
-                        tables.nameOf(NAME));
-            }
-        } catch (SetupException | DataAccessException e) {
-            LOG.atDebug().setCause(e).log("the table {} is not this application's", tables.nameOf(NAME));
+            return isInUse || catalog.versionOf(SCHEMA) > 0;
+        } catch (SetupException unrelatedTable) {
+            return false;
         }
     }
 
-    private boolean hasWaitingMessages() {
-        return jdbc.sql(tables.in(
-                        "SELECT min(due_at) IS NOT NULL FROM outbox_scheduled_message WHERE state = 'WAITING'"))
+    /// Whether any message has not ended. It is false while the database is down or is not PostgreSQL, because that is
+    /// no matter of an application that schedules nothing.
+    boolean hasMessages() {
+        try {
+            if (!exists()) {
+                return false;
+            }
+        } catch (DataAccessException unknown) {
+            return false;
+        }
+        return jdbc.sql(tables.in("SELECT min(state) IS NOT NULL FROM outbox_scheduled_message WHERE ended_at IS NULL"))
                 .query(Boolean.class)
                 .single();
+    }
+
+    /// Returns the time by the database's clock.
+    public Instant now() {
+        return jdbc.sql("SELECT clock_timestamp()")
+                .query(OffsetDateTime.class)
+                .single()
+                .toInstant();
+    }
+
+    /// Begins a statement that uses the default names of the tables.
+    JdbcClient.StatementSpec sql(String statement) {
+        return jdbc.sql(tables.in(statement));
     }
 
     /// Returns a comma-separated SQL list, with `format` applied to the name of each message column.

@@ -19,12 +19,15 @@ final class ScheduledMessagesHealthIndicator implements HealthIndicator {
     public Health health() {
         var overdue = poller.overdue();
         return poller.waitingFor()
-                .or(() -> overdue.compareTo(TOLERATED) > 0
-                        ? Optional.of("due messages: a backlog, a lock, or rows that the outbox table refuses")
+                .or(() -> overdue.time().compareTo(TOLERATED) > 0
+                        ? Optional.of(
+                                overdue.message().isEmpty()
+                                        ? "a poll that hangs"
+                                        : "the overdue message " + overdue.message())
                         : Optional.empty())
                 .map(awaited -> Health.status("WAITING").withDetail("waitingFor", awaited))
                 .orElseGet(Health::up)
-                .withDetail("overdueSeconds", overdue.toSeconds())
+                .withDetail("overdueSeconds", overdue.time().toSeconds())
                 .build();
     }
 }

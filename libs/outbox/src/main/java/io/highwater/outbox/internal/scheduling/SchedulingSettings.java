@@ -6,13 +6,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Settings of scheduled messages.
 ///
-/// @param enabled Whether the outbox accepts scheduled messages. This adds a table, and a thread that polls it.
 /// @param pollInterval How often an idle instance polls for due messages, from 10 ms to a minute.
 /// @param batchSize Maximum number of due messages that one transaction moves, from 1 to 10,000.
-/// @param nameRetention How long a sent message's name is kept, to report a cancellation as too late. 0 is forever.
+/// @param nameRetention How long a sent message's name is kept, to report a cancellation as too late. Stopped
+///     schedules and the audit are kept as long. 0 is forever.
 @ConfigurationProperties("highwater.outbox.scheduling")
 public record SchedulingSettings(
-        @DefaultValue("false") boolean enabled,
         @DefaultValue("250ms") Duration pollInterval,
         @DefaultValue("1000") int batchSize,
         @DefaultValue("30d") Duration nameRetention) {

@@ -17,8 +17,8 @@ public record TableSettings(
 
     /// Custom names for individual tables.
     ///
-    /// @param outbox Name of the table outbox_event. With the suffix _scheduled, it also names
-    ///     outbox_scheduled_message.
+    /// @param outbox Name of the table outbox_event. With the suffixes _scheduled and _action, it also names
+    ///     outbox_scheduled_message and outbox_scheduled_action.
     /// @param inbox Name of the table inbox_message. With the suffixes _position, _replay and _progress, it also
     ///     names inbox_position, inbox_replay and inbox_progress.
     /// @param sagas Name of the table saga_instance. With the suffixes _input, _route and _element, it also names
@@ -40,6 +40,7 @@ public record TableSettings(
                 Map.ofEntries(
                         Map.entry("outbox_event", tables.outbox()),
                         Map.entry("outbox_scheduled_message", beside(tables.outbox(), "_scheduled")),
+                        Map.entry("outbox_scheduled_action", beside(tables.outbox(), "_action")),
                         Map.entry("inbox_message", tables.inbox()),
                         Map.entry("inbox_position", beside(tables.inbox(), "_position")),
                         Map.entry("inbox_replay", beside(tables.inbox(), "_replay")),

@@ -17,6 +17,7 @@ public final class Tables {
             "outbox_event",
             "outbox_expired_day",
             "outbox_scheduled_message",
+            "outbox_scheduled_action",
             "relay_heartbeat",
             "inbox_message",
             "inbox_position",
