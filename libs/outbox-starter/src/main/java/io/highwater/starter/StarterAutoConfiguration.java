@@ -1,8 +1,8 @@
 package io.highwater.starter;
 
-import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
 import io.highwater.listeners.ListenersAutoConfiguration;
 import io.highwater.listeners.internal.retry.DeliveryFailures;
+import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.testing.SchemaSetup;
@@ -44,9 +44,15 @@ public final class StarterAutoConfiguration {
     /// Checks the tables that the service's Flyway has made, because the mode `none` leaves them unchecked.
     @Bean
     @ConditionalOnBooleanProperty(name = "spring.flyway.enabled", matchIfMissing = true)
-    InitializingBean highwaterTablesCheck(Schemas schemas, SchemaSetup setup, List<Schema> declared, ScheduledMessageTable scheduled) {
-return () -> { if (!setup.isTestWithoutPostgres()) {
-declared.stream().filter(schema -> schemas.versionOf(schema) > 0).forEach(schemas::validate);
-scheduled.validate(); } };
+    InitializingBean highwaterTablesCheck(
+            Schemas schemas, SchemaSetup setup, List<Schema> declared, ScheduledMessageTable scheduled) {
+        return () -> {
+            if (!setup.isTestWithoutPostgres()) {
+                declared.stream()
+                        .filter(schema -> schemas.versionOf(schema) > 0)
+                        .forEach(schemas::validate);
+                scheduled.validate();
+            }
+        };
     }
 }

@@ -45,7 +45,7 @@ class ReviewRequestScheduler {
 
     /// Cancels the scheduled review request. A request that was already sent is harmless.
     void cancel(UUID order) {
-        if (settings.enabled() && outbox.cancel(nameOf(order)) == CancelResult.CANCELLED) {
+        if (outbox.cancel(nameOf(order)) == CancelResult.CANCELLED) {
             AfterCommit.run(() -> LOG.info("the request for a review is cancelled"));
         }
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.testkit.internal.bridge.Isolation;
 import io.highwater.testkit.internal.bridge.RunningBroker;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -131,7 +132,13 @@ public final class EmbeddedBroker implements AutoCloseable {
     /// @param dataSource a data source with a `getPassword()` method, such as HikariCP's or PostgreSQL's
     public EmbeddedRelay startRelay(DataSource dataSource) {
         var login = DatabaseLogin.of(dataSource);
-        return startRelay(login.jdbcUrl(), login.user(), login.password());
+        return startRelay(dataSource, login.user(), login.password());
+    }
+
+    /// Starts a relay like [#startRelay(String, String, String)], with a data source's URL. [#advanceTime] uses the
+    /// data source, so `user` needs no access to scheduled messages.
+    public EmbeddedRelay startRelay(DataSource dataSource, String user, String password) {
+        return startRelay(DatabaseLogin.of(dataSource).jdbcUrl(), user, password, dataSource::getConnection);
     }
 
     /// Starts the outbox relay from a PostgreSQL database to this broker. Returns when the rows that are already in
@@ -140,19 +147,25 @@ public final class EmbeddedBroker implements AutoCloseable {
     /// @param user a superuser, or a role with `REPLICATION` that may read the outbox table
     /// @throws IllegalStateException if the database lacks a prerequisite, such as `wal_level=logical`
     public EmbeddedRelay startRelay(String jdbcUrl, String user, String password) {
-        var login = new DatabaseLogin(jdbcUrl, user, password);
-        var relay = new EmbeddedRelay(running().startRelay(jdbcUrl, user, password), login, relays::remove);
+        return startRelay(jdbcUrl, user, password, () -> DriverManager.getConnection(jdbcUrl, user, password));
+    }
+
+    private EmbeddedRelay startRelay(
+            String jdbcUrl, String user, String password, ScheduledMessages.Connections application) {
+        var relay = new EmbeddedRelay(
+                running().startRelay(jdbcUrl, user, password), new ScheduledMessages(application), relays::remove);
         relays.add(relay);
         relay.awaitStart();
         return relay;
     }
 
-    /// Simulates the passing of time for the messages scheduled since the last [#reset], in the relays' databases.
-    /// Their due times are brought forward, and no clock changes. Returns when the application has moved the due
-    /// messages into its outbox.
+    /// Simulates the passing of time in the relays' databases, for declared schedules and for the messages scheduled
+    /// since the last [#reset]. Their due times are brought forward, and no clock changes. Returns when
+    /// the application
+    /// has moved the due messages into its outbox.
     ///
     /// @param time the time to advance by; not negative
-    /// @throws IllegalStateException if no relay's user may update a table of scheduled messages
+    /// @throws IllegalStateException if no relay has access to a table of scheduled messages
     /// @throws AssertionError        if a due message is not moved within 30 s
     public void advanceTime(Duration time) {
         if (time.isNegative()) {
@@ -161,17 +174,18 @@ public final class EmbeddedBroker implements AutoCloseable {
         var advanced = new HashSet<String>();
         relays.forEach(relay -> relay.scheduledMessages().advance(time, advanced));
         if (advanced.isEmpty()) {
-            throw new IllegalStateException("advanceTime needs highwater.outbox.scheduling.enabled=true, and a relay"
-                    + " whose user has SELECT and UPDATE on the table outbox_scheduled_message");
+            throw new IllegalStateException("advanceTime needs the table outbox_scheduled_message, and a relay that was"
+                    + " started with the application's DataSource or with a user who may update that table");
         }
     }
 
     /// Prepares the next test: ends all faults, waits for the relays, and hides existing records from [#published].
+    /// Recurring schedules return to their real times.
     /// Topics, records and consumer groups remain, so that the application's clients are not disturbed.
     public void reset() {
         faults.heal();
         awaitRelays(ConditionPoller.DEFAULT);
-        relays.forEach(EmbeddedRelay::forgetScheduledMessages);
+        relays.forEach(relay -> relay.scheduledMessages().reset());
         running().forgetRecords();
     }
 

@@ -13,11 +13,11 @@ public final class EmbeddedRelay implements AutoCloseable {
     private final RunningRelay relay;
     private final Consumer<EmbeddedRelay> onClose;
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile ScheduledMessages scheduled;
+    private final ScheduledMessages scheduled;
 
-    EmbeddedRelay(RunningRelay relay, DatabaseLogin login, Consumer<EmbeddedRelay> onClose) {
+    EmbeddedRelay(RunningRelay relay, ScheduledMessages scheduled, Consumer<EmbeddedRelay> onClose) {
         this.relay = relay;
-        this.scheduled = new ScheduledMessages(login);
+        this.scheduled = scheduled;
         this.onClose = onClose;
     }
 
@@ -42,10 +42,6 @@ public final class EmbeddedRelay implements AutoCloseable {
 
     ScheduledMessages scheduledMessages() {
         return scheduled;
-    }
-
-    void forgetScheduledMessages() {
-        scheduled = scheduled.fromNowOn();
     }
 
     /// Stops the relay and drops its replication slot. Idempotent.

@@ -38,7 +38,10 @@ final class HighwaterExtension implements BeforeAllCallback, BeforeEachCallback,
 
     @Override
     public void afterEach(ExtensionContext context) {
-        broker(context).faults().heal();
+        var broker = broker(context);
+        broker.faults().heal();
+        // The next test may have another broker, and the same database.
+        broker.relays().forEach(relay -> relay.scheduledMessages().rewind());
     }
 
     /// Leaves parameters with `@Autowired` to Spring's extension.

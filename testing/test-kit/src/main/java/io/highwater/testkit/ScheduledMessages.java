@@ -1,7 +1,6 @@
 package io.highwater.testkit;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
 /// The scheduled messages of one test in a database. Time is simulated by moving their due times, because the
 /// database's clock cannot be set. The application's own poller then sends them.
 ///
-/// Thread-safety: immutable.
+/// Thread-safety: any thread.
 final class ScheduledMessages {
     /// Finds the tables of scheduled messages by their columns, because their names are configurable.
     private static final String TABLES = """
@@ -30,51 +29,74 @@ final class ScheduledMessages {
     /// Upper limit of an advance. No message is due later, and more could overflow PostgreSQL's timestamps.
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
-    private final DatabaseLogin login;
-    private final long testBeganNs;
+    /// How long a declared schedule is awaited. It may be left from an application that no longer runs.
+    private static final Duration WHILE_DECLARED = Duration.ofSeconds(5);
+
+    private static final String OF_THIS_TEST = "ended_at IS NULL AND (appended_at >= ? OR declared)";
+
+    /// A recurring schedule also notes the advance, because its occurrences depend on the calendar.
+    private static final String ADVANCE = """
+        UPDATE %s SET due_at = due_at - micros * interval '1 microsecond',
+            advanced_micros = advanced_micros + CASE WHEN recurrence IS NULL THEN 0 ELSE micros END
+        FROM (SELECT ?::bigint AS micros) AS advance WHERE %s RETURNING row_id\
+        """;
+
+    /// Composes the statements that put the recurring schedules back. They get new ids, because consumers would
+    /// otherwise take the next test's occurrences for duplicates.
+    private static final String REWINDS = """
+        SELECT format('UPDATE %%s SET due_at = %%L, advanced_micros = 0, id = gen_random_uuid()'
+            ' WHERE id = %%L AND recurrence IS NOT NULL RETURNING row_id', tableoid::regclass, due_at, id)
+        FROM %s WHERE recurrence IS NOT NULL AND advanced_micros = 0 AND %s\
+        """;
+
+    private final Connections connections;
+    private final List<String> rewinds = new ArrayList<>();
+    private long testBeganNs = System.nanoTime() - LONGEST.toNanos();
+
+    /// Opens a connection of a user who may update the table.
+    interface Connections {
+        Connection open() throws SQLException;
+    }
 
     /// Creates an instance that includes the messages that are already scheduled.
-    ScheduledMessages(DatabaseLogin login) {
-        this(login, System.nanoTime() - LONGEST.toNanos());
+    ScheduledMessages(Connections connections) {
+        this.connections = connections;
     }
 
-    private ScheduledMessages(DatabaseLogin login, long testBeganNs) {
-        this.login = login;
-        this.testBeganNs = testBeganNs;
+    /// Puts the recurring schedules back to their real times.
+    synchronized void rewind() {
+        rewinds.forEach(rewind -> query(Long.class, rewind));
+        rewinds.clear();
     }
 
-    /// Returns an instance that covers only the messages appended after this call.
-    ScheduledMessages fromNowOn() {
-        return new ScheduledMessages(login, System.nanoTime());
+    /// Begins a test, which covers only the declared schedules and what is appended after this call.
+    synchronized void reset() {
+        rewind();
+        testBeganNs = System.nanoTime();
     }
 
     /// Brings the due times forward, and returns when the due messages are in the outbox table.
     ///
     /// @param advanced the tables that were already advanced, for example through another relay of the same
     ///     database. This database's tables are added
-    void advance(Duration time, Set<String> advanced) {
-        try (var connection = DriverManager.getConnection(login.jdbcUrl(), login.user(), login.password())) {
-            var since = testBegan(connection);
-            var micros = TimeUnit.MICROSECONDS.convert(time.compareTo(LONGEST) < 0 ? time : LONGEST);
-            var database = query(connection, String.class, DATABASE).getFirst();
-            var tables = query(connection, String.class, TABLES);
-            for (var table : tables) {
-                if (advanced.add(database + table)) {
-                    query(connection, Long.class, """
-                        UPDATE %s SET due_at = due_at - ? * interval '1 microsecond'
-                        WHERE state = 'WAITING' AND appended_at >= ? RETURNING row_id\
-                        """.formatted(table), micros, since);
-                }
+    synchronized void advance(Duration time, Set<String> advanced) {
+        var since = testBegan();
+        var micros = TimeUnit.MICROSECONDS.convert(time.compareTo(LONGEST) < 0 ? time : LONGEST);
+        var database = query(String.class, DATABASE).getFirst();
+        var tables = query(String.class, TABLES);
+        for (var table : tables) {
+            if (advanced.add(database + table)) {
+                rewinds.addAll(query(String.class, REWINDS.formatted(table, OF_THIS_TEST), since));
+                query(Long.class, ADVANCE.formatted(table, OF_THIS_TEST), micros, since);
             }
-            tables.forEach(table -> awaitMoved(connection, table, since));
-        } catch (SQLException failed) {
-            throw failure(failed);
         }
+        var until = query(OffsetDateTime.class, "SELECT clock_timestamp()").getFirst();
+        tables.forEach(table -> awaitMoved(table, since, until));
     }
 
     /// Returns the test's start by the database's clock. Latency makes each estimate early, so the latest is used.
-    private OffsetDateTime testBegan(Connection connection) {
-        return Stream.generate(() -> query(connection, OffsetDateTime.class, "SELECT clock_timestamp()")
+    private OffsetDateTime testBegan() {
+        return Stream.generate(() -> query(OffsetDateTime.class, "SELECT clock_timestamp()")
                         .getFirst()
                         .minusNanos(System.nanoTime() - testBeganNs))
                 .limit(5)
@@ -82,25 +104,32 @@ final class ScheduledMessages {
                 .orElseThrow();
     }
 
-    private static void awaitMoved(Connection connection, String table, OffsetDateTime since) {
-        var due = """
-            SELECT concat_ws(': ', type, error) FROM %s
-            WHERE state = 'WAITING' AND due_at <= now() AND appended_at >= ? LIMIT 3\
-            """.formatted(table);
+    private void awaitMoved(String table, OffsetDateTime since, OffsetDateTime until) {
+        var anyDue = "SELECT concat_ws(': ', type, error) FROM %s WHERE state <> 'PAUSED' AND due_at <= ? AND %s"
+                .formatted(table, OF_THIS_TEST);
+        if (ConditionPoller.until(
+                WHILE_DECLARED,
+                () -> query(String.class, anyDue + " LIMIT 1", until, since).isEmpty())) {
+            return;
+        }
+        var due = anyDue + " AND (NOT declared OR error IS NOT NULL) LIMIT 3";
         if (!ConditionPoller.until(
                 ConditionPoller.DEFAULT,
-                () -> query(connection, String.class, due, since).isEmpty())) {
+                () -> query(String.class, due, until, since).isEmpty())) {
             throw new AssertionError("The application did not send the due messages of %s within %s, such as %s"
                     .formatted(
                             table,
                             ConditionPoller.text(ConditionPoller.DEFAULT),
-                            query(connection, String.class, due, since)));
+                            query(String.class, due, until, since)));
         }
     }
 
-    /// Runs a query with a timeout, because an open transaction of the test may have locked a row.
-    private static <T> List<T> query(Connection connection, Class<T> type, String sql, Object... parameters) {
-        try (var statement = connection.prepareStatement(sql)) {
+    /// Runs a query with a timeout, because an open transaction of the test may have locked a row. The connection is
+    /// returned at once, because the application's poller may need it.
+    private <T> List<T> query(Class<T> type, String sql, Object... parameters) {
+        try (var connection = connections.open();
+                var statement = connection.prepareStatement(sql)) {
+            connection.setAutoCommit(true);
             statement.setQueryTimeout((int) ConditionPoller.DEFAULT.toSeconds());
             for (var i = 0; i < parameters.length; i++) {
                 statement.setObject(i + 1, parameters[i]);

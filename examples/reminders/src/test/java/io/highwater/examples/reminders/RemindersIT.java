@@ -1,16 +1,21 @@
 package io.highwater.examples.reminders;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.highwater.examples.reminders.Appointments.ReminderDue;
 import io.highwater.examples.reminders.Appointments.ReminderWithdrawn;
+import io.highwater.outbox.scheduling.ScheduleHeaders;
+import io.highwater.outbox.scheduling.ScheduledMessages;
 import io.highwater.testing.Postgres;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testkit.EmbeddedBroker;
 import io.highwater.testkit.HighwaterTest;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -20,7 +25,9 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 @SpringBootTest
-@HighwaterTest(topics = "reminders", relay = true)
+@HighwaterTest(
+        topics = {"reminders", "agendas"},
+        relay = true)
 @DirtiesContext
 @Tag("full")
 class RemindersIT {
@@ -116,6 +123,21 @@ class RemindersIT {
         broker.advanceTime(Duration.ofDays(30));
 
         broker.published("reminders").assertNone();
+    }
+
+    @RepeatedTest(2)
+    void eachTestGetsTheAgendasFromNowOn(@Autowired ScheduledMessages scheduled) {
+        var next = scheduled.find("agenda").orElseThrow().dueAt();
+        assertThat(next).isBefore(Instant.now().plus(Duration.ofHours(26)));
+
+        broker.advanceTime(Duration.between(Instant.now(), next).plusHours(50));
+
+        var times = broker.published("agendas").await(3).stream()
+                .map(agenda -> Instant.parse(agenda.headers().get(ScheduleHeaders.TIME))
+                        .atZone(ZoneId.of("Europe/Berlin")))
+                .toList();
+        var first = next.atZone(ZoneId.of("Europe/Berlin"));
+        assertThat(times).containsExactly(first, first.plusDays(1), first.plusDays(2));
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.highwater.outbox.autoconfigure;
 
-import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
 import io.highwater.outbox.internal.schema.SagaStepTable;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
+import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.schema.OutboxTable;
 import java.util.stream.Stream;
 import org.flywaydb.core.api.callback.Callback;
@@ -52,7 +52,7 @@ final class OutboxMigrationCallback implements Callback {
                                         .filter(schema -> reads(context, PARTICIPANT) && hasScripts(schema)))
                         .filter(schema -> schemas.versionOf(schema) > 0)
                         .forEach(schemas::migrate);
-                if ( reads(context, OUTBOX) && schemas.versionOf(OutboxTable.SCHEMA) > 0) {
+                if (reads(context, OUTBOX) && schemas.versionOf(OutboxTable.SCHEMA) > 0) {
                     new ScheduledMessageTable(database, Tables.DEFAULT).migrate();
                 }
             }

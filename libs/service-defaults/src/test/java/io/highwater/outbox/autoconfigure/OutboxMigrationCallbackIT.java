@@ -47,12 +47,7 @@ class OutboxMigrationCallbackIT {
         var other = new DriverManagerDataSource(TestDatabase.jdbcUrl("payments"), "payments", "payments");
         var schemas = new Schemas(other);
 
-        
-
-        shop().dataSource(other)
-                .callbacks(new OutboxMigrationCallback())
-                .load()
-                .migrate();
+        shop().dataSource(other).callbacks(new OutboxMigrationCallback()).load().migrate();
         assertThat(schemas.versionOf(ScheduledMessageTable.SCHEMA)).isEqualTo(2);
     }
 

@@ -3,7 +3,6 @@ package io.highwater.testkit.spring;
 import io.highwater.testkit.EmbeddedBroker;
 import io.highwater.testkit.HighwaterTest;
 import io.highwater.testkit.JsonFormat;
-import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
@@ -65,16 +64,7 @@ record HighwaterContextCustomizer(HighwaterTest test) implements ContextCustomiz
         if (user == null) {
             broker.startRelay(dataSource);
         } else {
-            broker.startRelay(
-                    url(dataSource), user, context.getEnvironment().getProperty("highwater.relay.password", ""));
-        }
-    }
-
-    private static String url(DataSource dataSource) {
-        try (var connection = dataSource.getConnection()) {
-            return connection.getMetaData().getURL();
-        } catch (SQLException failed) {
-            throw new IllegalStateException("The data source has no connection: " + failed.getMessage(), failed);
+            broker.startRelay(dataSource, user, context.getEnvironment().getProperty("highwater.relay.password", ""));
         }
     }
 }
