@@ -93,7 +93,8 @@ class AccessIT {
         "order-insights, GET /insights/customers/bob/open-orders",
         "order-insights, POST /insights/rebuild",
         "outbox-relay, POST /actuator/relay/orders",
-        "order-service, GET /actuator/readmodels"
+        "order-service, GET /actuator/readmodels",
+        "order-service, GET /actuator/scheduledmessages"
     })
     void operatorRoutesNeedAnOperator(String service, String route) throws Exception {
         assertThat(status("", service, route)).isEqualTo(401);

@@ -135,6 +135,17 @@ class WithoutTheShopIT {
         assertThat(page.locator("main .badge")).hasText("caught up");
         browser.inspect(page);
 
+        page.navigate("/cluster/scheduled?text=STOCKTAKING");
+        page.getByText("Pause…").click();
+        browser.inspect(page);
+        confirm(page, "closed for the holidays");
+        assertThat(page.locator(".scheduled .badge")).hasText("paused");
+        page.getByText("Send now…").click();
+        confirm(page, "before we close");
+        assertThat(page.locator("tr:has-text('before we close')")).containsText("olga");
+        assertThat(platform.rows("pharmacy", "SELECT type FROM outbox_event")).containsOnlyOnce("StocktakingDue.v1");
+        browser.inspect(page);
+
         for (String path : List.of(
                 "/",
                 chain,
@@ -154,6 +165,7 @@ class WithoutTheShopIT {
                 "/cluster/groups",
                 "/cluster/group?name=pharmacy",
                 "/cluster/read-models",
+                "/cluster/scheduled",
                 "/break")) {
             assertThat(page.navigate(path).status()).as(path).isEqualTo(200);
             assertThat(page.locator(".problem:not([data-late])")).hasCount(0);

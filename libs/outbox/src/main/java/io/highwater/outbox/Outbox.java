@@ -1,5 +1,6 @@
 package io.highwater.outbox;
 
+import io.highwater.outbox.scheduling.ScheduleRefusedException;
 import java.util.UUID;
 
 /// Publishes messages with the caller's transaction: committed together with its changes, or not at all.
@@ -29,6 +30,7 @@ public interface Outbox {
     /// place if its recurrence is unchanged. This also throws the exceptions of [#append(OutboxMessage)].
     ///
     /// @throws IllegalArgumentException if the schedule recurs, and has no name
+    /// @throws ScheduleRefusedException if a single message has the name of a declared schedule
     /// @throws io.highwater.outbox.schema.SetupException if the table of scheduled messages is missing or outdated
     /// @throws org.springframework.dao.DataIntegrityViolationException if a limit of the [Schedule] is exceeded.
     ///     The transaction then fails, even if the exception is caught
@@ -41,6 +43,7 @@ public interface Outbox {
     /// another transaction is sending or changing that message.
     ///
     /// @throws IllegalStateException without a transaction of the outbox's data source
+    /// @throws ScheduleRefusedException if the name is that of a declared schedule
     /// @throws UnsupportedOperationException if the implementation does not override this method
     default CancelResult cancel(String name) {
         throw new UnsupportedOperationException(getClass().getName() + " does not schedule messages");

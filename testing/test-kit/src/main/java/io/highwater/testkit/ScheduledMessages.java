@@ -34,21 +34,6 @@ final class ScheduledMessages {
 
     private static final String OF_THIS_TEST = "ended_at IS NULL AND (appended_at >= ? OR declared)";
 
-    /// A recurring schedule also notes the advance, because its occurrences depend on the calendar.
-    private static final String ADVANCE = """
-        UPDATE %s SET due_at = due_at - micros * interval '1 microsecond',
-            advanced_micros = advanced_micros + CASE WHEN recurrence IS NULL THEN 0 ELSE micros END
-        FROM (SELECT ?::bigint AS micros) AS advance WHERE %s RETURNING row_id\
-        """;
-
-    /// Composes the statements that put the recurring schedules back. They get new ids, because consumers would
-    /// otherwise take the next test's occurrences for duplicates.
-    private static final String REWINDS = """
-        SELECT format('UPDATE %%s SET due_at = %%L, advanced_micros = 0, id = gen_random_uuid()'
-            ' WHERE id = %%L AND recurrence IS NOT NULL RETURNING row_id', tableoid::regclass, due_at, id)
-        FROM %s WHERE recurrence IS NOT NULL AND advanced_micros = 0 AND %s\
-        """;
-
     private final Connections connections;
     private final List<String> rewinds = new ArrayList<>();
     private long testBeganNs = System.nanoTime() - LONGEST.toNanos();
@@ -86,12 +71,31 @@ final class ScheduledMessages {
         var tables = query(String.class, TABLES);
         for (var table : tables) {
             if (advanced.add(database + table)) {
-                rewinds.addAll(query(String.class, REWINDS.formatted(table, OF_THIS_TEST), since));
-                query(Long.class, ADVANCE.formatted(table, OF_THIS_TEST), micros, since);
+                rewinds.addAll(query(String.class, rewindsOf(table), since));
+                query(Long.class, advanceOf(table), micros, since);
             }
         }
         var until = query(OffsetDateTime.class, "SELECT clock_timestamp()").getFirst();
         tables.forEach(table -> awaitMoved(table, since, until));
+    }
+
+    /// A recurring schedule also notes the advance, because its occurrences depend on the calendar.
+    private static String advanceOf(String table) {
+        return """
+            UPDATE %s SET due_at = due_at - micros * interval '1 microsecond',
+                advanced_micros = advanced_micros + CASE WHEN recurrence IS NULL THEN 0 ELSE micros END
+            FROM (SELECT ?::bigint AS micros) AS advance WHERE %s RETURNING row_id\
+            """.formatted(table, OF_THIS_TEST);
+    }
+
+    /// Selects the statements that put the recurring schedules back. They get new ids, because consumers would
+    /// otherwise take the next test's occurrences for duplicates.
+    private static String rewindsOf(String table) {
+        return """
+            SELECT format('UPDATE %%s SET due_at = %%L, advanced_micros = 0, id = gen_random_uuid()'
+                ' WHERE id = %%L AND recurrence IS NOT NULL RETURNING row_id', tableoid::regclass, due_at, id)
+            FROM %s WHERE recurrence IS NOT NULL AND advanced_micros = 0 AND %s\
+            """.formatted(table, OF_THIS_TEST);
     }
 
     /// Returns the test's start by the database's clock. Latency makes each estimate early, so the latest is used.
@@ -129,7 +133,7 @@ final class ScheduledMessages {
     private <T> List<T> query(Class<T> type, String sql, Object... parameters) {
         try (var connection = connections.open();
                 var statement = connection.prepareStatement(sql)) {
-            connection.setAutoCommit(true);
+
             statement.setQueryTimeout((int) ConditionPoller.DEFAULT.toSeconds());
             for (var i = 0; i < parameters.length; i++) {
                 statement.setObject(i + 1, parameters[i]);
@@ -138,6 +142,9 @@ final class ScheduledMessages {
                 var values = new ArrayList<T>();
                 while (rows.next()) {
                     values.add(rows.getObject(1, type));
+                }
+                if (!connection.getAutoCommit()) {
+                    connection.commit();
                 }
                 return values;
             }

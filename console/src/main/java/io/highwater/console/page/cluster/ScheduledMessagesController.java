@@ -33,7 +33,9 @@ final class ScheduledMessagesController {
 
     private static final Map<String, Action> ACTIONS = Map.of(
             "pause", new Action("Pause", "Nothing is sent until it is resumed."),
-            "resume", new Action("Resume", "A message that is due is sent. A schedule skips what fell into the pause."),
+            "resume",
+                    new Action(
+                            "Resume", "A message that is due is sent. A schedule skips all that is due, and goes on."),
             "send-now",
                     new Action(
                             "Send now", "A message is sent early. A schedule sends an extra one, and keeps its times."),

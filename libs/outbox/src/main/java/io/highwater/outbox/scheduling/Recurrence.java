@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.regex.Pattern;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
@@ -49,8 +50,14 @@ public sealed interface Recurrence {
     record Cron(CronExpression expression, ZoneId zone) implements Recurrence {
         private static final CronExpression HOURLY = CronExpression.parse("@hourly");
 
+        /// A day that is counted back beyond the start of a short month, for which Spring's times go backwards.
+        private static final Pattern BEFORE_FEBRUARY = Pattern.compile("L-0*(2[89]|[3-9]\\d|[1-9]\\d\\d)");
+
         public Cron {
             Assert.notNull(zone, "the zone is null");
+            Assert.isTrue(
+                    !BEFORE_FEBRUARY.matcher(expression.toString()).find(),
+                    "L-n in a cron expression must be at most L-27");
             matchAfter(expression, LocalDateTime.of(2000, 1, 1, 0, 0));
         }
 
@@ -76,7 +83,9 @@ public sealed interface Recurrence {
 
         private static LocalDateTime matchAfter(CronExpression expression, LocalDateTime time) {
             var next = expression.next(time);
-            Assert.notNull(next, () -> "the cron expression \"%s\" matches no date".formatted(expression));
+            Assert.isTrue(
+                    next != null && next.isAfter(time),
+                    () -> "the cron expression \"%s\" matches no date".formatted(expression));
             return next;
         }
 

@@ -9,7 +9,7 @@ import org.springframework.util.Assert;
 ///
 /// @param state null for every state
 /// @param name the beginning of the name, in its exact case. It is found through an index, and sorts the page by name
-/// @param text a part of the name, topic, key or type, in any case. This search may read the whole table
+/// @param text a part of the name, topic, key or type, in any case. This search reads the whole table
 /// @param cursor the previous page's [nextCursor][ScheduledMessages.Page#nextCursor]; empty for the first page
 /// @param size the most messages on the page, from 1 to 1,000
 public record ScheduleQuery(@Nullable State state, String name, String text, String cursor, int size) {

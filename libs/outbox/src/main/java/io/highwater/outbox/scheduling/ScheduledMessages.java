@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The operator's view of an application's scheduled messages, as a bean. Any instance gives the same answers.
+/// The operator's view of an application's scheduled messages, as a bean. It covers those of all instances.
 ///
 /// An action joins the caller's transaction, if there is one, and is audited in it. It throws a
 /// [ScheduleRefusedException] if the message has been sent or cancelled meanwhile.
@@ -29,7 +29,7 @@ public interface ScheduledMessages {
     /// Holds the message back, even after its due time. A recurring schedule stays paused when it is appended again.
     void pause(long id, ScheduleRequest request);
 
-    /// Ends a pause. A message that became due is sent, but a recurring schedule skips what fell into the pause.
+    /// Ends a pause. A message that became due is sent, but a recurring schedule skips all that is due.
     void resume(long id, ScheduleRequest request);
 
     /// Sends the message, even a paused one. A recurring schedule sends an extra message, and is otherwise unchanged.

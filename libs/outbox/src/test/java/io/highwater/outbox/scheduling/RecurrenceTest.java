@@ -75,6 +75,18 @@ class RecurrenceTest {
                 .contains(next.toInstant());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"L", "L-1", "L-27", "LW", "1W", "15W", "28W", "31W", "31"})
+    void aSpecialDayRecursForDecades(String day) {
+        for (var hours : List.of("2", "*")) {
+            var times = occurrences(Schedule.cron("0 30 %s %s * *".formatted(hours, day), BERLIN), Instant.EPOCH)
+                    .limit(1_000)
+                    .toList();
+
+            assertThat(times).isSorted().doesNotHaveDuplicates();
+        }
+    }
+
     @Test
     void anIntervalKeepsItsPhase() {
         var hourly = new Recurrence.Interval(Duration.ofHours(1));
@@ -91,6 +103,9 @@ class RecurrenceTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Schedule.cron("0 0 0 30 2 *", BERLIN))
                 .withMessageContaining("matches no date");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Schedule.cron("0 30 2 L-28 * *", BERLIN))
+                .withMessageContaining("at most L-27");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Schedule.every(Duration.ofMillis(999)))
                 .withMessageContaining("from a second");

@@ -1,12 +1,14 @@
 package io.highwater.outbox.internal.scheduling;
 
 import io.highwater.outbox.scheduling.RecurringMessage;
+import io.highwater.outbox.scheduling.ScheduleRefusedException;
 import io.highwater.outbox.schema.SetupException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
 /// The recurring schedules that this instance has as beans. It leaves those of other instances alone, because it cannot
@@ -39,8 +41,17 @@ public final class DeclaredSchedules {
         return byName.get().values();
     }
 
-    boolean has(String name) {
-        return byName.get().containsKey(name);
+    boolean has(@Nullable String name) {
+        return name != null && byName.get().containsKey(name);
+    }
+
+    /// @throws ScheduleRefusedException if this instance declares the name, so that the schedule must not end
+    void requireUndeclared(@Nullable String name) {
+        if (has(name)) {
+            throw new ScheduleRefusedException(
+                    "The code declares %s, so a start would bring it back: pause it, or remove its bean."
+                            .formatted(name));
+        }
     }
 
     String[] names() {

@@ -138,8 +138,10 @@ final class DueMessagePoller implements SmartLifecycle {
     }
 
     private Optional<Overdue> oldestDue() {
-        table.use();
-        return autoCommit.execute(_ -> due.oldest());
+        return autoCommit.execute(_ -> {
+            table.use();
+            return due.oldest();
+        });
     }
 
     private boolean moveDue() {

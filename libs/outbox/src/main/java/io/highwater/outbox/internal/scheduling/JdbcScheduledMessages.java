@@ -55,22 +55,22 @@ final class JdbcScheduledMessages implements ScheduledMessages {
 
     @Override
     public Page list(ScheduleQuery query) {
-        return table.exists() ? queries.list(query) : new Page(List.of(), null);
+        return isPresent() ? queries.list(query) : new Page(List.of(), null);
     }
 
     @Override
     public Optional<ScheduledMessage> find(long id) {
-        return table.exists() ? queries.find("row_id = :value", id) : Optional.empty();
+        return isPresent() ? queries.find("row_id = :value", id) : Optional.empty();
     }
 
     @Override
     public Optional<ScheduledMessage> find(String name) {
-        return table.exists() ? queries.find("name = :value", name) : Optional.empty();
+        return isPresent() ? queries.find("name = :value", name) : Optional.empty();
     }
 
     @Override
     public List<AuditEntry> audit() {
-        return table.exists()
+        return isPresent()
                 ? table.sql(AUDIT)
                         .query((row, _) -> new AuditEntry(
                                 row.getObject("taken_at", OffsetDateTime.class).toInstant(),
@@ -131,13 +131,18 @@ final class JdbcScheduledMessages implements ScheduledMessages {
     @Override
     public void cancel(long id, ScheduleRequest request) {
         act("CANCEL", id, request, message -> {
-            if (message.name() != null && declared.has(message.name())) {
-                throw new ScheduleRefusedException(
-                        "The code declares %s, so a start would bring it back: pause it, or remove its bean."
-                                .formatted(message.name()));
-            }
+            declared.requireUndeclared(message.name());
             set("state = 'CANCELLED', " + END, id);
         });
+    }
+
+    /// Whether there is a table. An outdated one is an error, because it may hold messages.
+    private boolean isPresent() {
+        if (table.isCurrent()) {
+            return true;
+        }
+        table.validate();
+        return false;
     }
 
     private void set(String assignments, long id) {

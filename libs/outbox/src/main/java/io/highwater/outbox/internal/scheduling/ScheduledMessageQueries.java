@@ -45,6 +45,11 @@ final class ScheduledMessageQueries {
         ORDER BY due_at, row_id LIMIT %%1$s\
         """.formatted(COLUMNS, MATCHES);
 
+    /// Names no state, so PostgreSQL reads the table in sequence. For a rare text, the index is ten times slower.
+    private static final String BY_TEXT = """
+        %s AND (due_at, row_id) > (:time::timestamptz, :rowId::bigint) AND %s ORDER BY due_at, row_id LIMIT %%s\
+        """.formatted(COLUMNS, MATCHES);
+
     private static final String BY_NAME = """
         %s AND name IS NOT NULL AND name COLLATE "C" ^@ :name AND name COLLATE "C" > :cursor AND %s
         ORDER BY name COLLATE "C" LIMIT %%s\
@@ -67,7 +72,8 @@ final class ScheduledMessageQueries {
 
     Page list(ScheduleQuery query) {
         var isByName = !query.name().isEmpty();
-        var statement = table.sql((isByName ? BY_NAME : BY_TIME).formatted(query.size() + 1))
+        var byTimeOrText = query.text().isEmpty() ? BY_TIME : BY_TEXT;
+        var statement = table.sql((isByName ? BY_NAME : byTimeOrText).formatted(query.size() + 1))
                 .param("declared", declared.names())
                 .param("state", Objects.toString(query.state(), null), Types.VARCHAR)
                 .param("text", query.text());

@@ -82,12 +82,15 @@ public final class ScheduledMessageStore {
     public ScheduleResult save(Row row, String source, Schedule schedule) {
         table.use();
         var recurrence = schedule.recurrence();
+        if (recurrence == null) {
+            declared.requireUndeclared(schedule.name());
+        }
         var statement = table.sql(SAVE)
                 .param("name", schedule.name(), Types.VARCHAR)
                 .param("state", recurrence == null ? "WAITING" : "RECURRING")
                 .param("recurrence", Objects.toString(recurrence, null), Types.VARCHAR)
                 .param("missed", recurrence == null ? null : schedule.missed().name(), Types.VARCHAR)
-                .param("declared", recurrence != null && declared.has(String.valueOf(schedule.name())))
+                .param("declared", declared.has(schedule.name()))
                 .param("first", timestampOf(firstOccurrenceOf(schedule)), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("time", timestampOf(schedule.time()), Types.TIMESTAMP_WITH_TIMEZONE)
                 .param("micros", microsOf(schedule.delay()), Types.BIGINT)
@@ -122,6 +125,7 @@ public final class ScheduledMessageStore {
     /// Cancels the message with this name, unless it has ended.
     public CancelResult cancel(String name) {
         table.use();
+        declared.requireUndeclared(name);
         var result = resultOf(table.sql("SELECT state FROM outbox_scheduled_message WHERE name = ? FOR UPDATE")
                 .param(name)
                 .query(String.class)
@@ -133,16 +137,28 @@ public final class ScheduledMessageStore {
         return result;
     }
 
-    /// Deletes messages that ended before `time`, the actions before it, and schedules that have been due since then
-    /// without an instance that declares them. Returns the largest of the three numbers.
+    /// Marks a schedule that a child context declares, and has appended through the outbox of its parent.
+    void markDeclared(String name) {
+        if (table.isCurrent()) {
+            table.sql(
+                            "UPDATE outbox_scheduled_message SET declared = true WHERE name = ? AND recurrence IS NOT NULL AND NOT declared")
+                    .param(name)
+                    .update();
+        }
+    }
+
+    /// Deletes messages that ended before `time`, the actions before it, and schedules that no instance has been
+    /// declaring for 30 days. Returns the largest of the three numbers.
     int deleteEndedBefore(Instant time, int limit) {
-        if (!table.exists()) {
+        if (!table.isCurrent()) {
             return 0;
         }
         var deleted = 0;
         for (var statement : List.of(
                 DELETE.formatted("ended_at < :time ORDER BY ended_at"),
-                DELETE.formatted("ended_at IS NULL AND state = 'RECURRING' AND due_at < :time AND NOT " + IS_SENT_HERE),
+                DELETE.formatted(
+                        "ended_at IS NULL AND state = 'RECURRING' AND due_at < now() - interval '30 days' AND NOT "
+                                + IS_SENT_HERE),
                 "DELETE FROM outbox_scheduled_action WHERE taken_at < :time")) {
             var rows = table.sql(statement)
                     .param("time", timestampOf(time))

@@ -8,6 +8,7 @@ import io.highwater.outbox.internal.schema.Catalog;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.transaction.AutoCommit;
 import io.highwater.outbox.schema.SetupException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -47,11 +48,13 @@ public final class ScheduledMessageTable {
     private final Tables tables;
     private final Catalog catalog;
     private final Schemas schemas;
+    private final AutoCommit autoCommit;
     private volatile boolean isInUse;
 
     public ScheduledMessageTable(DataSource database, Tables tables) {
         this.jdbc = JdbcClient.create(database);
         this.tables = tables;
+        this.autoCommit = new AutoCommit(database);
         this.catalog = new Catalog(jdbc, tables);
         this.schemas = new Schemas(database, tables, "");
     }
@@ -99,27 +102,34 @@ public final class ScheduledMessageTable {
     }
 
     /// Whether there is a table of this name that is the library's.
-    boolean exists() {
+    private boolean exists() {
         try {
-            return isInUse || catalog.versionOf(SCHEMA) > 0;
+            return catalog.versionOf(SCHEMA) > 0;
         } catch (SetupException unrelatedTable) {
             return false;
         }
+    }
+
+    /// Whether the table exists with all of its scripts.
+    boolean isCurrent() {
+        return isInUse
+                || (exists() && catalog.versionOf(SCHEMA) == SCHEMA.scripts().size());
     }
 
     /// Whether any message has not ended. It is false while the database is down or is not PostgreSQL, because that is
     /// no matter of an application that schedules nothing.
     boolean hasMessages() {
         try {
-            if (!exists()) {
+            if (!autoCommit.execute(_ -> exists())) {
                 return false;
             }
         } catch (DataAccessException unknown) {
             return false;
         }
-        return jdbc.sql(tables.in("SELECT min(state) IS NOT NULL FROM outbox_scheduled_message WHERE ended_at IS NULL"))
-                .query(Boolean.class)
-                .single();
+        return autoCommit.execute(
+                _ -> sql("SELECT min(state) IS NOT NULL FROM outbox_scheduled_message WHERE ended_at IS NULL")
+                        .query(Boolean.class)
+                        .single());
     }
 
     /// Returns the time by the database's clock.

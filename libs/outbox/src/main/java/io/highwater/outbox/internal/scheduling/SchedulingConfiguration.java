@@ -50,12 +50,15 @@ public final class SchedulingConfiguration {
             DataSource dataSource,
             ScheduledMessageTable table,
             DeclaredSchedules declared,
+            ScheduledMessageStore store,
             ObjectProvider<Outbox> outbox,
             SchedulingSettings settings,
             SchemaSetup setup) {
         Runnable declare = () -> declared.all()
-                .forEach(bean -> transactionsOf(dataSource)
-                        .executeWithoutResult(_ -> outbox.getObject().append(bean.message(), bean.schedule())));
+                .forEach(bean -> transactionsOf(dataSource).executeWithoutResult(_ -> {
+                    outbox.getObject().append(bean.message(), bean.schedule());
+                    store.markDeclared(bean.name());
+                }));
         return new DueMessagePoller(
                 table, declared, new AutoCommit(dataSource), settings, declare, !setup.isTestWithoutPostgres());
     }

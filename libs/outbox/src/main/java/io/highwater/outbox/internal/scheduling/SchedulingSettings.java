@@ -8,8 +8,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 ///
 /// @param pollInterval How often an idle instance polls for due messages, from 10 ms to a minute.
 /// @param batchSize Maximum number of due messages that one transaction moves, from 1 to 10,000.
-/// @param nameRetention How long a sent message's name is kept, to report a cancellation as too late. Stopped
-///     schedules and the audit are kept as long. 0 is forever.
+/// @param nameRetention How long a sent message's name is kept, to report a cancellation as too late. The audit
+///     of operators' actions is kept as long. 0 is forever.
 @ConfigurationProperties("highwater.outbox.scheduling")
 public record SchedulingSettings(
         @DefaultValue("250ms") Duration pollInterval,

@@ -225,6 +225,29 @@ class RecurringMessagesIT {
     }
 
     @Test
+    void theApplicationCannotEndWhatItDeclares() {
+        application.declaring(DAILY).run(instance -> {
+            assertThatThrownBy(() -> application.append(instance, REPORT, TOMORROW.withName("report")))
+                    .isInstanceOf(ScheduleRefusedException.class);
+            assertThatThrownBy(() -> application.transactions.execute(
+                            _ -> instance.getBean(Outbox.class).cancel("report")))
+                    .isInstanceOf(ScheduleRefusedException.class);
+        });
+    }
+
+    @Test
+    void theDeclarationOfAChildContextStopsWithIt() {
+        application.declaring().run(parent -> {
+            application
+                    .declaring(DAILY)
+                    .withParent(parent)
+                    .run(child -> assertThat(report(child).state()).isEqualTo(RECURRING));
+
+            assertThat(report(parent).state()).isEqualTo(STOPPED);
+        });
+    }
+
+    @Test
     void twoDeclarationsOfOneNameStopTheStart() {
         application
                 .declaring(DAILY, DAILY.whenMissed(Missed.SEND_ALL))
