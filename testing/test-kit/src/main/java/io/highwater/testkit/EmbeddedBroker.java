@@ -160,9 +160,8 @@ public final class EmbeddedBroker implements AutoCloseable {
     }
 
     /// Simulates the passing of time in the relays' databases, for declared schedules and for the messages scheduled
-    /// since the last [#reset]. Their due times are brought forward, and no clock changes. Returns when
-    /// the application
-    /// has moved the due messages into its outbox.
+    /// since the last [#reset]. Their due times are brought forward, and no clock changes. Returns when the
+    /// application has moved the due messages into its outbox.
     ///
     /// @param time the time to advance by; not negative
     /// @throws IllegalStateException if no relay has access to a table of scheduled messages

@@ -11,6 +11,7 @@ import io.highwater.testing.Postgres;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testkit.EmbeddedBroker;
 import io.highwater.testkit.HighwaterTest;
+import io.highwater.testkit.PublishedRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -132,12 +133,17 @@ class RemindersIT {
 
         broker.advanceTime(Duration.between(Instant.now(), next).plusHours(50));
 
-        var times = broker.published("agendas").await(3).stream()
-                .map(agenda -> Instant.parse(agenda.headers().get(ScheduleHeaders.TIME))
-                        .atZone(ZoneId.of("Europe/Berlin")))
-                .toList();
+        var agendas = broker.published("agendas")
+                .matching("from now on", agenda -> !timeOf(agenda).isBefore(next));
         var first = next.atZone(ZoneId.of("Europe/Berlin"));
-        assertThat(times).containsExactly(first, first.plusDays(1), first.plusDays(2));
+        assertThat(agendas.await(3))
+                .map(RemindersIT::timeOf)
+                .containsExactly(
+                        next, first.plusDays(1).toInstant(), first.plusDays(2).toInstant());
+    }
+
+    private static Instant timeOf(PublishedRecord agenda) {
+        return Instant.parse(agenda.headers().get(ScheduleHeaders.TIME));
     }
 
     @Test

@@ -34,7 +34,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// Measures the cost of a million waiting messages. An empty and a full database alternate in one JVM, each with the
 /// test kit's relay. Lateness is measured at a `read_committed` consumer. Runs only when selected by name.
 @HighwaterTest(
-        topics = {"empty", "million"},
+        topics = {"empty", "million", "agendas"},
         partitions = 1)
 class SchedulingBenchmark {
     private static final int WARM_UP_ROUNDS = 2;
@@ -46,7 +46,7 @@ class SchedulingBenchmark {
         INSERT INTO outbox_scheduled_message (name, due_at, id, source, topic, message_key, type, subject, payload)
         SELECT gen_random_uuid(), now() + (1 + random() * 365) * interval '1 day', gen_random_uuid(), source, topic,
             message_key, type, subject, payload
-        FROM outbox_scheduled_message, generate_series(2, 1000000)\
+        FROM outbox_scheduled_message, generate_series(2, 1000000) WHERE state = 'WAITING'\
         """;
 
     /// The results of all rounds, by metric and database.

@@ -33,7 +33,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// Tests two processes that send 10,000 messages due in the same second, while cancelling and replacing them. Three
 /// times, a process is killed while it moves messages to the outbox.
-@HighwaterTest(topics = "reminders")
+@HighwaterTest(topics = {"reminders", "agendas"})
 @Tag("full")
 class TwoInstancesIT {
     static final int MESSAGES = 10_000;
@@ -81,7 +81,8 @@ class TwoInstancesIT {
 
         jdbc.sql("""
             UPDATE outbox_scheduled_message
-            SET due_at = due_at - ((SELECT min(due_at) FROM outbox_scheduled_message) - now())\
+            SET due_at = due_at - ((SELECT min(due_at) FROM outbox_scheduled_message WHERE state = 'WAITING') - now())
+            WHERE state = 'WAITING'\
             """).update();
         execute("SELECT pg_advisory_unlock(0)");
         for (var gate = 1; gate <= KILLS; gate++) {

@@ -57,7 +57,8 @@ final class OverdueMessages {
         table.sql("""
             UPDATE outbox_scheduled_message SET retry_at = now() + interval '1 minute', error = ?
             WHERE row_id = (SELECT row_id FROM outbox_scheduled_message
-                WHERE row_id = ? AND state || '' IN ('WAITING', 'RECURRING') AND due_at <= now() FOR UPDATE SKIP LOCKED)\
+                WHERE row_id = ? AND state || '' IN ('WAITING', 'RECURRING') AND due_at <= now()
+                FOR UPDATE SKIP LOCKED)\
             """).params(error, rowId).update();
     }
 }

@@ -35,7 +35,8 @@ final class ScheduledMessageQueries {
     /// `CASE` hides the filters from the planner, which would leave the index if it took them to be selective.
     private static final String MATCHES = """
         CASE WHEN :state::text <> %s THEN false
-            ELSE :text = '' OR strpos(lower(concat_ws(' ', name, topic, binary_topic, message_key, type)), lower(:text)) > 0 END\
+            WHEN :text = '' THEN true
+            ELSE strpos(lower(concat_ws(' ', name, topic, binary_topic, message_key, type)), lower(:text)) > 0 END\
         """.formatted(STATE);
 
     private static final String BY_TIME = """

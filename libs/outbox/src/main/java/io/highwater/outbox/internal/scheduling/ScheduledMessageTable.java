@@ -82,8 +82,7 @@ public final class ScheduledMessageTable {
 
     /// Checks that a message could be stored and sent. From then on, the table [is in use][#isInUse].
     ///
-    /// @throws SetupException if the table is missing or outdated, or the outbox's `headers` is the
-    /// application's own
+    /// @throws SetupException if the table is missing or outdated, or the outbox has a foreign column `headers`
     public void use() {
         if (isInUse) {
             return;
