@@ -10,6 +10,7 @@ import com.microsoft.playwright.options.RequestOptions;
 import io.highwater.runner.secure.Tokens;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ class WithoutTheShopIT {
         }
     }
 
-    private static void useTheConsole(Platform platform, ConsoleBrowser browser) {
+    private static void useTheConsole(Platform platform, ConsoleBrowser browser) throws SQLException {
         String token = new Tokens(platform.directory().secrets()).issue("olga", "operator", Duration.ofHours(1));
         Page page = browser.newVisitor();
         page.setExtraHTTPHeaders(Map.of("Authorization", "Bearer " + token));
