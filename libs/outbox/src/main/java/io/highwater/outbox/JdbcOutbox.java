@@ -50,7 +50,6 @@ public final class JdbcOutbox implements Outbox {
 
     @Override
     public ScheduleResult append(OutboxMessage message, Schedule schedule) {
-
         var row = failingTransaction(() -> factory.rowOf(message, schedule));
         return CurrentMessage.isReplayed()
                 ? new ScheduleResult(
@@ -62,7 +61,6 @@ public final class JdbcOutbox implements Outbox {
 
     @Override
     public CancelResult cancel(String name) {
-
         factory.requireTransaction().accept("a scheduled message was cancelled");
         Objects.requireNonNull(name, "the name is null");
         return CurrentMessage.isReplayed() ? CancelResult.NOT_FOUND : scheduled.cancel(name);

@@ -145,7 +145,6 @@ public final class RecordingOutbox implements Outbox {
 
     @Override
     public ScheduleResult append(OutboxMessage message, Schedule schedule) {
-
         var row = failingTransaction(() -> factory.rowOf(message, schedule));
         var present = Instant.now();
         var dueAt = schedule.dueAt(present);
@@ -161,7 +160,6 @@ public final class RecordingOutbox implements Outbox {
 
     @Override
     public synchronized CancelResult cancel(String name) {
-
         factory.requireTransaction().accept("a scheduled message was cancelled");
         var result = asOfThisTransaction().cancel(Objects.requireNonNull(name, "the name is null"));
         change(recording -> recording.cancel(name));

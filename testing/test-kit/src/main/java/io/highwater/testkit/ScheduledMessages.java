@@ -29,7 +29,7 @@ final class ScheduledMessages {
     /// Upper limit of an advance. No message is due later, and more could overflow PostgreSQL's timestamps.
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
-    /// How long a declared schedule is awaited. It may be left from an application that no longer runs.
+    /// How long a declared schedule is awaited. If no running instance has its bean, it is never sent.
     private static final Duration WHILE_DECLARED = Duration.ofSeconds(5);
 
     private static final String OF_THIS_TEST = "ended_at IS NULL AND (appended_at >= ? OR declared)";
@@ -133,7 +133,6 @@ final class ScheduledMessages {
     private <T> List<T> query(Class<T> type, String sql, Object... parameters) {
         try (var connection = connections.open();
                 var statement = connection.prepareStatement(sql)) {
-
             statement.setQueryTimeout((int) ConditionPoller.DEFAULT.toSeconds());
             for (var i = 0; i < parameters.length; i++) {
                 statement.setObject(i + 1, parameters[i]);

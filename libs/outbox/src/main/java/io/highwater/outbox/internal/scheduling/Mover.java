@@ -15,6 +15,6 @@ interface Mover {
     /// Returns the ids of the rows that [#moveBatch] would move.
     List<Long> nextBatch(int size);
 
-    /// Moves one row, unless it is of another kind, is no longer due, or another transaction has locked it.
+    /// Moves one row, if it is of this kind and due, and no other transaction has locked it.
     void moveOne(long rowId);
 }

@@ -140,10 +140,10 @@ public final class ScheduledMessageStore {
     /// Marks a schedule that a child context declares, and has appended through the outbox of its parent.
     void markDeclared(String name) {
         if (table.isCurrent()) {
-            table.sql(
-                            "UPDATE outbox_scheduled_message SET declared = true WHERE name = ? AND recurrence IS NOT NULL AND NOT declared")
-                    .param(name)
-                    .update();
+            table.sql("""
+                UPDATE outbox_scheduled_message SET declared = true
+                WHERE name = ? AND recurrence IS NOT NULL AND NOT declared\
+                """).param(name).update();
         }
     }
 

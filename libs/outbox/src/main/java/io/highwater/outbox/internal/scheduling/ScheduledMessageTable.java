@@ -3,6 +3,7 @@ package io.highwater.outbox.internal.scheduling;
 import static java.util.stream.Collectors.joining;
 
 import io.highwater.outbox.LogText;
+import io.highwater.outbox.internal.outage.Failure;
 import io.highwater.outbox.internal.row.Column;
 import io.highwater.outbox.internal.schema.Catalog;
 import io.highwater.outbox.internal.schema.Schema;
@@ -49,6 +50,7 @@ public final class ScheduledMessageTable {
     private final Catalog catalog;
     private final Schemas schemas;
     private final AutoCommit autoCommit;
+    private volatile boolean isCurrent;
     private volatile boolean isInUse;
 
     public ScheduledMessageTable(DataSource database, Tables tables) {
@@ -100,35 +102,43 @@ public final class ScheduledMessageTable {
         return isInUse;
     }
 
-    /// Whether there is a table of this name that is the library's.
     private boolean exists() {
+        return version() > 0;
+    }
+
+    /// Returns the number of applied scripts, which is 0 for an unrelated table of this name.
+    private int version() {
         try {
-            return catalog.versionOf(SCHEMA) > 0;
+            return catalog.versionOf(SCHEMA);
         } catch (SetupException unrelatedTable) {
-            return false;
+            return 0;
         }
     }
 
-    /// Whether the table exists with all of its scripts.
+    /// Whether the table exists with all of its scripts. Once it does, the catalog is not read again.
     boolean isCurrent() {
-        return isInUse
-                || (exists() && catalog.versionOf(SCHEMA) == SCHEMA.scripts().size());
+        if (!isCurrent && version() == SCHEMA.scripts().size()) {
+            isCurrent = true;
+        }
+        return isCurrent;
     }
 
-    /// Whether any message has not ended. It is false while the database is down or is not PostgreSQL, because that is
-    /// no matter of an application that schedules nothing.
+    /// Whether any message has not ended. It is false while the database is down or is not PostgreSQL, which an
+    /// application that schedules nothing need not report here.
+    ///
+    /// @throws DataAccessException if the table exists and cannot be read, as without a privilege
     boolean hasMessages() {
         try {
-            if (!autoCommit.execute(_ -> exists())) {
-                return false;
+            return autoCommit.execute(_ -> (isCurrent() || exists())
+                    && sql("SELECT min(state) IS NOT NULL FROM outbox_scheduled_message WHERE ended_at IS NULL")
+                            .query(Boolean.class)
+                            .single());
+        } catch (DataAccessException e) {
+            if (isCurrent && Failure.of(e) != Failure.INFRASTRUCTURE) {
+                throw e;
             }
-        } catch (DataAccessException unknown) {
             return false;
         }
-        return autoCommit.execute(
-                _ -> sql("SELECT min(state) IS NOT NULL FROM outbox_scheduled_message WHERE ended_at IS NULL")
-                        .query(Boolean.class)
-                        .single());
     }
 
     /// Returns the time by the database's clock.
