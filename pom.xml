@@ -41,6 +41,7 @@
     <module>examples/trip-saga</module>
     <module>examples/work-queue</module>
     <module>examples/reminders</module>
+    <module>examples/tenants</module>
     <module>examples/tutorial</module>
     <module>console</module>
     <module>runner/application-host</module>

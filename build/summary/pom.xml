@@ -159,6 +159,19 @@
     </dependency>
     <dependency>
       <groupId>io.highwater</groupId>
+      <artifactId>tenants</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
       <artifactId>other-systems</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

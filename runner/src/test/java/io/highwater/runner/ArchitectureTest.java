@@ -56,7 +56,9 @@ class ArchitectureTest {
         rebalance | ''
         redis     | ''
         redrive   | ''
-        replay    | directory
+        actuator  | directory
+        erase     | actuator directory
+        replay    | actuator directory
         secure    | postgres
         tenant    | ''
         """)

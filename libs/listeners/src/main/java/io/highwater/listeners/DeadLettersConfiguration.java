@@ -1,6 +1,8 @@
 package io.highwater.listeners;
 
 import io.highwater.listeners.internal.client.KafkaClients;
+import io.highwater.listeners.internal.erasure.DeadLetterEraser;
+import io.highwater.listeners.internal.handle.TenantScope;
 import io.highwater.listeners.internal.poll.QueueingConsumerFactory;
 import io.highwater.listeners.internal.redrive.DeadLetterCleanup;
 import io.highwater.listeners.internal.redrive.LocalListeners;
@@ -9,14 +11,18 @@ import io.highwater.listeners.internal.retry.DeliveryFailures;
 import io.highwater.listeners.internal.topic.DeadLetterRetention;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.consume.TopicSettings;
+import io.highwater.outbox.internal.erasure.Eraser;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.internal.transaction.AutoCommit;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
+import java.time.InstantSource;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.util.function.SingletonSupplier;
@@ -66,12 +72,20 @@ final class DeadLettersConfiguration {
     }
 
     @Bean
+    @Order(Eraser.LAST)
+    Eraser highwaterDeadLetterEraser(LocalListeners listeners, KafkaClients clients, Tenancy tenancy) {
+        return new DeadLetterEraser(listeners, clients.admin(), new TenantScope(tenancy), InstantSource.system());
+    }
+
+    @Bean
     DeadLetterCleanup highwaterDeadLetterCleanup(
             LocalListeners listeners,
             KafkaClients clients,
             DeadLetterRetention retention,
             Inbox inbox,
+            Tenancy tenancy,
             DataSource dataSource) {
-        return new DeadLetterCleanup(listeners, clients.admin(), retention, inbox, new AutoCommit(dataSource));
+        return new DeadLetterCleanup(
+                listeners, clients.admin(), retention, inbox, new TenantScope(tenancy), new AutoCommit(dataSource));
     }
 }

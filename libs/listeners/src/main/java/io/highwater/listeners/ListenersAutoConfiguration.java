@@ -12,6 +12,7 @@ import io.highwater.listeners.internal.handle.OutageProbe;
 import io.highwater.listeners.internal.handle.Participant;
 import io.highwater.listeners.internal.handle.SagaCommands;
 import io.highwater.listeners.internal.handle.SkippedRecordMetrics;
+import io.highwater.listeners.internal.handle.TenantScope;
 import io.highwater.listeners.internal.lifecycle.HandlerWatchdog;
 import io.highwater.listeners.internal.lifecycle.Subscriptions;
 import io.highwater.listeners.internal.poll.ActiveConsumers;
@@ -46,9 +47,12 @@ import io.highwater.outbox.internal.outage.OutageLog;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.DatabaseSetup;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.internal.testing.SchemaSetup;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
 import io.highwater.outbox.schema.SetupException;
+import io.highwater.outbox.tenant.Tenants;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
@@ -107,6 +111,12 @@ public final class ListenersAutoConfiguration {
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static TypedListenerDetector highwaterListenerDetector(ConfigurableListableBeanFactory beans) {
         return new TypedListenerDetector(beans);
+    }
+
+    @Bean
+    @ConditionalOnBean(Tenants.class)
+    static UntypedTenantAdvice highwaterUntypedTenantAdvice(ObjectProvider<Tenancy> tenancy) {
+        return new UntypedTenantAdvice(tenancy);
     }
 
     @Bean(name = RoutingContainerFactory.NAME, defaultCandidate = false)
@@ -187,8 +197,9 @@ public final class ListenersAutoConfiguration {
     }
 
     @Bean
-    PositionTracker highwaterPositionTracker(DataSource dataSource, Tables tables, LostRecordsReporter losses) {
-        return new PositionTracker(new PositionTable(dataSource, tables), losses, Clock.systemUTC());
+    PositionTracker highwaterPositionTracker(
+            DataSource dataSource, Tables tables, Tenancy tenancy, LostRecordsReporter losses) {
+        return new PositionTracker(new PositionTable(dataSource, tables, tenancy), losses, Clock.systemUTC());
     }
 
     @Bean
@@ -221,6 +232,7 @@ public final class ListenersAutoConfiguration {
             HandlerTimeout timeout,
             PlatformTransactionManager transactionManager,
             TransactionGuard guard,
+            Tenancy tenancy,
             ConfigurableListableBeanFactory beans,
             ObjectProvider<ObservationRegistry> observations,
             ObjectProvider<MeterRegistry> registries,
@@ -233,11 +245,12 @@ public final class ListenersAutoConfiguration {
                             + " mark the database's as @Primary.");
         }
         var transactions = new ListenerTransactions(transactionManager, dataSource, guard, timeout);
+        var tenants = new TenantScope(tenancy);
         return new HandlerContext(
                 inbox,
                 transactions,
                 new HandlerTransactionResolver(transactionManager, beans),
-                new OutageProbe(transactions, inbox, new ClusterProbe(clients.cluster(), clients.admin())),
+                new OutageProbe(transactions, inbox, new ClusterProbe(clients.cluster(), clients.admin()), tenancy),
                 // The URL's query parameters may contain a password.
                 new OutageLog(environment.getProperty("spring.datasource.url", "the database")
                         .split("\\?")[0]),
@@ -246,7 +259,8 @@ public final class ListenersAutoConfiguration {
                 new MessageMdc(settings.logFields(), settings.correlationLogKey()),
                 new SkippedRecordMetrics(registries.getIfUnique(() -> Metrics.globalRegistry)),
                 new SagaCommands(
-                        inbox, SingletonSupplier.of(() -> participant.getIfAvailable(() -> Participant.NONE))));
+                        inbox, SingletonSupplier.of(() -> participant.getIfAvailable(() -> Participant.NONE)), tenants),
+                tenants);
     }
 
     @Bean
@@ -321,11 +335,24 @@ public final class ListenersAutoConfiguration {
                     .getDataSourcePoolMetadata(dataSource);
             new ConcurrentKeysCheck(settings, factory.typedContainers(), Optional.ofNullable(pool))
                     .run(annotated.get());
-            if (!factory.typedContainers().isEmpty() && schema.usesDatabase()) {
-                context.transactions().checkManager();
-                context.resolver().checkManagers(context.transactions());
+            if (schema.usesDatabase() && !context.tenants().tenancy().hasTenants()) {
+                checkManagers(factory, context);
             }
         });
+    }
+
+    @Bean
+    DatabaseSetup highwaterTransactionManagerCheck(
+            @Qualifier(MessageListenerContainerFactory.NAME) MessageListenerContainerFactory factory,
+            HandlerContext context) {
+        return () -> checkManagers(factory, context);
+    }
+
+    private static void checkManagers(MessageListenerContainerFactory factory, HandlerContext context) {
+        if (!factory.typedContainers().isEmpty()) {
+            context.transactions().checkManager();
+            context.resolver().checkManagers(context.transactions());
+        }
     }
 
     @Bean

@@ -9,6 +9,7 @@ import io.highwater.listeners.internal.readmodel.ReadModelManager;
 import io.highwater.listeners.internal.readmodel.ReadModelsEndpoint;
 import io.highwater.listeners.internal.readmodel.ReplayTables;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.internal.transaction.AutoCommit;
 import javax.sql.DataSource;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
@@ -26,12 +27,14 @@ final class ReadModelsConfiguration {
     Declarations highwaterReadModelDeclarations(
             DataSource dataSource,
             Tables tables,
+            Tenancy tenancy,
             HandlerContext handlers,
             KafkaClients clients,
             Environment environment) {
-        var positions = new PositionTable(dataSource, tables);
+        var positions = new PositionTable(dataSource, tables, tenancy);
         var context = new ReadModel.Context(
                 new ReplayTables(dataSource, tables),
+                tenancy,
                 handlers.transactions(),
                 new AutoCommit(dataSource),
                 group -> handlers.inbox().knows(group) || positions.hasForgotten(group),

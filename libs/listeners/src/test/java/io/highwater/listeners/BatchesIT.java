@@ -35,6 +35,7 @@ import io.highwater.outbox.Envelope;
 import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.outbox.consume.Receiver;
 import io.highwater.outbox.internal.message.PayloadReader;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
 import io.highwater.outbox.internal.transaction.TransactionWatch;
 import io.highwater.testing.TestBroker;
@@ -324,7 +325,10 @@ class BatchesIT {
     void aTimeOutOfKafkaIsAnOutageOnlyWithoutABroker() {
         var thrown = new TimeoutException("the topic is not present in the metadata");
         var withoutBroker = new OutageProbe(
-                surroundings.transactions(), surroundings.inbox(), new ClusterProbe("localhost:1", Map.of()));
+                surroundings.transactions(),
+                surroundings.inbox(),
+                new ClusterProbe("localhost:1", Map.of()),
+                Tenancy.NONE);
 
         assertThat(surroundings.probe().explains(topic, thrown)).isFalse();
         assertThat(withoutBroker.explains(topic, thrown)).isTrue();
@@ -593,7 +597,8 @@ class BatchesIT {
                 surroundings.observations(),
                 surroundings.logKeys(),
                 surroundings.skipped(),
-                surroundings.commands());
+                surroundings.commands(),
+                surroundings.tenants());
         var factory = new Factories(application, limited, limitedConsumers()).create("attempts=1");
         var member = factory.createContainer(new NoteReceiver(topic, topic, Note.class, _ -> handler.run()));
         members.add(member);

@@ -8,6 +8,7 @@ import io.highwater.listeners.internal.position.PositionTracker;
 import io.highwater.listeners.internal.position.ResetPolicy;
 import io.highwater.listeners.internal.position.TopicIds;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.testing.TestBroker;
 import io.highwater.testing.TestDatabase;
 import java.time.Clock;
@@ -96,7 +97,8 @@ class LostPositionsIT extends ListenerFixture {
     @Test
     void thePositionOutlastsTheProcess(@Autowired DataSource database, @Autowired LostRecordsReporter losses)
             throws Exception {
-        try (var earlier = new PositionTracker(new PositionTable(database, Tables.DEFAULT), losses, Clock.systemUTC());
+        try (var earlier = new PositionTracker(
+                        new PositionTable(database, Tables.DEFAULT, Tenancy.NONE), losses, Clock.systemUTC());
                 var consumer = earlier.addTo(
                         new MockConsumer<>("none"),
                         name,
@@ -120,7 +122,8 @@ class LostPositionsIT extends ListenerFixture {
     void withoutItsTableTheLogSaysWhatToApply(@Autowired LostRecordsReporter losses, CapturedOutput log) {
         var database = new DriverManagerDataSource(
                 TestDatabase.jdbcUrl("payments") + "?currentSchema=absent", "payments", "payments");
-        try (var tracker = new PositionTracker(new PositionTable(database, Tables.DEFAULT), losses, Clock.systemUTC());
+        try (var tracker = new PositionTracker(
+                        new PositionTable(database, Tables.DEFAULT, Tenancy.NONE), losses, Clock.systemUTC());
                 var consumer = tracker.addTo(
                         new MockConsumer<>("none"),
                         name,

@@ -5,6 +5,7 @@ import io.highwater.listeners.internal.retry.DeliveryFailures;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageTable;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
+import io.highwater.outbox.internal.tenant.CurrentTenant;
 import io.highwater.outbox.internal.testing.SchemaSetup;
 import io.highwater.outbox.schema.SetupException;
 import java.util.List;
@@ -45,12 +46,19 @@ public final class StarterAutoConfiguration {
     @Bean
     @ConditionalOnBooleanProperty(name = "spring.flyway.enabled", matchIfMissing = true)
     InitializingBean highwaterTablesCheck(
-            Schemas schemas, SchemaSetup setup, List<Schema> declared, ScheduledMessageTable scheduled) {
+            Schemas schemas,
+            SchemaSetup setup,
+            List<Schema> declared,
+            ScheduledMessageTable scheduled,
+            CurrentTenant tenant) {
         return () -> {
-            if (!setup.isTestWithoutPostgres()) {
+            if (!setup.isTestWithoutPostgres() && !tenant.hasTenants()) {
                 declared.stream()
                         .filter(schema -> schemas.versionOf(schema) > 0)
-                        .forEach(schemas::validate);
+                        .forEach(schema -> {
+                            schemas.requireFirstOnPath(schema);
+                            schemas.validate(schema);
+                        });
                 scheduled.validate();
             }
         };

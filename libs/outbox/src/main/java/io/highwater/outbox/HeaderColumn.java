@@ -2,11 +2,13 @@ package io.highwater.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.highwater.outbox.tenant.Tenants;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Encodes and decodes the column `headers`: a JSON object of strings, and of `{"base64": …}` for bytes. The field
 /// `base64` is an array for a serializer's headers, which may repeat a name or have a null value.
@@ -93,6 +95,20 @@ final class HeaderColumn {
                     "the headers have %s bytes as JSON, but the outbox allows %s".formatted(size, MAX_BYTES));
         }
         return text;
+    }
+
+    /// Adds the tenant's header to a column value.
+    ///
+    /// @throws IllegalArgumentException if the message names another tenant
+    static String withTenant(@Nullable String column, String tenant) {
+        var named = column == null ? null : read(column).get(Tenants.HEADER);
+        if (named != null && !new String(named, UTF_8).equals(tenant)) {
+            throw new IllegalArgumentException(
+                    "the header %s names another tenant than the current one: use Tenants.runAs"
+                            .formatted(Tenants.HEADER));
+        }
+        var headers = column == null ? JSON.createObjectNode() : (ObjectNode) JSON.readTree(column);
+        return headers.put(Tenants.HEADER, tenant).toString();
     }
 
     /// Decodes a column value into the last value of each header, omitting headers whose last value is null.

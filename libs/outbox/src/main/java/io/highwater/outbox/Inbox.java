@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +29,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Records the messages that a consumer has handled, in the transaction that handles them. A message is identified by
 /// its source and id. The first message with a given id is stored under that id, where instances that ignore sources
-/// find it. Messages with that id from other sources are stored under a digest of id and source.
+/// find it. Messages with that id from other sources are stored under a digest of id and source. With tenants, each is
+/// preceded by the current one.
 ///
 /// Thread-safety: any thread.
 public final class Inbox {
@@ -55,6 +57,7 @@ public final class Inbox {
     private static final Logger LOG = LoggerFactory.getLogger(Inbox.class);
 
     private static final int MAX_CONSUMER_CHARS = 64;
+    private static final int MAX_ID_CHARS = 128;
     private static final int MAX_SOURCE_CHARS = 256;
 
     /// Inserts in sorted order, so that two transactions with the same messages cannot deadlock. `OFFSET 0` keeps
@@ -129,6 +132,18 @@ public final class Inbox {
     /// @param source null for a row that stands for its id from every source
     private record Row(@Nullable String source, String place) {}
 
+    private String byId(Identity message) {
+        return placeOf(message.id());
+    }
+
+    private String byDigest(Identity message) {
+        return placeOf(message.digest());
+    }
+
+    private String placeOf(String id) {
+        return tables.tenant().hasTenants() ? fit(tables.tenant().qualify(id), MAX_ID_CHARS) : id;
+    }
+
     /// Records that `consumer` handles this message.
     ///
     /// A concurrent transaction with the same message blocks here until the first ends, so only one handles it.
@@ -156,10 +171,10 @@ public final class Inbox {
     ///
     /// @param generation the number of the consumer's replays
     public Accepted acceptAll(String consumer, List<Identity> messages, int generation) {
-        var replayed = new HashSet<>(takeOver(consumer, messages, Identity::id, generation));
+        var replayed = new HashSet<>(takeOver(consumer, messages, this::byId, generation));
         var rest = without(messages, replayed);
         var unknown = insertAll(consumer, rest, generation);
-        replayed.addAll(takeOver(consumer, without(rest, unknown), Identity::digest, generation));
+        replayed.addAll(takeOver(consumer, without(rest, unknown), this::byDigest, generation));
         return new Accepted(unknown, replayed);
     }
 
@@ -169,11 +184,11 @@ public final class Inbox {
             var accepted = messages.stream()
                     .filter(message -> ids.contains(message.id()))
                     .toList();
-            takeOver(consumer, accepted, Identity::id, generation);
+            takeOver(consumer, accepted, this::byId, generation);
             return new HashSet<>(accepted);
         }
-        var accepted = new HashSet<>(insert(consumer, messages, Identity::id, Identity::digest, generation));
-        accepted.addAll(insert(consumer, without(messages, accepted), Identity::digest, Identity::id, generation));
+        var accepted = new HashSet<>(insert(consumer, messages, this::byId, this::byDigest, generation));
+        accepted.addAll(insert(consumer, without(messages, accepted), this::byDigest, this::byId, generation));
         return accepted;
     }
 
@@ -186,22 +201,25 @@ public final class Inbox {
         if (messageIds.isEmpty()) {
             return new HashSet<>();
         }
-        return new HashSet<>(jdbc.sql(tables.in("""
+        var inserted = jdbc.sql(tables.in("""
             INSERT INTO inbox_message (consumer, message_id)
             SELECT :consumer, id FROM unnest(:ids) AS id ORDER BY id
             ON CONFLICT DO NOTHING RETURNING message_id\
             """))
                 .param("consumer", fit(consumer, MAX_CONSUMER_CHARS))
-                .param("ids", messageIds.toArray(String[]::new))
+                .param("ids", messageIds.stream().map(this::placeOf).toArray(String[]::new))
                 .query(String.class)
-                .list());
+                .set();
+        return messageIds.stream()
+                .filter(id -> inserted.contains(placeOf(id)))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /// Whether `consumer` has handled this message, or one with its id from another source.
     public boolean mayKnow(String consumer, Identity message) {
         return jdbc.sql(tables.in(
                         "SELECT EXISTS (SELECT FROM inbox_message WHERE consumer = ? AND message_id IN (?, ?))"))
-                .params(fit(consumer, MAX_CONSUMER_CHARS), message.id(), message.digest())
+                .params(fit(consumer, MAX_CONSUMER_CHARS), byId(message), byDigest(message))
                 .query(Boolean.class)
                 .single();
     }
@@ -224,7 +242,7 @@ public final class Inbox {
                 .param(
                         "ids",
                         messages.stream()
-                                .flatMap(message -> Stream.of(message.id(), message.digest()))
+                                .flatMap(message -> Stream.of(byId(message), byDigest(message)))
                                 .toArray(String[]::new))
                 .update();
     }

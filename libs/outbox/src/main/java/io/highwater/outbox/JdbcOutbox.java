@@ -7,6 +7,7 @@ import io.highwater.outbox.internal.row.Row;
 import io.highwater.outbox.internal.row.RowInserter;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageStore;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.Placement;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
 import java.time.Clock;
 import java.util.List;
@@ -21,6 +22,7 @@ public final class JdbcOutbox implements Outbox {
     private final RowFactory factory;
     private final RowInserter inserter;
     private final ScheduledMessageStore scheduled;
+    private final Placement placement;
 
     /// @param source the producer's name in every message, such as `/order-service`
     /// @throws io.highwater.outbox.schema.SetupException if two serializers have the same topic or class
@@ -29,21 +31,25 @@ public final class JdbcOutbox implements Outbox {
             Tables tables,
             ScheduledMessageStore scheduled,
             TransactionGuard guard,
+            Placement placement,
             PayloadWriter payloads,
             List<OutboxSerializer> serializers,
             TraceContext traces,
             String source,
             Clock clock) {
         this.inserter = new RowInserter(jdbc, tables, source);
-        this.factory = new RowFactory(source, guard::require, new MessageEncoder(payloads, serializers), traces, clock);
+        this.factory = new RowFactory(
+                source, guard::require, new MessageEncoder(payloads, serializers), traces, clock, tables.tenant());
         this.scheduled = scheduled;
+        this.placement = placement;
     }
 
     @Override
     public UUID append(OutboxMessage message) {
         var row = failingTransaction(() -> factory.rowOf(message));
         if (!CurrentMessage.isReplayed()) {
-            inserter.insert(row);
+            placement.awaitDatabase();
+            inserter.insert(row).ifPresent(place -> undoingWrite(() -> placement.requirePublished(place)));
         }
         return UUID.fromString(row.id());
     }
@@ -51,18 +57,26 @@ public final class JdbcOutbox implements Outbox {
     @Override
     public ScheduleResult append(OutboxMessage message, Schedule schedule) {
         var row = failingTransaction(() -> factory.rowOf(message, schedule));
-        return CurrentMessage.isReplayed()
-                ? new ScheduleResult(
-                        UUID.fromString(row.id()),
-                        schedule.dueAt(factory.clock().instant()),
-                        CancelResult.NOT_FOUND)
-                : scheduled.save(row, factory.source(), schedule);
+        if (CurrentMessage.isReplayed()) {
+            return new ScheduleResult(
+                    UUID.fromString(row.id()), schedule.dueAt(factory.clock().instant()), CancelResult.NOT_FOUND);
+        }
+        placement.awaitDatabase();
+        return scheduled.save(
+                row,
+                factory.source(),
+                schedule,
+                place -> undoingWrite(() -> {
+                    placement.requirePolled(place, "scheduled message");
+                    placement.requirePublished(place);
+                }));
     }
 
     @Override
     public CancelResult cancel(String name) {
         factory.requireTransaction().accept("a scheduled message was cancelled");
         Objects.requireNonNull(name, "the name is null");
+        placement.awaitDatabase();
         return CurrentMessage.isReplayed() ? CancelResult.NOT_FOUND : scheduled.cancel(name);
     }
 
@@ -73,6 +87,16 @@ public final class JdbcOutbox implements Outbox {
 
     RowFactory factory() {
         return factory;
+    }
+
+    /// Aborts the transaction if a row that it has written is refused, even if the caller catches the exception.
+    private void undoingWrite(Runnable check) {
+        try {
+            check.run();
+        } catch (RuntimeException refusal) {
+            inserter.abortTransaction(String.valueOf(refusal.getMessage()));
+            throw refusal;
+        }
     }
 
     /// Aborts the transaction if the message is refused, even if the caller catches the exception. Otherwise a `catch`

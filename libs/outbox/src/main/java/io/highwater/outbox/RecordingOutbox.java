@@ -3,6 +3,7 @@ package io.highwater.outbox;
 import io.highwater.outbox.internal.message.PayloadWriter;
 import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.outbox.internal.row.Row;
+import io.highwater.outbox.internal.tenant.CurrentTenant;
 import io.highwater.outbox.scheduling.RecurringMessage;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,7 +51,8 @@ public final class RecordingOutbox implements Outbox {
                         write -> {},
                         new MessageEncoder(new PayloadWriter(json), List.of()),
                         TraceContext.NONE,
-                        Clock.systemUTC()),
+                        Clock.systemUTC(),
+                        CurrentTenant.NONE),
                 json,
                 List::of,
                 Optional::empty);
@@ -111,7 +113,8 @@ public final class RecordingOutbox implements Outbox {
     public synchronized void reset() {
         committed = new Recording();
         advanced = Duration.ZERO;
-        var rows = new RowFactory(factory.source(), _ -> {}, factory.encoder(), factory.traces(), factory.clock());
+        var rows = new RowFactory(
+                factory.source(), _ -> {}, factory.encoder(), factory.traces(), factory.clock(), CurrentTenant.NONE);
         var now = Instant.now();
         for (var bean : declared.get()) {
             var row = rows.rowOf(bean.message(), bean.schedule());

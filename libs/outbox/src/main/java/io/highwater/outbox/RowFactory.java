@@ -4,6 +4,7 @@ import io.highwater.outbox.internal.message.CurrentMessage;
 import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.outbox.internal.row.Limits;
 import io.highwater.outbox.internal.row.Row;
+import io.highwater.outbox.internal.tenant.CurrentTenant;
 import io.highwater.outbox.scheduling.ScheduleHeaders;
 import java.time.Clock;
 import java.time.Duration;
@@ -17,7 +18,12 @@ import org.springframework.util.Assert;
 ///
 /// @param requireTransaction checks for a transaction, given a description of the operation for its error message
 record RowFactory(
-        String source, Consumer<String> requireTransaction, MessageEncoder encoder, TraceContext traces, Clock clock) {
+        String source,
+        Consumer<String> requireTransaction,
+        MessageEncoder encoder,
+        TraceContext traces,
+        Clock clock,
+        CurrentTenant tenant) {
     private static final int MAX_NAME_CHARS = 256;
 
     /// Ten years. A longer delay is treated as a mistake, such as milliseconds read as seconds.
@@ -40,7 +46,7 @@ record RowFactory(
                 trace.tracestate(),
                 correlationId(message),
                 causationId(message),
-                encoded.headers());
+                tenant.hasTenants() ? HeaderColumn.withTenant(encoded.headers(), tenant.get()) : encoded.headers());
     }
 
     /// Builds the row like [#rowOf(OutboxMessage)], and also checks the limits of the schedule.
@@ -51,11 +57,10 @@ record RowFactory(
         return row;
     }
 
-    /// Adds empty [ScheduleHeaders], so that they are listed as text for spring-kafka. The current trace
-    /// is left out,
+    /// Adds empty [ScheduleHeaders], so that they are listed as text for spring-kafka. The current trace is left out,
     /// because it would never end.
     private Row recurringRowOf(OutboxMessage message) {
-        return new RowFactory(source, requireTransaction, encoder, TraceContext.NONE, clock)
+        return new RowFactory(source, requireTransaction, encoder, TraceContext.NONE, clock, tenant)
                 .rowOf(message.withHeader(ScheduleHeaders.TIME, "").withHeader(ScheduleHeaders.OCCURRENCES, ""));
     }
 

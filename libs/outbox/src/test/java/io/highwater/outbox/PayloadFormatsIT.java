@@ -12,6 +12,7 @@ import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.outbox.internal.outage.Failure;
 import io.highwater.outbox.internal.scheduling.ScheduledMessageStore;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.Placement;
 import io.highwater.outbox.internal.transaction.CommitCheck;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
 import io.highwater.outbox.schema.SetupException;
@@ -360,12 +361,16 @@ class PayloadFormatsIT {
         return OutboxSerializer.forClass(String.class, serializer, "text/plain");
     }
 
+    @Autowired
+    private Placement placement;
+
     private Outbox outboxWith(OutboxSerializer... serializers) {
         return new JdbcOutbox(
                 jdbc,
                 Tables.DEFAULT,
                 scheduled,
                 guard,
+                placement,
                 new PayloadWriter(JsonMapper.shared()),
                 Arrays.asList(serializers),
                 TraceContext.NONE,

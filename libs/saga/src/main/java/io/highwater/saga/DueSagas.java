@@ -1,5 +1,7 @@
 package io.highwater.saga;
 
+import io.highwater.outbox.internal.tenant.Tenancy;
+import io.highwater.outbox.internal.tenant.TenantDatabase;
 import io.highwater.saga.internal.deadline.DeadlineProcessor;
 import io.highwater.saga.internal.deadline.DeadlineWatermark;
 import io.highwater.saga.internal.execution.LocalStepKey;
@@ -18,10 +20,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.function.SingletonSupplier;
 
 /// Scans for saga work that no message triggers: delivers parked inputs, and processes the sagas that are due.
 ///
@@ -41,11 +46,22 @@ public final class DueSagas {
     private final DeadlineProcessor deadlines;
     private final RollbackRecorder failures;
     private final LocalStepWatchdog locals;
-    private final DeadlineWatermark watermark;
+    private final Tenancy tenancy;
+    private final Function<TenantDatabase, DeadlineWatermark> watermarks;
     private final Clock clock;
     private volatile long lastLookNs = System.nanoTime();
-    private volatile Duration delay = Duration.ZERO;
-    private volatile List<String> waitingFor = List.of();
+    private final Map<TenantDatabase, Scans> scans = new ConcurrentHashMap<>();
+
+    /// The state of the scans of one database. Its lock keeps them apart.
+    private static final class Scans {
+        private final DeadlineWatermark watermark;
+        private volatile Duration delay = Duration.ZERO;
+        private volatile List<String> waitingFor = List.of();
+
+        Scans(DeadlineWatermark watermark) {
+            this.watermark = watermark;
+        }
+    }
 
     /// @param versions the saga versions that this instance defines
     DueSagas(
@@ -55,7 +71,8 @@ public final class DueSagas {
             DeadlineProcessor deadlines,
             RollbackRecorder failures,
             LocalStepWatchdog locals,
-            DeadlineWatermark watermark,
+            Tenancy tenancy,
+            Function<TenantDatabase, DeadlineWatermark> watermarks,
             Clock clock) {
         this.store = store;
         this.versions = versions;
@@ -63,88 +80,113 @@ public final class DueSagas {
         this.deadlines = deadlines;
         this.failures = failures;
         this.locals = locals;
-        this.watermark = watermark;
+        this.tenancy = tenancy;
+        this.watermarks = watermarks;
         this.clock = clock;
     }
 
     /// Scans like [#scan], but delays a deadline until the messages that preceded it are consumed, for at most
     /// `highwater.saga.max-deadline-delay`, so that consumer lag does not make a saga compensate. Local steps are
     /// queued for their own threads.
-    public synchronized void scanOnceHeard() {
-        try {
-            var now = clock.instant();
-            failures.flush();
-            // Most scans find nothing, which a single query detects. If the health report lists a delay, a full scan is
-            // needed to clear it.
-            if (waitingFor.isEmpty() && store.isIdle(now)) {
-                lastLookNs = System.nanoTime();
-                delay = Duration.ZERO;
-                return;
+    public void scanOnceHeard() {
+        tenancy.databases().forEach(this::scanOnceHeard);
+    }
+
+    void scanOnceHeard(TenantDatabase database) {
+        var state = scans.computeIfAbsent(database, _ -> new Scans(watermarks.apply(database)));
+        synchronized (state) {
+            try {
+                scanOnceHeard(database, state);
+            } catch (RuntimeException e) {
+                state.watermark.databaseFailed();
+                throw e;
             }
-            var due = store.dueSince(now);
-            if (Collections.disjoint(due.keySet(), versions)) {
-                redelivery.run(now);
-                lastLookNs = System.nanoTime();
-                report(due, "", now);
-            } else {
-                var heard = watermark.advance(now);
-                scan(heard.time(), locals.queue()::add);
-                report(due, heard.obstacle(), now);
-            }
-        } catch (RuntimeException e) {
-            watermark.databaseFailed();
-            throw e;
         }
     }
 
-    /// Processes up to 1,000 due sagas, regardless of unread messages, and runs their local steps on this thread.
-    /// Throws if the database is down.
+    private void scanOnceHeard(TenantDatabase database, Scans state) {
+        var now = clock.instant();
+        failures.flush(database);
+        // Most scans find nothing, which a single query detects.
+        var busy = database.call(() -> store.busyAmong(database.tenants(), now));
+        var heard = SingletonSupplier.of(() -> state.watermark.advance(now));
+        var awaited = new TreeSet<String>();
+        var dueTimes = new TreeSet<>(Set.of(now));
+        tenancy.current().forEach(busy, _ -> {
+            var due = store.dueSince(now);
+            awaited.addAll(
+                    Collections.disjoint(due.keySet(), versions)
+                            ? redelivery.run(now).waitingFor()
+                            : scan(heard.obtain().time(), locals.queue()::add));
+            dueTimes.addAll(due.values());
+            due.forEach((version, since) -> {
+                if (since.plus(SagaInputQueue.USUAL_DELAY).isBefore(now)) {
+                    awaited.add(
+                            versions.contains(version)
+                                    ? heard.obtain().obstacle()
+                                    : "an instance that wakes the sagas of " + version);
+                }
+            });
+        });
+        lastLookNs = System.nanoTime();
+        awaited.remove("");
+        report(state, awaited.stream().map(database::label).toList());
+        state.delay = Duration.between(dueTimes.first(), now);
+    }
+
+    /// Processes up to 1,000 due sagas of each tenant, regardless of unread messages, and runs their local steps on
+    /// this thread. Throws if a database is down.
     public void scan() {
-        failures.flush();
-        scan(clock.instant(), locals.steps()::run);
+        for (var database : tenancy.databases()) {
+            failures.flush(database);
+            tenancy.current().forEach(database.tenants(), _ -> scan(clock.instant(), locals.steps()::run));
+        }
     }
 
     /// Returns the time since the last query for a due saga. The end of a scan would be a poor measure, because a
     /// scan can take minutes after an outage.
     Duration sinceLastLook() {
-        return Duration.ofNanos(System.nanoTime() - lastLookNs);
+        return tenancy.databases().isEmpty() ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - lastLookNs);
     }
 
     /// Returns how long the oldest deadline was overdue at the last scan.
     Duration delay() {
-        return delay;
+        return currentScans().map(state -> state.delay).max(Duration::compareTo).orElse(Duration.ZERO);
+    }
+
+    private Stream<Scans> currentScans() {
+        scans.keySet().retainAll(Set.copyOf(tenancy.databases()));
+        return scans.values().stream();
     }
 
     /// Describes what delayed deadlines and parked inputs at the last scan, failing sagas, and slow local steps.
     List<String> waitingFor() {
-        return Stream.of(waitingFor, failures.waitingFor(), locals.waitingFor())
+        return Stream.concat(
+                        currentScans().map(state -> state.waitingFor),
+                        Stream.of(failures.waitingFor(), locals.waitingFor()))
                 .flatMap(List::stream)
                 .toList();
     }
 
     /// Delivers parked inputs before it fires deadlines, because a punctual reply may have been parked.
-    private void scan(Instant dueBy, BiConsumer<UUID, LocalStepKey> localSteps) {
-        int most = redelivery.run(clock.instant()) ? MAX_PER_SCAN : 0;
+    ///
+    /// @return what the parked inputs wait for
+    private List<String> scan(Instant dueBy, BiConsumer<UUID, LocalStepKey> localSteps) {
+        var parked = redelivery.run(clock.instant());
+        int most = parked.isComplete() ? MAX_PER_SCAN : 0;
         for (int count = 0; count < most && deadlines.wakeNext(versions, dueBy, localSteps); count++) {
             lastLookNs = System.nanoTime();
         }
         lastLookNs = System.nanoTime();
+        return parked.waitingFor();
     }
 
-    private void report(Map<Version, Instant> due, String obstacle, Instant now) {
-        var awaited = new TreeSet<>(redelivery.waitingFor());
-        due.forEach((version, since) -> {
-            if (since.plus(SagaInputQueue.USUAL_DELAY).isBefore(now)) {
-                awaited.add(versions.contains(version) ? obstacle : "an instance that wakes the sagas of " + version);
-            }
-        });
-        awaited.remove("");
-        if (waitingFor.isEmpty() && !awaited.isEmpty()) {
+    private static void report(Scans state, List<String> awaited) {
+        if (state.waitingFor.isEmpty() && !awaited.isEmpty()) {
             LOG.warn("sagas are waiting for {}", String.join("; and for ", awaited));
-        } else if (!waitingFor.isEmpty() && awaited.isEmpty()) {
+        } else if (!state.waitingFor.isEmpty() && awaited.isEmpty()) {
             LOG.info("sagas are no longer held up");
         }
-        waitingFor = List.copyOf(awaited);
-        delay = Duration.between(due.values().stream().min(Instant::compareTo).orElse(now), now);
+        state.waitingFor = awaited;
     }
 }

@@ -6,11 +6,17 @@ import io.highwater.listeners.internal.position.GroupProgress;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.internal.erasure.Eraser;
 import io.highwater.outbox.internal.message.PayloadReader;
 import io.highwater.outbox.internal.message.TraceContext;
+import io.highwater.outbox.internal.schema.Catalog;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.DatabaseSetup;
+import io.highwater.outbox.internal.tenant.Placement;
+import io.highwater.outbox.internal.tenant.Tenancy;
+import io.highwater.outbox.internal.tenant.TenantDatabase;
 import io.highwater.outbox.internal.testing.SchemaSetup;
 import io.highwater.outbox.internal.transaction.CommitCheck;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
@@ -38,8 +44,8 @@ import io.highwater.saga.internal.messaging.SagaMessageRouter;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
 import io.highwater.saga.internal.registry.StrandedSagaCheck;
 import io.highwater.saga.internal.store.EndedSagas;
-import io.highwater.saga.internal.store.ParkedInput.Address;
 import io.highwater.saga.internal.store.ParkedInputs;
+import io.highwater.saga.internal.store.SagaEraser;
 import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.internal.store.SharedRoutes;
 import io.highwater.saga.store.SagaViews;
@@ -50,6 +56,7 @@ import io.micrometer.tracing.propagation.Propagator;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -62,6 +69,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -80,6 +88,7 @@ public final class SagaAutoConfiguration {
     private final SagaSettings settings;
     private final String group;
     private final Clock clock;
+    private final Tenancy tenancy;
     private final TransactionTemplate transactions;
 
     /// Whether the periodic tasks run. False in a test without PostgreSQL, where each poll would log an error.
@@ -90,7 +99,9 @@ public final class SagaAutoConfiguration {
             Environment environment,
             ObjectProvider<Clock> clock,
             PlatformTransactionManager transactionManager,
+            Tenancy tenancy,
             SchemaSetup schema) {
+        this.tenancy = tenancy;
         this.polls = !schema.isTestWithoutPostgres();
         this.transactions = new TransactionTemplate(transactionManager);
         this.transactions.setName(TransactionHeartbeat.LIBRARY_TRANSACTION);
@@ -100,14 +111,15 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
-    static Schema highwaterSagaSchema() {
-        return SagaStore.SCHEMA;
+    static Schema highwaterSagaSchema(Tables tables) {
+        return SagaStore.SCHEMA.forTenants(
+                tables, "io/highwater/saga/schema/tenants.sql", "a unique key (business_key, tenant, type)");
     }
 
     /// @param migrated a dependency that ensures that the tables are created first
     @Bean
-    SagaStore highwaterSagaStore(DataSource dataSource, Tables tables, Schemas migrated) {
-        return new SagaStore(dataSource, tables);
+    SagaStore highwaterSagaStore(DataSource dataSource, Tables tables, Placement placement, Schemas migrated) {
+        return new SagaStore(dataSource, tables, placement);
     }
 
     /// @param migrated a dependency that ensures that the tables are created first
@@ -135,19 +147,40 @@ public final class SagaAutoConfiguration {
                 command -> outbox.validate(DecisionPublisher.messageOf(command)));
     }
 
+    @Bean
+    StrandedSagaCheck highwaterStrandedSagaCheck(SagaDefinitionRegistry definitions, SagaViews views) {
+        return new StrandedSagaCheck(definitions, views);
+    }
+
     /// Checks for stranded sagas before the listeners start. Skipped with `highwater.schema.mode=none`.
     @Bean
     SmartInitializingSingleton highwaterStrandedSagas(
-            SagaDefinitionRegistry definitions,
+            StrandedSagaCheck stranded,
             SagaViews views,
             PeerRoutes peerRoutes,
             ElementStore elements,
             SchemaSetup schema) {
         return () -> {
-            if (schema.usesDatabase()) {
-                new StrandedSagaCheck(definitions, views).check(settings.allowStranded(), () -> elements.check(views));
-                peerRoutes.announce();
+            if (schema.usesDatabase() && !tenancy.hasTenants()) {
+                stranded.check(settings.allowStranded(), () -> elements.check(views));
+                tenancy.databases().forEach(peerRoutes::announceIfDue);
             }
+        };
+    }
+
+    @Bean
+    DatabaseSetup highwaterSagaDatabaseCheck(
+            StrandedSagaCheck stranded,
+            SagaViews views,
+            PeerRoutes peerRoutes,
+            ElementStore elements,
+            DataSource dataSource,
+            Tables tables) {
+        return () -> {
+            stranded.check(settings.allowStranded(), () -> elements.check(views));
+            new Catalog(JdbcClient.create(dataSource), tables)
+                    .requireTenantRows("saga_instance", "status NOT IN ('COMPLETED', 'REJECTED')");
+            peerRoutes.announce();
         };
     }
 
@@ -187,7 +220,7 @@ public final class SagaAutoConfiguration {
 
     @Bean
     RollbackRecorder highwaterSagaFailedTurns(SagaStore store, SagaExecutor executor) {
-        return new RollbackRecorder(store, executor, transactions, clock);
+        return new RollbackRecorder(store, executor, transactions, tenancy.current(), clock);
     }
 
     @Bean
@@ -202,8 +235,9 @@ public final class SagaAutoConfiguration {
     }
 
     @Bean
-    Waiters<Address, StoredSaga> highwaterSagaWaiters(DataSource dataSource, Tables tables, Schemas migrated) {
-        return new Waiters<>("saga-waiters", new EndedSagas(JdbcClient.create(dataSource), tables)::among);
+    Waiters<EndedSagas.Awaited, StoredSaga> highwaterSagaWaiters(
+            DataSource dataSource, Tables tables, Schemas migrated) {
+        return new Waiters<>("saga-waiters", new EndedSagas(JdbcClient.create(dataSource), tables, tenancy)::among);
     }
 
     @Bean
@@ -213,8 +247,8 @@ public final class SagaAutoConfiguration {
             SagaExecutor executor,
             SagaTracing trace,
             TransactionGuard guard,
-            Waiters<Address, StoredSaga> waiters) {
-        return new Sagas(definitions, inputQueue, executor, trace, transactions, guard, waiters);
+            Waiters<EndedSagas.Awaited, StoredSaga> waiters) {
+        return new Sagas(definitions, inputQueue, executor, trace, transactions, guard, tenancy, waiters);
     }
 
     @Bean
@@ -239,6 +273,7 @@ public final class SagaAutoConfiguration {
                 definitions.messageTypes(),
                 new SharedRoutes(dataSource, tables),
                 transactions,
+                tenancy,
                 clock,
                 settings.scanInterval());
     }
@@ -256,7 +291,8 @@ public final class SagaAutoConfiguration {
 
     @Bean
     LocalStepQueue highwaterSagaLocalQueue(ObjectProvider<LocalStepExecutor> localSteps) {
-        return new LocalStepQueue((sagaId, code) -> localSteps.getObject().run(sagaId, code), settings.localThreads());
+        return new LocalStepQueue(
+                (sagaId, code) -> localSteps.getObject().run(sagaId, code), settings.localThreads(), tenancy);
     }
 
     @Bean
@@ -267,12 +303,13 @@ public final class SagaAutoConfiguration {
             SagaTracing trace,
             RollbackRecorder failures,
             DataSource dataSource) {
-        return new LocalStepExecutor(store, inputQueue, executor, trace, transactions, failures, dataSource);
+        return new LocalStepExecutor(
+                store, inputQueue, executor, trace, transactions, failures, tenancy.current(), dataSource);
     }
 
     @Bean
     LocalStepWatchdog highwaterSagaLocalWatchdog(LocalStepExecutor steps, LocalStepQueue queue) {
-        return new LocalStepWatchdog(steps, queue);
+        return new LocalStepWatchdog(steps, queue, tenancy);
     }
 
     @Bean
@@ -319,19 +356,27 @@ public final class SagaAutoConfiguration {
             LocalStepWatchdog locals,
             Subscriptions subscriptions,
             GroupProgress progress) {
-        var listening = new SagaConsumerGroup(group, definitions.messageTypes().topics(), subscriptions, progress);
-        var watermark = new DeadlineWatermark(listening, settings, System::nanoTime);
-        return new DueSagas(store, definitions.versions(), redelivery, deadlines, failures, locals, watermark, clock);
+        var topics = definitions.messageTypes().topics();
+        Function<TenantDatabase, DeadlineWatermark> watermarks = database -> new DeadlineWatermark(
+                new SagaConsumerGroup(group, topics, subscriptions, progress, database), settings, System::nanoTime);
+        return new DueSagas(
+                store, definitions.versions(), redelivery, deadlines, failures, locals, tenancy, watermarks, clock);
     }
 
     @Bean
     PeriodicTask highwaterSagaRouteWatch(PeerRoutes peerRoutes) {
-        return new PeriodicTask("saga-routes", settings.scanInterval(), peerRoutes::announce, polls);
+        return new PeriodicTask("saga-routes", settings.scanInterval(), tenancy, peerRoutes::announceIfDue, polls);
     }
 
     @Bean
     PeriodicTask highwaterSagaDeadlines(DueSagas dueSagas) {
-        return new PeriodicTask("saga-deadlines", settings.scanInterval(), dueSagas::scanOnceHeard, polls);
+        return new PeriodicTask("saga-deadlines", settings.scanInterval(), tenancy, dueSagas::scanOnceHeard, polls);
+    }
+
+    @Bean
+    @Order(Eraser.FIRST)
+    Eraser highwaterSagaEraser(DataSource dataSource, Tables tables) {
+        return new SagaEraser(JdbcClient.create(dataSource), tables, transactions);
     }
 
     @Bean
@@ -343,14 +388,14 @@ public final class SagaAutoConfiguration {
     @Bean
     @ConditionalOnSingleCandidate(MeterRegistry.class)
     SagaMetrics highwaterSagaMetrics(SagaViews views, MeterRegistry meters) {
-        return new SagaMetrics(views, meters, clock);
+        return new SagaMetrics(views, meters, tenancy, clock);
     }
 
     @Bean
     @ConditionalOnSingleCandidate(MeterRegistry.class)
     PeriodicTask highwaterSagaGauges(SagaMetrics metrics, DueSagas dueSagas) {
         metrics.watch(dueSagas);
-        return new PeriodicTask("saga-gauges", settings.metricsInterval(), metrics::refresh, polls);
+        return new PeriodicTask("saga-gauges", settings.metricsInterval(), tenancy, metrics::refresh, polls);
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -1,5 +1,7 @@
 package io.highwater.saga;
 
+import io.highwater.outbox.internal.tenant.Tenancy;
+import io.highwater.outbox.internal.tenant.TenantDatabase;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.internal.execution.DecisionPublisher;
@@ -9,8 +11,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// Publishes the saga metrics. The gauges `saga.active{state}` and `saga.oldest.age{state}` (seconds) cover the sagas
 /// that have not ended. The counter `saga.events{type,what}` counts timeline entries. The gauge `saga.deadline.delay`
@@ -19,9 +26,11 @@ final class SagaMetrics implements DecisionPublisher.Counter {
     private final SagaViews views;
     private final MeterRegistry meters;
     private final Clock clock;
-    private volatile Map<SagaStatus, SagaViews.Load> load = Map.of();
+    private final Tenancy tenancy;
+    private final Map<TenantDatabase, Map<SagaStatus, SagaViews.Load>> loads = new ConcurrentHashMap<>();
 
-    SagaMetrics(SagaViews views, MeterRegistry meters, Clock clock) {
+    SagaMetrics(SagaViews views, MeterRegistry meters, Tenancy tenancy, Clock clock) {
+        this.tenancy = tenancy;
         this.views = views;
         this.meters = meters;
         this.clock = clock;
@@ -40,9 +49,10 @@ final class SagaMetrics implements DecisionPublisher.Counter {
                 .register(meters);
     }
 
-    /// Reloads the values of the gauges from the database.
-    void refresh() {
-        load = views.load();
+    /// Reloads the values of the gauges from a database.
+    void refresh(TenantDatabase database) {
+        loads.put(database, database.call(views::loadOfDatabase));
+        loads.keySet().retainAll(Set.copyOf(tenancy.databases()));
     }
 
     private void register(SagaStatus state) {
@@ -58,7 +68,10 @@ final class SagaMetrics implements DecisionPublisher.Counter {
     }
 
     private Optional<SagaViews.Load> of(SagaStatus state) {
-        return Optional.ofNullable(load.get(state));
+        return loads.values().stream()
+                .flatMap(load -> Stream.ofNullable(load.get(state)))
+                .reduce((one, other) -> new SagaViews.Load(
+                        one.count() + other.count(), Collections.min(List.of(one.oldest(), other.oldest()))));
     }
 
     private long ageSeconds(SagaViews.Load sagas) {

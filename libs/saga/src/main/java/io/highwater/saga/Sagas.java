@@ -1,5 +1,6 @@
 package io.highwater.saga;
 
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
 import io.highwater.outbox.internal.waiting.Waiters;
 import io.highwater.saga.engine.Decision;
@@ -20,6 +21,7 @@ import io.highwater.saga.internal.execution.SagaTracing;
 import io.highwater.saga.internal.registry.MessageTypeRegistry;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
 import io.highwater.saga.internal.registry.StrandedSagaException;
+import io.highwater.saga.internal.store.EndedSagas.Awaited;
 import io.highwater.saga.internal.store.ParkedInput;
 import io.highwater.saga.internal.store.ParkedInput.Address;
 import io.highwater.saga.store.StoredSaga;
@@ -46,7 +48,8 @@ public final class Sagas {
     private final SagaTracing trace;
     private final TransactionOperations transactions;
     private final TransactionGuard guard;
-    private final Waiters<Address, StoredSaga> waiters;
+    private final Tenancy tenancy;
+    private final Waiters<Awaited, StoredSaga> waiters;
 
     /// The saga that has a business key after a start.
     private record KeyHolder(StoredSaga saga, boolean isNew) {
@@ -62,13 +65,15 @@ public final class Sagas {
             SagaTracing trace,
             TransactionOperations transactions,
             TransactionGuard guard,
-            Waiters<Address, StoredSaga> waiters) {
+            Tenancy tenancy,
+            Waiters<Awaited, StoredSaga> waiters) {
         this.definitions = definitions;
         this.inputQueue = inputQueue;
         this.executor = executor;
         this.trace = trace;
         this.transactions = transactions;
         this.guard = guard;
+        this.tenancy = tenancy;
         this.waiters = waiters;
     }
 
@@ -115,7 +120,7 @@ public final class Sagas {
     ///     is waited for, because it may be about to start. After the timeout, or when this instance stops, the
     ///     future fails with a `TimeoutException`, and the saga goes on
     public <D> CompletableFuture<SagaResult<D>> whenEnded(UUID sagaId, Class<D> dataType, Duration timeout) {
-        return waiters.await(Address.of(sagaId), timeout).thenApply(saga -> resultOf(saga, dataType));
+        return await(Address.of(sagaId), timeout).thenApply(saga -> resultOf(saga, dataType));
     }
 
     /// Like [#whenEnded(UUID, Class, Duration)], for the latest saga with this key.
@@ -125,7 +130,7 @@ public final class Sagas {
             String type, String businessKey, Class<D> dataType, Duration timeout) {
         requireValid(businessKey);
         var address = Address.of(definitions.newest(type).type(), businessKey);
-        return waiters.await(address, timeout).thenApply(saga -> resultOf(saga, dataType));
+        return await(address, timeout).thenApply(saga -> resultOf(saga, dataType));
     }
 
     /// Requests that a saga compensates. Once the pivot is sent, the request is only recorded in the timeline. If
@@ -201,11 +206,20 @@ public final class Sagas {
         return definitions.of(saga);
     }
 
+    private CompletableFuture<StoredSaga> await(Address address, Duration timeout) {
+        var tenant = tenancy.current().get();
+        return waiters.await(
+                new Awaited(tenant, address),
+                timeout,
+                stages -> tenancy.current().run(tenant, stages));
+    }
+
     /// Checks the caller's transaction up front. The outbox checks it too, but only after the saga is written.
     private <T> T inTransaction(Supplier<T> change) {
         if (TransactionSynchronizationManager.isActualTransactionActive()) {
             guard.require("a saga was changed");
         }
+        tenancy.awaitDatabase();
         return transactions.execute(transaction -> change.get());
     }
 

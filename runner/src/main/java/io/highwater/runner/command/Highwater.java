@@ -42,6 +42,7 @@ import picocli.CommandLine.UseDefaultConverter;
             RedriveCommand.class,
             DiscardCommand.class,
             ReplayCommand.class,
+            EraseCommand.class,
             CheckCommand.class,
             MoveCommand.class,
             CopyCommand.class,

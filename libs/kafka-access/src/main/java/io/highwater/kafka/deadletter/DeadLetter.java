@@ -46,11 +46,12 @@ public record DeadLetter(ConsumerRecord<byte[], byte[]> record) {
         return header(DeadLetterHeaders.GROUP);
     }
 
-    /// Names the group, the application, the listener and the attempts, as far as they are known.
+    /// Names the group, the tenant, the application, the listener and the attempts, as far as they are known.
     public String failedBy() {
         var attempts = number(DeadLetterHeaders.ATTEMPTS).orElse(0);
         return Stream.of(
                         "group " + (group().isEmpty() ? "unknown" : group()),
+                        labelled("tenant", header(DeadLetterHeaders.TENANT)),
                         labelled("application", header(DeadLetterHeaders.APPLICATION)),
                         labelled("listener", header(DeadLetterHeaders.LISTENER)),
                         attempts == 0 ? "" : "attempts " + attempts,
@@ -98,10 +99,17 @@ public record DeadLetter(ConsumerRecord<byte[], byte[]> record) {
         return number(DeadLetterHeaders.FAILED_AT).orElse(record.timestamp());
     }
 
-    /// Whether the id, type, message id, key or cause contains the text.
+    /// Whether the id, type, message id, key, tenant or cause contains the text.
     boolean mentions(String text) {
         return text.isEmpty()
-                || Stream.of(id().toString(), type(), messageId(), key(), cause(), rootCause())
+                || Stream.of(
+                                id().toString(),
+                                type(),
+                                messageId(),
+                                key(),
+                                header(DeadLetterHeaders.TENANT),
+                                cause(),
+                                rootCause())
                         .anyMatch(part -> part.contains(text));
     }
 

@@ -9,6 +9,8 @@ import org.apache.kafka.common.header.Headers;
 
 /// The headers that describe a dead letter. Those that begin with `kafka_` have spring-kafka's names and formats.
 public final class DeadLetterHeaders {
+    /// The tenant, as the original record has it.
+    static final String TENANT = "ce_tenantid";
 
     public static final String GROUP = "kafka_dlt-original-consumer-group";
     public static final String APPLICATION = "highwater_dlt-application";

@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /// Identifies a dead letter wherever its copies lie. It is a hash of 64 bits, written as 16 hexadecimal digits.
@@ -27,6 +28,13 @@ public record DeadLetterId(long bits) {
         return TEXT.matcher(text).matches()
                 ? Optional.of(new DeadLetterId(HexFormat.fromHexDigitsToLong(text)))
                 : Optional.empty();
+    }
+
+    /// Hashes a record's key with its tenant, because one tenant's record cannot overtake another's.
+    static long keyHashOf(ConsumerRecord<byte[], byte[]> record) {
+        return 31 * hash(record.key())
+                + DeadLetterHeaders.text(record.headers(), DeadLetterHeaders.TENANT)
+                        .hashCode();
     }
 
     static long hash(byte[] bytes) {

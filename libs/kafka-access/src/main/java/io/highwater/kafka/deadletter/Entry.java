@@ -38,6 +38,6 @@ record Entry(
                 !letter.group().isEmpty(),
                 letter.hasUnknownOrder(),
                 record.key() != null,
-                record.key() == null ? 0 : DeadLetterId.hash(record.key()));
+                record.key() == null ? 0 : DeadLetterId.keyHashOf(record));
     }
 }

@@ -60,7 +60,7 @@ final class LaterRecords {
     }
 
     private boolean visit(ConsumerRecord<byte[], byte[]> record) {
-        var key = record.key() == null ? null : keys.get(DeadLetterId.hash(record.key()));
+        var key = record.key() == null ? null : keys.get(DeadLetterId.keyHashOf(record));
         if (key != null && overtakes.test(record)) {
             key.lastOffset = record.offset();
         }

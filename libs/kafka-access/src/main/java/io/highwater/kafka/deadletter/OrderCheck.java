@@ -58,7 +58,7 @@ final class OrderCheck {
         if (!waiting.isUnhandled(record, source.group())) {
             return true;
         }
-        var key = new SourceKey(source, DeadLetterId.hash(record.key()));
+        var key = new SourceKey(source, DeadLetterId.keyHashOf(record));
         if (record.offset() > Objects.requireNonNull(later.get(source)).firstOffsetOf(key.hash())) {
             laterLetters.computeIfAbsent(key, _ -> new TreeSet<>()).add(record.offset());
         }

@@ -87,7 +87,7 @@ public final class RedriveReader {
         var keys = new HashMap<RedriveRequest, Long>();
         records.forEach((request, record) -> {
             if (record.key() != null && request.checkedUpTo() != RedriveRequest.IN_ANY_ORDER) {
-                keys.put(request, DeadLetterId.hash(record.key()));
+                keys.put(request, DeadLetterId.keyHashOf(record));
             }
         });
         var later = new LaterRecords(partition, _ -> true);

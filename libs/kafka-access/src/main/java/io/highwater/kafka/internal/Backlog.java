@@ -5,10 +5,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
@@ -43,13 +45,19 @@ public final class Backlog implements AutoCloseable {
 
     /// Returns the group's committed offsets.
     public Map<TopicPartition, Long> positions(String group) throws ExecutionException, InterruptedException {
+        return positions(group, OffsetAndMetadata::offset);
+    }
+
+    /// Returns what `positionOf` reads from each of the group's commits.
+    public Map<TopicPartition, Long> positions(String group, ToLongFunction<OffsetAndMetadata> positionOf)
+            throws ExecutionException, InterruptedException {
         var positions = new HashMap<TopicPartition, Long>();
         admin.listConsumerGroupOffsets(group)
                 .partitionsToOffsetAndMetadata()
                 .get()
                 .forEach((partition, position) -> {
                     if (position != null) {
-                        positions.put(partition, position.offset());
+                        positions.put(partition, positionOf.applyAsLong(position));
                     }
                 });
         return positions;

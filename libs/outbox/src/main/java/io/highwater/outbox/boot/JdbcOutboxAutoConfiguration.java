@@ -7,6 +7,7 @@ import io.highwater.outbox.OutboxSerializer;
 import io.highwater.outbox.RecordingOutbox;
 import io.highwater.outbox.housekeeping.CleanupJob;
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.internal.erasure.ErasureConfiguration;
 import io.highwater.outbox.internal.housekeeping.Cleanup;
 import io.highwater.outbox.internal.housekeeping.HousekeepingSettings;
 import io.highwater.outbox.internal.housekeeping.OutboxDays;
@@ -24,6 +25,9 @@ import io.highwater.outbox.internal.schema.SchemaSettings;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.TableSettings;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.CurrentTenant;
+import io.highwater.outbox.internal.tenant.Placement;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.internal.testing.SchemaSetup;
 import io.highwater.outbox.internal.testing.TestContextMarker;
 import io.highwater.outbox.internal.testing.TestDatabases;
@@ -39,12 +43,12 @@ import io.micrometer.tracing.propagation.Propagator;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.postgresql.PGConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -57,6 +61,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -77,7 +83,7 @@ import tools.jackson.databind.json.JsonMapper;
     TableSettings.class,
     HousekeepingSettings.class
 })
-@Import(SchedulingConfiguration.class)
+@Import({TenancyConfiguration.class, SchedulingConfiguration.class, ErasureConfiguration.class})
 public final class JdbcOutboxAutoConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(JdbcOutboxAutoConfiguration.class);
 
@@ -89,8 +95,8 @@ public final class JdbcOutboxAutoConfiguration {
     }
 
     @Bean
-    Tables highwaterTables(TableSettings settings) {
-        return settings.resolve();
+    Tables highwaterTables(TableSettings settings, CurrentTenant tenant) {
+        return settings.resolve(tenant);
     }
 
     @Bean
@@ -121,35 +127,38 @@ public final class JdbcOutboxAutoConfiguration {
                 isTest && slice.getIfAvailable() != null);
     }
 
-    /// Runs after Flyway, which rejects a database that has tables but no Flyway history.
     @Bean
-    @DependsOnDatabaseInitialization
-    Schemas highwaterSchemas(
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    TableSetup highwaterTableSetup(
             DataSource dataSource,
             Tables tables,
             List<Schema> declared,
             SchemaSetup setup,
             OutboxSettings outbox,
-            ScheduledMessageTable scheduled) {
-        var schemas = new Schemas(dataSource, tables, outbox.publication());
-        if (!setup.usesDatabase()) {
+            ScheduledMessageTable scheduled,
+            BeanFactory beans) {
+        return new TableSetup(
+                new Schemas(dataSource, tables, outbox.publication()),
+                declared,
+                new OutboxTable(dataSource, tables, outbox.publication()),
+                scheduled,
+                setup.mode(),
+                outbox.relayRole(),
+                beans.containsBean("flywayInitializer"));
+    }
+
+    /// Runs after Flyway, which rejects a database that has tables but no Flyway history. With tenants, [Tenancy]
+    /// sets the tables up instead.
+    @Bean
+    @DependsOnDatabaseInitialization
+    Schemas highwaterSchemas(TableSetup tables, SchemaSetup setup, CurrentTenant tenant, Placement placement) {
+        var schemas = tables.schemas();
+        if (!setup.usesDatabase() || tenant.hasTenants()) {
             return schemas;
         }
         try {
-            var migrates = setup.mode() == SchemaSettings.Mode.MIGRATE;
-            declared.forEach(schemas::versionOf); // Fails on a table name clash before anything is created.
-            declared.forEach(migrates ? schemas::migrate : schemas::validate);
-            var table = new OutboxTable(dataSource, tables, outbox.publication());
-            table.requireOwn();
-            if (migrates) {
-                scheduled.migrate();
-                table.restorePublication();
-            } else {
-                scheduled.validate();
-            }
-            Optional.of(outbox.relayRole())
-                    .filter(role -> !role.isBlank())
-                    .ifPresent(migrates ? table::grantTo : table::checkAccessOf);
+            tables.run();
+            placement.prepare();
         } catch (SetupException | DataAccessException e) {
             if (!setup.isSlice()) {
                 throw e;
@@ -167,6 +176,7 @@ public final class JdbcOutboxAutoConfiguration {
             Tables tables,
             SchemaSetup setup,
             TransactionGuard guard,
+            Placement placement,
             OutboxSettings settings,
             ScheduledMessageStore scheduled,
             DeclaredSchedules declared,
@@ -182,6 +192,7 @@ public final class JdbcOutboxAutoConfiguration {
                 tables,
                 scheduled,
                 guard,
+                placement,
                 new PayloadWriter(mapper, types),
                 serializers.orderedStream().toList(),
                 traces.getIfUnique(() -> TraceContext.NONE),
@@ -203,11 +214,19 @@ public final class JdbcOutboxAutoConfiguration {
     }
 
     @Bean
+    OutboxDays highwaterOutboxDays(DataSource dataSource, Tables tables, HousekeepingSettings settings) {
+        var transactions = new TransactionTemplate(new JdbcTransactionManager(dataSource));
+        transactions.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+        return new OutboxDays(JdbcClient.create(dataSource), tables, transactions, settings.connectSlot());
+    }
+
+    @Bean
     @DependsOn("highwaterSchemas")
     CleanupJob highwaterCleanup(
             DataSource dataSource,
-            Tables tables,
+            OutboxDays days,
             SchemaSetup setup,
+            Tenancy tenancy,
             HousekeepingSettings settings,
             ObjectProvider<Cleanup> cleanups,
             ObjectProvider<Expiry> expiries,
@@ -215,14 +234,12 @@ public final class JdbcOutboxAutoConfiguration {
         if (setup.isTestWithoutPostgres()) {
             return new CleanupJob(List.of());
         }
-        var transactions = new TransactionTemplate(new JdbcTransactionManager(dataSource));
-        transactions.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
-        var days = new OutboxDays(JdbcClient.create(dataSource), tables, transactions, settings.connectSlot());
         var upkeep = new OutboxUpkeep(days, settings.outboxRetention(), clock.getIfUnique(Clock::systemUTC));
-        var committed = expiries.orderedStream().map(expiry -> expiry.committedBy(new AutoCommit(dataSource)));
-        var tasks = new ArrayList<Runnable>(List.of(upkeep));
+        var tasks = new ArrayList<Runnable>(List.of(() -> tenancy.inEachDatabase(upkeep)));
         cleanups.orderedStream().forEach(cleanup -> tasks.add(cleanup::run));
-        committed.forEach(tasks::add);
+        expiries.orderedStream()
+                .map(expiry -> expiry.committedBy(new AutoCommit(dataSource)))
+                .forEach(expiry -> tasks.add(() -> tenancy.inEachDatabase(expiry)));
         return new CleanupJob(tasks);
     }
 

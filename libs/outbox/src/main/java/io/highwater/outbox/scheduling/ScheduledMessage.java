@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param dueAt the due time, or that of the next occurrence. A paused schedule skips it
 /// @param recurrence the cron expression with its zone, or the interval; null for a message that is sent once
 /// @param error why the outbox table has refused it, or null
+/// @param tenant null in an application without tenants
 public record ScheduledMessage(
         long id,
         @Nullable String name,
@@ -19,7 +20,8 @@ public record ScheduledMessage(
         String type,
         Instant dueAt,
         @Nullable String recurrence,
-        @Nullable String error) {
+        @Nullable String error,
+        @Nullable String tenant) {
     /// Whether and how the message will be sent.
     public enum State {
         /// It will be sent once.

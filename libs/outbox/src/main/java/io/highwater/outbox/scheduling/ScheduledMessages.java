@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The operator's view of an application's scheduled messages, as a bean. It covers those of all instances.
+/// The operator's view of an application's scheduled messages, as a bean. It covers those of all instances,
+/// and with tenants only the current one's.
 ///
 /// An action joins the caller's transaction, if there is one, and is audited in it. It throws a
 /// [ScheduleRefusedException] if the message has been sent or cancelled meanwhile.

@@ -74,14 +74,6 @@ public final class OutboxTable {
     /// @throws SetupException if an unrelated table has the outbox's name, or this user may not read the outbox
     public void requireOwn() {
         catalog.requireOwn(SCHEMA);
-        var schema = catalog.schemaOf(NAME);
-        if (tables.schema().isEmpty()
-                && !schema.equals(statements.queryForObject("SELECT current_schema()", String.class))) {
-            LOG.warn(
-                    "The outbox is in the schema {}, which is not the first of the search path, so it may be another"
-                            + " service's: set highwater.schema.name.",
-                    schema);
-        }
         try {
             statements.execute(tables.in("SELECT FROM outbox_event, outbox_expired_day LIMIT 0"));
         } catch (BadSqlGrammarException e) {

@@ -4,10 +4,12 @@ import io.highwater.listeners.internal.handle.Participant;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.internal.erasure.Eraser;
 import io.highwater.outbox.internal.schema.SagaStepTable;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.transaction.AutoCommit;
 import io.highwater.outbox.internal.transaction.TransactionHeartbeat;
 import java.time.Clock;
 import javax.sql.DataSource;
@@ -17,6 +19,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -32,8 +35,9 @@ public final class ParticipantAutoConfiguration {
     ParticipantAutoConfiguration() {}
 
     @Bean
-    Schema highwaterSagaStepSchema() {
-        return SagaStepTable.SCHEMA;
+    Schema highwaterSagaStepSchema(Tables tables) {
+        return SagaStepTable.SCHEMA.forTenants(
+                tables, "io/highwater/outbox/schema/saga-step-tenants.sql", "a unique key (saga_id, step, tenant)");
     }
 
     @Bean
@@ -73,6 +77,12 @@ public final class ParticipantAutoConfiguration {
     @Bean
     Participant highwaterStoredSteps(DataSource dataSource, Tables tables, Outbox outbox) {
         return new StoredSteps(JdbcClient.create(dataSource), tables, outbox);
+    }
+
+    @Bean
+    @Order(Eraser.TABLES)
+    Eraser highwaterReplyEraser(DataSource dataSource, Tables tables) {
+        return new ReplyEraser(JdbcClient.create(dataSource), tables, new AutoCommit(dataSource));
     }
 
     @Bean

@@ -1,5 +1,8 @@
 package io.highwater.outbox.participant;
 
+import io.highwater.outbox.internal.tenant.CurrentTenant;
+import io.highwater.outbox.internal.tenant.SeparateThreads;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,7 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Renews the leases of this instance's calls, with one statement for all. A call holds no connection, so only its
+/// Renews the leases of this instance's calls, with one statement for each tenant. A call holds no
+/// connection, so only its
 /// lease tells other instances that it is still running.
 ///
 /// Thread-safety: any thread.
@@ -21,12 +25,18 @@ final class RunningCalls implements AutoCloseable {
 
     private final StepAttempts attempts;
     private final TransactionOperations transactions;
-    private final Map<UUID, StepId> running = new ConcurrentHashMap<>();
+    private final CurrentTenant tenant;
+    private final SeparateThreads threads;
+    private final Map<UUID, Call> running = new ConcurrentHashMap<>();
     private final AtomicBoolean isRenewing = new AtomicBoolean();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("saga-step-leases").factory());
 
+    private record Call(String tenant, StepId step) {}
+
     RunningCalls(StepAttempts attempts, TransactionOperations transactions) {
+        this.tenant = attempts.tables().tenant();
+        this.threads = new SeparateThreads(tenant);
         this.attempts = attempts;
         this.transactions = transactions;
     }
@@ -34,7 +44,7 @@ final class RunningCalls implements AutoCloseable {
     /// Runs an attempt that has [begun][StepAttempts#begin]. If it throws, its lease ends.
     void run(StepId step, UUID attemptId, Runnable call) {
         startRenewing();
-        running.put(attemptId, step);
+        running.put(attemptId, new Call(tenant.get(), step));
         try {
             call.run();
         } catch (Exception | Error e) { // Kotlin throws checked exceptions undeclared.
@@ -47,7 +57,7 @@ final class RunningCalls implements AutoCloseable {
 
     /// Whether this instance runs a call of the step. That outlasts its lease if the database was down for long.
     boolean contains(StepId step) {
-        return running.containsValue(step);
+        return running.containsValue(new Call(tenant.get(), step));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failures.
@@ -59,10 +69,11 @@ final class RunningCalls implements AutoCloseable {
     }
 
     private void renew() {
-        var snapshot = Map.copyOf(running);
-        if (!snapshot.isEmpty()) {
-            inTransaction(() -> attempts.renew(snapshot));
-        }
+        var byTenant = new HashMap<String, Map<UUID, StepId>>();
+        running.forEach((attemptId, call) ->
+                byTenant.computeIfAbsent(call.tenant(), _ -> new HashMap<>()).put(attemptId, call.step()));
+        byTenant.forEach((id, steps) ->
+                threads.start(id, () -> tenant.run(id, () -> inTransaction(() -> attempts.renew(steps)))));
     }
 
     /// Only logs a failure, because a lease then ends by itself, or is renewed at the next try.

@@ -2,6 +2,7 @@ package io.highwater.outbox.participant;
 
 import io.highwater.listeners.internal.handle.OpenMessage;
 import io.highwater.listeners.internal.retry.NackException;
+import io.highwater.outbox.internal.tenant.CurrentTenant;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -45,6 +46,7 @@ public class SagaSteps {
     private final StepReplies stored;
     private final StepAttempts attempts;
     private final RunningCalls calls;
+    private final CurrentTenant tenant;
     private final RollbackRecorder rollbacks;
     private final TransactionOperations transactions;
 
@@ -53,6 +55,7 @@ public class SagaSteps {
         this.stored = stored;
         this.attempts = attempts;
         this.calls = calls;
+        this.tenant = attempts.tables().tenant();
         this.rollbacks = new RollbackRecorder(attempts, transactions);
         this.transactions = transactions;
     }
@@ -191,7 +194,7 @@ public class SagaSteps {
             withInboxRow(() -> stored.resend(compensation, replyTopic, replies));
             return;
         }
-        T result = undo.apply(outcome.get(), compensation.idempotencyKey(StepId.currentCommandId()));
+        T result = undo.apply(outcome.get(), compensation.idempotencyKey(StepId.currentCommandId(), tenant));
         withInboxRow(() -> finish(replyTopic, compensation, replies, () -> store.apply(result)));
     }
 
@@ -226,7 +229,7 @@ public class SagaSteps {
         }
         var commandId = earlier.orElseGet(StepId::currentCommandId);
         attempts.begin(step, attemptId, commandId);
-        return Optional.of(step.idempotencyKey(commandId));
+        return Optional.of(step.idempotencyKey(commandId, tenant));
     }
 
     /// Stores the reply after a call, unless the step was decided meanwhile.
@@ -251,7 +254,7 @@ public class SagaSteps {
         }
         return stored.find(step, replies)
                 .<StepOutcome<R>>map(StepOutcome.Done::new)
-                .or(() -> tried.map(commandId -> new StepOutcome.Unknown<>(step.idempotencyKey(commandId))))
+                .or(() -> tried.map(commandId -> new StepOutcome.Unknown<>(step.idempotencyKey(commandId, tenant))))
                 .orElseGet(StepOutcome.NeverTried::new);
     }
 

@@ -27,8 +27,9 @@ record StepAttempts(JdbcClient jdbc, Tables tables, Duration lease) {
     /// Locks the row, which is created if needed. As a write, this also sees a concurrent change under any isolation.
     State lock(StepId step) {
         return sql(step, """
-            INSERT INTO saga_step AS attempts (saga_id, step) VALUES (:saga, :step)
-            ON CONFLICT (saga_id, step) DO UPDATE SET attempt_id = attempts.attempt_id
+            INSERT INTO saga_step AS attempts (/*[tenant,]*/ saga_id, step)
+            VALUES (/*[:tenant,]*/ :saga, :step)
+            ON CONFLICT (/*[tenant,]*/ saga_id, step) DO UPDATE SET attempt_id = attempts.attempt_id
             RETURNING command_id, coalesce(running_until > clock_timestamp(), false) AS is_running\
             """).query(State.class).single();
     }
@@ -37,7 +38,7 @@ record StepAttempts(JdbcClient jdbc, Tables tables, Duration lease) {
     void begin(StepId step, UUID attemptId, String commandId) {
         sql(step, """
             UPDATE saga_step SET command_id = :command, attempt_id = :attempt, running_until = %s
-            WHERE saga_id = :saga AND step = :step\
+            WHERE saga_id = :saga /*[AND tenant = :tenant]*/ AND step = :step\
             """.formatted(LEASE_END))
                 .param("command", commandId)
                 .param("attempt", attemptId)
@@ -49,15 +50,16 @@ record StepAttempts(JdbcClient jdbc, Tables tables, Duration lease) {
     void end(StepId step, UUID attemptId) {
         sql(step, """
             UPDATE saga_step SET attempt_id = NULL, running_until = NULL
-            WHERE saga_id = :saga AND step = :step AND attempt_id = :attempt\
+            WHERE saga_id = :saga /*[AND tenant = :tenant]*/ AND step = :step AND attempt_id = :attempt\
             """).param("attempt", attemptId).update();
     }
 
     /// Records an attempt that has run in a transaction, and was rolled back with it. Returns whether it is the first.
     boolean rolledBack(StepId step, String commandId) {
         return sql(step, """
-            INSERT INTO saga_step AS attempts (saga_id, step, command_id) VALUES (:saga, :step, :command)
-            ON CONFLICT (saga_id, step) DO UPDATE SET command_id = excluded.command_id WHERE attempts.command_id IS NULL\
+            INSERT INTO saga_step AS attempts (/*[tenant,]*/ saga_id, step, command_id)
+            VALUES (/*[:tenant,]*/ :saga, :step, :command)
+            ON CONFLICT (/*[tenant,]*/ saga_id, step) DO UPDATE SET command_id = excluded.command_id WHERE attempts.command_id IS NULL\
             """).param("command", commandId).update() == 1;
     }
 
@@ -65,7 +67,7 @@ record StepAttempts(JdbcClient jdbc, Tables tables, Duration lease) {
     boolean isBlocked(StepId step) {
         return sql(
                         step,
-                        "SELECT EXISTS (SELECT FROM saga_step WHERE saga_id = :saga AND step = :own AND reply_id IS NULL)")
+                        "SELECT EXISTS (SELECT FROM saga_step WHERE saga_id = :saga /*[AND tenant = :tenant]*/ AND step = :own AND reply_id IS NULL)")
                 .param("own", step.name())
                 .query(Boolean.class)
                 .single();
@@ -85,7 +87,7 @@ record StepAttempts(JdbcClient jdbc, Tables tables, Duration lease) {
     }
 
     private JdbcClient.StatementSpec sql(StepId step, String sql) {
-        return jdbc.sql(tables.in(sql))
+        return tables.sql(jdbc, sql)
                 .param("saga", step.sagaId())
                 .param("step", step.attempts().name());
     }

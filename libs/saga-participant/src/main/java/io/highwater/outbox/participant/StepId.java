@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.internal.message.CurrentMessage;
+import io.highwater.outbox.internal.tenant.CurrentTenant;
 import java.util.UUID;
 
 /// The key of a step's row.
@@ -49,9 +50,9 @@ record StepId(UUID sagaId, String name) {
     }
 
     /// Includes the command, because two services of one saga may have a step of this name, and the same provider.
-    String idempotencyKey(String commandId) {
-        return UUID.nameUUIDFromBytes(
-                        "%s/%s/%s".formatted(sagaId, name, commandId).getBytes(UTF_8))
+    String idempotencyKey(String commandId, CurrentTenant tenant) {
+        return UUID.nameUUIDFromBytes(tenant.qualify("%s/%s/%s".formatted(sagaId, name, commandId))
+                        .getBytes(UTF_8))
                 .toString();
     }
 

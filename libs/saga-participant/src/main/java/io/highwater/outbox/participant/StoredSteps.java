@@ -51,19 +51,24 @@ final class StoredSteps implements Participant {
     @Override
     public void withdrawn(Envelope withdrawal) {
         sagaOf(withdrawal.key()).ifPresent(sagaId -> {
-            jdbc.sql(tables.in("INSERT INTO saga_step (saga_id, step) VALUES (?, ?) ON CONFLICT DO NOTHING"))
-                    .params(sagaId, withdrawalOf(withdrawal.subject()))
+            tables.sql(jdbc, """
+                INSERT INTO saga_step (/*[tenant,]*/ saga_id, step) VALUES (/*[:tenant,]*/ :saga, :step)
+                ON CONFLICT DO NOTHING\
+                """)
+                    .param("saga", sagaId)
+                    .param("step", withdrawalOf(withdrawal.subject()))
                     .update();
             resendReply(sagaId, withdrawal.subject(), withdrawal.correlationId());
         });
     }
 
     private void resendReply(UUID sagaId, String commandId, String correlationId) {
-        var replies = jdbc.sql(tables.in("""
+        var replies = tables.sql(jdbc, """
             SELECT reply_topic, reply_id, reply_type, reply FROM saga_step
-            WHERE saga_id = ? AND command_id = ? AND reply_id IS NOT NULL\
-            """))
-                .params(sagaId, commandId)
+            WHERE saga_id = :saga /*[AND tenant = :tenant]*/ AND command_id = :command AND reply IS NOT NULL\
+            """)
+                .param("saga", sagaId)
+                .param("command", commandId)
                 .query(new DataClassRowMapper<>(Reply.class))
                 .list();
         for (var stored : replies) {

@@ -11,6 +11,7 @@ import io.highwater.outbox.internal.schema.SagaStepTable;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.TableSettings;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.CurrentTenant;
 import io.highwater.testing.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,7 +33,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 class CallSimulationIT {
     private static final int SAGAS = 300;
     private static final Tables TABLES =
-            new TableSettings("cards", "", new TableSettings.Names("", "", "", "", "")).resolve();
+            new TableSettings("cards", "", new TableSettings.Names("", "", "", "", "")).resolve(CurrentTenant.NONE);
 
     sealed interface Reply {}
 

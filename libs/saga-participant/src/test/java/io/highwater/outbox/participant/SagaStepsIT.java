@@ -12,6 +12,7 @@ import io.highwater.outbox.internal.message.CurrentMessage;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.TableSettings;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.CurrentTenant;
 import io.highwater.testing.TestDatabase;
 import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
@@ -34,7 +35,7 @@ class SagaStepsIT {
             new DriverManagerDataSource(TestDatabase.jdbcUrl("sagas"), "sagas", "sagas");
 
     private static final Tables TABLES =
-            new TableSettings("hotel", "", new TableSettings.Names("", "", "", "", "step")).resolve();
+            new TableSettings("hotel", "", new TableSettings.Names("", "", "", "", "step")).resolve(CurrentTenant.NONE);
 
     sealed interface HotelReply {}
 
@@ -54,7 +55,8 @@ class SagaStepsIT {
 
     @BeforeAll
     static void createTheTable() {
-        new Schemas(DATABASE, TABLES, "").migrate(new ParticipantAutoConfiguration().highwaterSagaStepSchema());
+        new Schemas(DATABASE, TABLES, "")
+                .migrate(new ParticipantAutoConfiguration().highwaterSagaStepSchema(Tables.DEFAULT));
     }
 
     @Test

@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Reads sagas for applications and operators, without locking them. A transaction sees its own changes.
+/// Reads sagas for applications and operators, without locking them. A transaction sees its own changes. With
+/// tenants, it reads those of the current one.
 ///
 /// Thread-safety: any thread.
 public final class SagaViews {
@@ -89,7 +90,7 @@ public final class SagaViews {
     public record Cohort(long count, StoredSaga oldest) {}
 
     public Optional<StoredSaga> get(UUID sagaId) {
-        return select(SagaColumns.SELECT_SAGA + "WHERE saga_id = :id")
+        return select(SagaColumns.SELECT_SAGA + "WHERE saga_id = :id /*[AND tenant = :tenant]*/")
                 .param("id", sagaId)
                 .query(SagaColumns::saga)
                 .optional()
@@ -98,7 +99,7 @@ public final class SagaViews {
 
     /// Returns the saga with this key: the latest if it was [reused][io.highwater.saga.Sagas#startIfNotRunning].
     public Optional<StoredSaga> get(String type, String businessKey) {
-        return select(SagaColumns.SELECT_SAGA + "WHERE type = :type AND business_key = :key")
+        return select(SagaColumns.SELECT_SAGA + "WHERE type = :type AND business_key = :key /*[AND tenant = :tenant]*/")
                 .param("type", type)
                 .param("key", businessKey)
                 .query(SagaColumns::saga)
@@ -108,7 +109,10 @@ public final class SagaViews {
 
     /// Returns a saga's timeline, oldest entry first.
     public List<TimelineEntry> timeline(UUID sagaId) {
-        return select("SELECT at, what, actor, step, detail FROM saga_log WHERE saga_id = :id ORDER BY n")
+        return select("""
+            SELECT at, what, actor, step, detail FROM saga_log WHERE saga_id = :id
+              /*[AND EXISTS (SELECT FROM saga_instance WHERE saga_id = :id AND tenant = :tenant)]*/ ORDER BY n\
+            """)
                 .param("id", sagaId)
                 .query((row, number) -> new TimelineEntry(
                         SagaColumns.instant(row, "at"),
@@ -150,7 +154,7 @@ public final class SagaViews {
         filter.after().ifPresent(id -> conditions.add("saga_id < :after", "after", id));
         return select("""
             SELECT saga_id, type, version, business_key, status, step, reason, started_at, updated_at
-            FROM saga_instance%s ORDER BY saga_id DESC LIMIT :limit\
+            FROM saga_instance WHERE %s /*[AND tenant = :tenant]*/ ORDER BY saga_id DESC LIMIT :limit\
             """.formatted(conditions.where()))
                 .params(conditions.parameters)
                 .param("limit", filter.limit())
@@ -160,9 +164,18 @@ public final class SagaViews {
 
     /// Counts the sagas that have not ended, by status.
     public Map<SagaStatus, Load> load() {
+        return load(NOT_ENDED + " /*[AND tenant = :tenant]*/");
+    }
+
+    /// Counts like [#load], but for all tenants that share the current one's tables.
+    public Map<SagaStatus, Load> loadOfDatabase() {
+        return load(NOT_ENDED);
+    }
+
+    private Map<SagaStatus, Load> load(String condition) {
         var load = new EnumMap<SagaStatus, Load>(SagaStatus.class);
         select("SELECT status, count(*), min(started_at) FROM saga_instance WHERE %s GROUP BY status"
-                        .formatted(NOT_ENDED))
+                        .formatted(condition))
                 .query(row -> {
                     load.put(
                             SagaStatus.valueOf(row.getString("status")),
@@ -171,7 +184,7 @@ public final class SagaViews {
         return load;
     }
 
-    /// Groups the sagas that have not ended by type, version and steps.
+    /// Groups the sagas that have not ended by type, version and steps, for all tenants in these tables.
     public List<Cohort> cohorts() {
         return cohorts("""
             SELECT saga_instance.*, count FROM saga_instance JOIN (
@@ -206,7 +219,7 @@ public final class SagaViews {
     }
 
     private JdbcClient.StatementSpec select(String sql) {
-        return jdbc.sql(tables.in(sql));
+        return tables.sql(jdbc, sql);
     }
 
     private static Summary summary(ResultSet row, int number) throws SQLException {
@@ -237,7 +250,7 @@ public final class SagaViews {
         }
 
         String where() {
-            return clauses.isEmpty() ? "" : " WHERE " + String.join(" AND ", clauses);
+            return clauses.isEmpty() ? "true" : String.join(" AND ", clauses);
         }
     }
 }

@@ -2,6 +2,8 @@ package io.highwater.saga.web;
 
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.internal.message.PayloadReader;
+import io.highwater.outbox.internal.tenant.OperatorScope;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.saga.Sagas;
 import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Operation;
@@ -23,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +45,8 @@ import org.springframework.web.method.annotation.HandlerMethodValidationExceptio
 /// Serves the REST endpoints with which operators find sagas and act on them. Each action needs a reason, is recorded
 /// in the saga's timeline, and returns the updated saga.
 ///
+/// With tenants, a request covers its own tenant, the one in the parameter `tenant`, or else all.
+///
 /// The exception handlers apply only to this controller. Requests that Spring cannot parse go to the application's.
 @RestController
 @RequestMapping("${highwater.saga.endpoints.path:/sagas}")
@@ -57,9 +62,17 @@ class SagaController {
     private final SagaViews views;
     private final PayloadReader payloads;
     private final String businessKeyName;
+    private final Tenancy tenancy;
     private final Clock clock;
 
-    SagaController(Sagas sagas, SagaViews views, PayloadReader payloads, String businessKeyName, Clock clock) {
+    SagaController(
+            Sagas sagas,
+            SagaViews views,
+            PayloadReader payloads,
+            String businessKeyName,
+            Tenancy tenancy,
+            Clock clock) {
+        this.tenancy = tenancy;
         this.sagas = sagas;
         this.views = views;
         this.payloads = payloads;
@@ -83,6 +96,7 @@ class SagaController {
                     String step,
             @RequestParam Optional<Duration> olderThan,
             @RequestParam Optional<UUID> cursor,
+            @RequestParam(required = false) @Nullable String tenant,
             @RequestParam(defaultValue = "50")
                     @Min(value = 1, message = BAD_LIMIT)
                     @Max(value = MAX_LIMIT, message = BAD_LIMIT)
@@ -100,24 +114,34 @@ class SagaController {
                 olderThan.map(this::ago),
                 cursor,
                 limit + 1);
-        return SagaPage.of(views.find(filter), limit, businessKeyName);
+        var scope = scopeOf(tenant);
+        var found = scope.tenants().stream()
+                .flatMap(each -> scope.query(each, () -> views.find(filter)).orElse(List.of()).stream()
+                        .map(saga -> SagaPage.SagaSummary.of(saga, each, businessKeyName)))
+                .toList();
+        return SagaPage.of(found, limit, scope.unreachable());
     }
 
     @GetMapping("/{sagaId}")
     SagaResource get(@PathVariable UUID sagaId) {
+        return asOwner(sagaId, () -> resourceOf(sagaId));
+    }
+
+    private SagaResource resourceOf(UUID sagaId) {
         var saga = views.get(sagaId).orElseThrow(() -> unknown(sagaId));
         return SagaResource.of(
                 saga,
                 sagas.definitionOf(saga).orElse(null),
                 List.copyOf(sagas.signalsOf(saga).keySet()),
                 views.timeline(sagaId),
+                tenancy.current().get(),
                 businessKeyName);
     }
 
     /// Returns a saga's data. It may be personal, so it has a separate route that can be secured and is logged.
     @GetMapping("/{sagaId}/data")
     SagaDataResource data(@PathVariable UUID sagaId, @Nullable Principal login) {
-        var saga = views.get(sagaId).orElseThrow(() -> unknown(sagaId));
+        var saga = asOwner(sagaId, () -> views.get(sagaId)).orElseThrow(() -> unknown(sagaId));
         LOG.info("the data of saga {} was read by {}", sagaId, LogText.of(SagaOperationRequest.actor(null, login)));
         return new SagaDataResource(sagaId, saga.fullData().json());
     }
@@ -125,7 +149,10 @@ class SagaController {
     @PostMapping("/{sagaId}/signal")
     SagaResource signal(
             @PathVariable UUID sagaId, @RequestBody @Valid SagaSignalRequest request, @Nullable Principal login) {
-        var operator = SagaOperationRequest.actor(request.operator(), login);
+        return asOwner(sagaId, () -> signal(sagaId, request, SagaOperationRequest.actor(request.operator(), login)));
+    }
+
+    private SagaResource signal(UUID sagaId, SagaSignalRequest request, String operator) {
         var signals = sagas.signalsOf(views.get(sagaId).orElseThrow(() -> unknown(sagaId)));
         var type = signals.get(request.type());
         if (type == null) {
@@ -194,11 +221,28 @@ class SagaController {
     }
 
     private SagaResource operate(UUID sagaId, Operation operation) {
-        return answer(sagaId, sagas.operate(sagaId, operation).orElseThrow(() -> unknown(sagaId)));
+        return asOwner(
+                sagaId, () -> answer(sagaId, sagas.operate(sagaId, operation).orElseThrow(() -> unknown(sagaId))));
+    }
+
+    private OperatorScope scopeOf(@Nullable String tenant) {
+        try {
+            return new OperatorScope(tenancy, tenant);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidRequestException(
+                    HttpStatus.BAD_REQUEST, "tenant", "is refused: " + e.getMessage(), tenant);
+        }
+    }
+
+    /// A saga's id is unique among all tenants, so a request need not name one.
+    private <T> T asOwner(UUID sagaId, Supplier<T> work) {
+        var scope = scopeOf(null);
+        var owner = scope.ownerOf(() -> views.get(sagaId).isPresent()).orElseThrow(() -> unknown(sagaId));
+        return tenancy.current().call(owner, work);
     }
 
     private SagaResource answer(UUID sagaId, Decision decision) {
-        var saga = get(sagaId);
+        var saga = resourceOf(sagaId);
         if (decision instanceof Decision.Refused(String why)) {
             throw new InvalidRequestException(
                     HttpStatus.CONFLICT, "state", "is %s: %s".formatted(saga.state(), why), saga.state());

@@ -1,6 +1,7 @@
 package io.highwater.saga.web;
 
 import io.highwater.outbox.internal.message.PayloadReader;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.schema.SetupException;
 import io.highwater.saga.SagaAutoConfiguration;
 import io.highwater.saga.SagaSettings;
@@ -52,11 +53,12 @@ public final class SagaEndpointsAutoConfiguration {
                 PayloadReader payloads,
                 SagaSettings settings,
                 SagaEndpointSettings endpoints,
+                Tenancy tenancy,
                 ObjectProvider<Clock> clock) {
             LoggerFactory.getLogger(SagaController.class)
                     .info("operators' endpoints for sagas are at {}", endpoints.path());
             return new SagaController(
-                    sagas, views, payloads, settings.businessKeyName(), clock.getIfUnique(Clock::systemUTC));
+                    sagas, views, payloads, settings.businessKeyName(), tenancy, clock.getIfUnique(Clock::systemUTC));
         }
     }
 

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// @param signals the message types that the saga's current and later waits accept
 record SagaResource(
         UUID sagaId,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String tenant,
         String type,
         int version,
         @JsonAnyGetter Map<String, String> businessKey,
@@ -74,6 +75,7 @@ record SagaResource(
             @Nullable SagaDefinition<?> definition,
             List<String> signals,
             List<TimelineEntry> timeline,
+            String tenant,
             String businessKeyName) {
         var state = saga.state();
         var awaited = state.openByUrgency().stream()
@@ -91,6 +93,7 @@ record SagaResource(
                 .toList();
         return new SagaResource(
                 saga.id(),
+                tenant,
                 saga.type(),
                 saga.version(),
                 Map.of(businessKeyName, saga.businessKey()),

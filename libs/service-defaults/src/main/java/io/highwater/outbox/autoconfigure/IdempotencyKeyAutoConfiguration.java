@@ -2,9 +2,12 @@ package io.highwater.outbox.autoconfigure;
 
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.internal.erasure.Eraser;
 import io.highwater.outbox.internal.schema.SchemaSettings;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.CurrentTenant;
+import io.highwater.outbox.internal.tenant.DatabaseSetup;
 import io.highwater.outbox.internal.testing.SchemaSetup;
 import io.highwater.outbox.web.internal.idempotency.IdempotencyKeyResolver;
 import io.highwater.outbox.web.internal.idempotency.IdempotencyKeyStore;
@@ -24,6 +27,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -69,18 +73,30 @@ public final class IdempotencyKeyAutoConfiguration {
     /// Creates the table wherever the libraries' other tables are created: by their own scripts, or by Flyway.
     @Bean
     SmartInitializingSingleton highwaterIdempotencyKeyTable(
-            Schemas schemas, SchemaSetup setup, ObjectProvider<Flyway> flyway) {
+            Schemas schemas, SchemaSetup setup, ObjectProvider<Flyway> flyway, CurrentTenant tenant) {
         return () -> {
-            var hasDatabase = setup.usesDatabase() || (flyway.getIfUnique() != null && !setup.isTestWithoutPostgres());
-            if (!hasDatabase || !isUsed()) {
-                return;
-            }
-            if (setup.mode() == SchemaSettings.Mode.VALIDATE) {
-                schemas.validate(IdempotencyKeyStore.SCHEMA);
-            } else {
-                schemas.migrate(IdempotencyKeyStore.SCHEMA);
+            if (!tenant.hasTenants()) {
+                setUpTable(schemas, setup, flyway);
             }
         };
+    }
+
+    @Bean
+    DatabaseSetup highwaterTenantsIdempotencyKeyTable(
+            Schemas schemas, SchemaSetup setup, ObjectProvider<Flyway> flyway) {
+        return () -> setUpTable(schemas, setup, flyway);
+    }
+
+    private void setUpTable(Schemas schemas, SchemaSetup setup, ObjectProvider<Flyway> flyway) {
+        var hasDatabase = setup.usesDatabase() || (flyway.getIfUnique() != null && !setup.isTestWithoutPostgres());
+        if (!hasDatabase || !isUsed()) {
+            return;
+        }
+        if (setup.mode() == SchemaSettings.Mode.VALIDATE) {
+            schemas.validate(IdempotencyKeyStore.SCHEMA);
+        } else {
+            schemas.migrate(IdempotencyKeyStore.SCHEMA);
+        }
     }
 
     @Bean
@@ -90,6 +106,23 @@ public final class IdempotencyKeyAutoConfiguration {
                 settings.keep(),
                 clock.getIfUnique(Clock::systemUTC),
                 (before, limit) -> isUsed() ? store.deleteBefore(before, limit) : 0);
+    }
+
+    @Bean
+    @Order(Eraser.TABLES)
+    Eraser highwaterResponseEraser(IdempotencyKeyStore store, Settings settings, ObjectProvider<Clock> clock) {
+        return (keys, findings) -> {
+            var count = isUsed() ? store.erase(keys) : 0;
+            if (count > 0) {
+                findings.erased("stored responses", count);
+                findings.remains(
+                        "the user ids of idempotency keys",
+                        settings.keep().isPositive()
+                                ? clock.getIfUnique(Clock::systemUTC).instant().plus(settings.keep())
+                                : null,
+                        "highwater.idempotency-key.keep");
+            }
+        };
     }
 
     private boolean isUsed() {

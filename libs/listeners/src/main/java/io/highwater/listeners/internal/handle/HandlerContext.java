@@ -20,4 +20,5 @@ public record HandlerContext(
         ObservationRegistry observations,
         MessageMdc logKeys,
         SkippedRecordMetrics skipped,
-        SagaCommands commands) {}
+        SagaCommands commands,
+        TenantScope tenants) {}

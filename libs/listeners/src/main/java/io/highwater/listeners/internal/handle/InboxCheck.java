@@ -47,6 +47,7 @@ public final class InboxCheck {
 
     /// Must be called before the transaction. The record of a dead letter is behind the position, but is not finished.
     void prepare(List<Delivery> deliveries) {
+        readModel.ifPresent(model -> model.prepareTenant(work.generation()));
         if (!work.isRedrive() && deliveries.stream().anyMatch(Delivery::once)) {
             lookUp(() -> reread = passed.among(work.records()));
         }
@@ -78,7 +79,7 @@ public final class InboxCheck {
         var admitted = new Admitted(
                 !reread.isEmpty() && generation.filter(Generation::isReplaying).isEmpty());
         for (var delivery : deliveries) {
-            if (context.commands().isWithdrawnAhead(group, delivery.envelope())) {
+            if (context.commands().isWithdrawnAhead(group, delivery)) {
                 admitted.duplicate(delivery);
             } else if (!delivery.once()) {
                 admitted.open(delivery, false);

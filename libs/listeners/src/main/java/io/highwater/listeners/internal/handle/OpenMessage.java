@@ -17,7 +17,7 @@ import org.springframework.util.Assert;
 public final class OpenMessage implements InboxEntry {
     private static final ScopedValue<OpenMessage> CURRENT = ScopedValue.newInstance();
 
-    private final String group;
+    private final String consumer;
     private final Envelope envelope;
     private final @Nullable Commit commit;
     private boolean isCommitted;
@@ -28,9 +28,10 @@ public final class OpenMessage implements InboxEntry {
         void with(Consumer<Boolean> work);
     }
 
+    /// @param consumer the group, and the tenant if there is one
     /// @param commit null if the handler runs in the transaction of the inbox row
-    OpenMessage(String group, Envelope envelope, @Nullable Commit commit) {
-        this.group = group;
+    OpenMessage(String consumer, Envelope envelope, @Nullable Commit commit) {
+        this.consumer = consumer;
         this.envelope = envelope;
         this.commit = commit;
     }
@@ -46,7 +47,7 @@ public final class OpenMessage implements InboxEntry {
 
     @Override
     public String idempotencyKey() {
-        var name = String.join("\0", group, envelope.source(), envelope.id());
+        var name = String.join("\0", consumer, envelope.source(), envelope.id());
         return UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString();
     }
 

@@ -5,6 +5,7 @@ import io.highwater.listeners.internal.retry.Causes;
 import io.highwater.listeners.internal.transaction.ListenerTransactions;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.schema.SetupException;
 import java.sql.SQLException;
 import java.util.List;
@@ -17,12 +18,15 @@ import org.springframework.transaction.TransactionTimedOutException;
 /// can cause a timeout or a lost connection, and a handler can hide an outage behind its own exception.
 ///
 /// Thread-safety: any thread.
-public record OutageProbe(ListenerTransactions transactions, Inbox inbox, ClusterProbe cluster) {
+public record OutageProbe(ListenerTransactions transactions, Inbox inbox, ClusterProbe cluster, Tenancy tenancy) {
     private static final String DISK_FULL = "53100";
 
     /// Whether an outage explains a handler's exception. Must be called outside a transaction.
     public boolean explains(String group, RuntimeException thrown) {
-        return isCertain(thrown) || databaseIsDown(group) || (isFromKafka(thrown) && clusterIsDown());
+        return isCertain(thrown)
+                || !tenancy.isStillReachable()
+                || databaseIsDown(group)
+                || (isFromKafka(thrown) && clusterIsDown());
     }
 
     /// Whether a failure that no message can have caused indicates an outage.

@@ -1,5 +1,6 @@
 package io.highwater.listeners.internal.handle;
 
+import io.highwater.listeners.internal.decode.Delivery;
 import io.highwater.outbox.AfterCommit;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.Inbox;
@@ -19,12 +20,14 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /// Thread-safety: any thread.
 public final class SagaCommands {
     private final Inbox inbox;
+    private final TenantScope tenants;
     private final Supplier<Participant> participant;
     private final Set<Command> withdrawnAhead = ConcurrentHashMap.newKeySet();
 
-    private record Command(String group, String id) {}
+    private record Command(String group, String tenant, String id) {}
 
-    public SagaCommands(Inbox inbox, Supplier<Participant> participant) {
+    public SagaCommands(Inbox inbox, Supplier<Participant> participant, TenantScope tenants) {
+        this.tenants = tenants;
         this.inbox = inbox;
         this.participant = participant;
     }
@@ -38,18 +41,19 @@ public final class SagaCommands {
 
     /// Must be called for the records of a poll before any of them is handled.
     public void fetched(String group, ConsumerRecord<?, ?> record) {
-        withdrawnBy(record).ifPresent(id -> withdrawnAhead.add(new Command(group, id)));
+        withdrawnBy(record).ifPresent(id -> withdrawnAhead.add(new Command(group, tenants.tenantOf(record), id)));
     }
 
-    boolean isWithdrawnAhead(String group, Envelope message) {
-        return withdrawnAhead.contains(new Command(group, message.id()));
+    boolean isWithdrawnAhead(String group, Delivery delivery) {
+        return withdrawnAhead.contains(new Command(
+                group, tenants.tenantOf(delivery.record()), delivery.envelope().id()));
     }
 
     /// Stores a withdrawal in the current transaction. The inbox then takes the command for a duplicate.
     void withdraw(String group, ConsumerRecord<byte[], byte[]> withdrawal, String commandId) {
         inbox.accept(group, List.of(commandId));
         participant.get().withdrawn(EnvelopeReader.read(withdrawal));
-        AfterCommit.run(() -> withdrawnAhead.remove(new Command(group, commandId)));
+        AfterCommit.run(() -> withdrawnAhead.remove(new Command(group, tenants.tenantOf(withdrawal), commandId)));
     }
 
     void repeated(Envelope message) {

@@ -204,6 +204,9 @@ public record TransactionalHandler(
             if (reachedHandlers.get()) {
                 throw explain(e);
             }
+            if (e instanceof RecordFailure judged) {
+                throw judged;
+            }
             throw e instanceof ServerUnavailableException
                     ? new RecordFailure(Kind.OUTAGE, e)
                     : failureOf(e, OutageProbe.isUnavailability(e));
@@ -246,15 +249,19 @@ public record TransactionalHandler(
         }
     }
 
+    private String consumer() {
+        return context.tenants().tenancy().current().qualify(group);
+    }
+
     private void callInTransaction(Delivery delivery, Invoker invoker) {
-        new OpenMessage(group, delivery.envelope(), null).during(() -> invoker.invoke(delivery));
+        new OpenMessage(consumer(), delivery.envelope(), null).during(() -> invoker.invoke(delivery));
     }
 
     /// Calls the handler, and then stores the inbox row unless the handler has done so with its own work.
     private void callWithoutTransaction(Delivery delivery, HandlerTransaction transaction, Invoker invoker) {
         var subject = subjectOf(delivery);
         var message = new OpenMessage(
-                group,
+                consumer(),
                 delivery.envelope(),
                 work -> context.transactions()
                         .execute(

@@ -92,7 +92,10 @@ public record QueueingConsumerFactory(
                 listener.concurrentKeys(), listener.takesBatches(consumer) ? maxPollRecords : 1, context.bufferBytes());
         var failures = context.reporters().apply(name, listener.name());
         var workers = new Workers(
-                new KeyQueue(limits, listener.handler().policy()),
+                new KeyQueue(
+                        limits,
+                        listener.handler().policy(),
+                        listener.handler().context().tenants()::tenantOf),
                 failures,
                 context.timeout(),
                 container.get()::isRunning,

@@ -9,6 +9,7 @@ import io.highwater.listeners.internal.readmodel.ReadModel;
 import io.highwater.listeners.internal.retry.RecordFailure;
 import io.highwater.listeners.internal.retry.ServerUnavailableException;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -70,6 +71,11 @@ public record TypedListener(
             @Override
             public boolean handle(Work work) {
                 return handler.handle(work.records(), invokers.create(consumer, work.attempt()), checkOf(work));
+            }
+
+            @Override
+            public boolean asTenantOf(Work work, BooleanSupplier turn) {
+                return handler.context().tenants().handle(work.records().getFirst(), turn);
             }
 
             @Override

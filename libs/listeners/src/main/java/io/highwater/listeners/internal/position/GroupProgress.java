@@ -1,7 +1,9 @@
 package io.highwater.listeners.internal.position;
 
 import io.highwater.kafka.internal.Backlog;
+import io.highwater.listeners.internal.queue.OtherTenantsOffset;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -40,8 +42,11 @@ public final class GroupProgress implements AutoCloseable {
     }
 
     /// Returns how many offsets the group's commits are behind `ends`, or 0 if those offsets hold no record.
-    public synchronized long lag(String group, Map<TopicPartition, Long> ends) {
-        return ask(() -> backlog().between(backlog().positions(group), ends));
+    ///
+    /// @param tenants those whose records matter
+    public synchronized long lag(String group, Map<TopicPartition, Long> ends, Collection<String> tenants) {
+        return ask(() ->
+                backlog().between(backlog().positions(group, it -> OtherTenantsOffset.finishedFor(tenants, it)), ends));
     }
 
     @Override

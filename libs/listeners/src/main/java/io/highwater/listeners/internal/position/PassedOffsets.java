@@ -2,6 +2,7 @@ package io.highwater.listeners.internal.position;
 
 import io.highwater.listeners.internal.position.PositionTable.Passed;
 import io.highwater.listeners.internal.queue.RecordKey;
+import io.highwater.outbox.internal.tenant.TenantDatabase;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +27,9 @@ public final class PassedOffsets {
     private final Map<TopicPartition, Long> nextFetched = new HashMap<>();
 
     /// The passed offsets of each topic, as they were when the consumer last began or went back in it.
-    private volatile Map<String, Map<Integer, Passed>> loaded = new ConcurrentHashMap<>();
+    private volatile Map<Source, Map<Integer, Passed>> loaded = new ConcurrentHashMap<>();
+
+    private record Source(TenantDatabase database, String topic) {}
 
     PassedOffsets(String group, PositionTracker tracker, PositionTable table, TopicIds topicIds) {
         this.group = group;
@@ -58,7 +61,8 @@ public final class PassedOffsets {
         var partitions = new HashMap<TopicPartition, String>();
         for (var record : records) {
             var ofTopic = loaded.computeIfAbsent(
-                    record.topic(), topic -> new ConcurrentHashMap<>(tracker.passed(group, topic)));
+                    new Source(table.database(), record.topic()),
+                    _ -> new ConcurrentHashMap<>(tracker.passed(group, record.topic())));
             var passed = ofTopic.getOrDefault(record.partition(), Passed.NONE);
             if (passed.contains(record.offset())) {
                 partitions.put(RecordKey.partitionOf(record), topicIds.of(record.topic()));

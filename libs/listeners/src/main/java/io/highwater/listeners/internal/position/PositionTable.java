@@ -1,8 +1,11 @@
 package io.highwater.listeners.internal.position;
 
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.Tenancy;
+import io.highwater.outbox.internal.tenant.TenantDatabase;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,15 +20,17 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// Reads and writes the table `inbox_position`, which holds a copy of the groups' offsets, and
-/// what remains of their expired inbox rows.
+/// what remains of their expired inbox rows. Each tenant's database has a copy, beside its inbox.
 ///
 /// Thread-safety: any thread.
 public final class PositionTable {
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
     private final Tables tables;
+    private final Tenancy tenancy;
 
-    public PositionTable(DataSource database, Tables tables) {
+    public PositionTable(DataSource database, Tables tables, Tenancy tenancy) {
+        this.tenancy = tenancy;
         this.jdbc = JdbcClient.create(database);
         // The application's connection pool may have auto-commit disabled.
         this.transactions = new TransactionTemplate(new JdbcTransactionManager(database));
@@ -36,7 +41,19 @@ public final class PositionTable {
     /// @param passedOffset the highest such offset so far, which stays when the group is moved back
     record Position(GroupPartition place, long offset, long passedOffset, Instant reachedAt) {}
 
-    Optional<Position> find(GroupPartition place) {
+    /// Returns the current tenant's database.
+    TenantDatabase database() {
+        return tenancy.awaitDatabase();
+    }
+
+    /// Returns the copies of the databases that are up.
+    List<Position> find(GroupPartition place) {
+        var copies = new ArrayList<Position>();
+        tenancy.inEachDatabase(() -> findHere(place).ifPresent(copies::add));
+        return copies;
+    }
+
+    private Optional<Position> findHere(GroupPartition place) {
         return jdbc.sql(
                         tables.in(
                                 "SELECT next_offset, passed_offset, reached_at FROM inbox_position WHERE (consumer, topic, partition) = (?, ?, ?)"))
@@ -88,7 +105,7 @@ public final class PositionTable {
                         place.partition().partition(),
                         offset,
                         offset);
-        transactions.executeWithoutResult(transaction -> upsert.update());
+        tenancy.inEachDatabase(() -> transactions.executeWithoutResult(transaction -> upsert.update()));
     }
 
     /// Stores that the group has gone back to a position below its first offset.
@@ -150,7 +167,8 @@ public final class PositionTable {
     /// start, unless they stand for expired inbox rows.
     ///
     /// @param topicIdOf returns null if the id is unknown, which keeps the stored one
-    void save(List<Position> positions, Function<GroupPartition, @Nullable String> topicIdOf) {
+    /// @return false if a tenant's database is down, and lacks them
+    boolean save(List<Position> positions, Function<GroupPartition, @Nullable String> topicIdOf) {
         var places = positions.stream().map(Position::place).toList();
         var upsert = jdbc.sql(tables.in("""
                     WITH retired AS (
@@ -189,6 +207,6 @@ public final class PositionTable {
                         "passed",
                         positions.stream().mapToLong(Position::passedOffset).toArray())
                 .param("ids", places.stream().map(topicIdOf).toArray(String[]::new));
-        transactions.executeWithoutResult(transaction -> upsert.update());
+        return tenancy.inEachDatabase(() -> transactions.executeWithoutResult(transaction -> upsert.update()));
     }
 }

@@ -178,8 +178,8 @@ public final class PositionTracker implements AutoCloseable {
             var changed = current.stream()
                     .filter(position -> !saved.contains(position))
                     .toList();
-            if (!changed.isEmpty()) {
-                table.save(changed, this::topicIdOf);
+            if (!changed.isEmpty() && !table.save(changed, this::topicIdOf)) {
+                return;
             }
         } catch (RuntimeException e) {
             if (Failure.of(e) == Failure.INFRASTRUCTURE) {

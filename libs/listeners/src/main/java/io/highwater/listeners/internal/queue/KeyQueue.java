@@ -5,6 +5,7 @@ import io.highwater.listeners.internal.retry.Attempts;
 import io.highwater.listeners.internal.retry.RecordFailure;
 import io.highwater.listeners.internal.retry.RetryPolicy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -17,6 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -28,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A key's records run one at a time, in order. Of a partition, the record that arrived first runs first, so one worker
 /// keeps the partition's order. A failed record waits with its key for as long as its [Attempts] say. In an outage it
-/// also reserves a worker, so that one worker still keeps the order.
+/// also reserves a worker, so that one worker still keeps the order. In a tenant's outage, it holds back that
+/// tenant's other records instead. The records of a turn have one tenant.
 ///
 /// Times are nanoseconds of a monotonic clock that is never negative.
 ///
@@ -36,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyQueue {
     private final Limits limits;
     private final RetryPolicy policy;
+    private final Function<ConsumerRecord<?, ?>, String> tenantOf;
     private final Map<TopicPartition, PartitionQueue> partitions = new LinkedHashMap<>();
 
     /// The failed records that are not running, by due time: those that reserve a worker, and the others.
@@ -45,6 +50,11 @@ public final class KeyQueue {
 
     /// The records whose last call has met an outage.
     private final Map<QueuedRecord, RecordFailure> outages = new LinkedHashMap<>();
+
+    /// The tenants that have a record in [#outages] for their own outage, and the first records of their other keys.
+    private Set<String> waitingTenants = Set.of();
+
+    private final Set<QueuedRecord> held = new HashSet<>();
 
     /// The keys of the running turns. They outlast a revocation, as the partition may be reassigned at once.
     private final Set<RecordKey> running = new HashSet<>();
@@ -75,9 +85,14 @@ public final class KeyQueue {
         DEAD_LETTER
     }
 
-    public KeyQueue(Limits limits, RetryPolicy policy) {
+    public KeyQueue(Limits limits, RetryPolicy policy, Function<ConsumerRecord<?, ?>, String> tenantOf) {
         this.limits = limits;
         this.policy = policy;
+        this.tenantOf = tenantOf;
+    }
+
+    public RecordKey keyOf(ConsumerRecord<?, ?> record) {
+        return RecordKey.of(record, tenantOf.apply(record));
     }
 
     private static NavigableSet<QueuedRecord> byDueTime() {
@@ -87,7 +102,8 @@ public final class KeyQueue {
 
     public void add(Iterable<ConsumerRecord<byte[], byte[]>> fetched) {
         for (var record : fetched) {
-            var queued = new QueuedRecord(record, partitionOrNew(RecordKey.partitionOf(record)), arrivals++);
+            var queued =
+                    new QueuedRecord(record, keyOf(record), partitionOrNew(RecordKey.partitionOf(record)), arrivals++);
             // Records without a key have no state that a redrive could overwrite.
             if (!queued.partition.watched.isEmpty() && record.key() != null) {
                 queued.partition.watched.remove(queued.key);
@@ -139,11 +155,11 @@ public final class KeyQueue {
     ///     The caller can cancel it to prevent further attempts
     public void redrive(ConsumerRecord<byte[], byte[]> record, CompletableFuture<RedriveResult.Outcome> outcome) {
         var partition = partitions.get(RecordKey.partitionOf(record));
-        if (partition == null || !partition.watched.contains(RecordKey.of(record))) {
+        if (partition == null || !partition.watched.contains(keyOf(record))) {
             outcome.cancel(false);
             return;
         }
-        var queued = new QueuedRecord(record, partition, arrivals++);
+        var queued = new QueuedRecord(record, keyOf(record), partition, arrivals++);
         queued.redrive = outcome;
         add(queued);
     }
@@ -167,7 +183,8 @@ public final class KeyQueue {
     public void revoke(Collection<TopicPartition> revoked) {
         revoked.forEach(partition ->
                 Optional.ofNullable(partitions.remove(partition)).ifPresent(PartitionQueue::cancelRedrives));
-        Stream.of(reserving, retries, outages.keySet()).forEach(heads -> heads.removeIf(head -> !contains(head)));
+        Stream.of(reserving, retries, held, outages.keySet()).forEach(heads -> heads.removeIf(head -> !contains(head)));
+        releaseOrHold();
     }
 
     /// Starts no more records, except the rest of a failed batch: a filter has seen those, and might discard them as
@@ -255,7 +272,9 @@ public final class KeyQueue {
                 ? own.batchOf(head.key)
                 : Stream.concat(Stream.of(own), unpausedPartitions().filter(other -> !other.equals(own)))
                         .flatMap(PartitionQueue::batchOfAllKeys);
-        return batch.limit(limits.batchSize()).toList();
+        return batch.filter(queued -> queued.key.tenant().equals(head.key.tenant()))
+                .limit(limits.batchSize())
+                .toList();
     }
 
     private Turn start(List<QueuedRecord> records, boolean isTrial, long nowNs) {
@@ -322,7 +341,11 @@ public final class KeyQueue {
         var isAlone = outages.isEmpty();
         if (failure.isOutage()) {
             outages.put(head, failure);
-            if (turn.isTrial()) { // The record returns to its place, so the trial has not changed the order.
+            if (turn.isTrial()
+                    && failure.kind()
+                            != RecordFailure.Kind
+                                    .TENANT_OUTAGE) { // The record returns to its place, so the trial has not changed
+                // the order.
                 head.trials++;
                 return Verdict.UNCOUNTED;
             }
@@ -360,6 +383,28 @@ public final class KeyQueue {
                         .ifPresent(this::offer);
             }
         }
+        releaseOrHold();
+    }
+
+    /// Moves the records of the tenants whose outage has begun or ended.
+    private void releaseOrHold() {
+        if (outages.isEmpty() && waitingTenants.isEmpty()) {
+            return;
+        }
+        var before = waitingTenants;
+        waitingTenants = outages.entrySet().stream()
+                .filter(each -> each.getValue().kind() == RecordFailure.Kind.TENANT_OUTAGE)
+                .map(each -> each.getKey().key.tenant())
+                .collect(Collectors.toSet());
+        if (!waitingTenants.equals(before)) {
+            var heads = new ArrayList<>(held);
+            held.clear();
+            for (var partition : partitions.values()) {
+                heads.addAll(partition.ready);
+                partition.ready.clear();
+            }
+            heads.forEach(this::offer);
+        }
     }
 
     private void offer(QueuedRecord head) {
@@ -371,7 +416,7 @@ public final class KeyQueue {
     /// Returns the set in which the first record of a key waits for its turn.
     private Set<QueuedRecord> placeOf(QueuedRecord head) {
         if (head.attempts == null) {
-            return head.partition.ready;
+            return waitingTenants.contains(head.key.tenant()) ? held : head.partition.ready;
         }
         return head.reservesWorker ? reserving : retries;
     }
@@ -403,11 +448,24 @@ public final class KeyQueue {
     ///
     /// @param position the next offset that the consumer will fetch
     public OffsetAndMetadata finishedOffset(TopicPartition partition, long position) {
-        return Optional.ofNullable(partitions.get(partition))
-                .flatMap(PartitionQueue::lowest)
-                .filter(record -> record.offset() < position)
-                .map(record -> new OffsetAndMetadata(record.offset(), record.leaderEpoch(), ""))
+        var metadata = waitingTenants.isEmpty()
+                ? ""
+                : new OtherTenantsOffset(
+                                lowest(partition, position, waitingTenants)
+                                        .map(ConsumerRecord::offset)
+                                        .orElse(position),
+                                waitingTenants)
+                        .toMetadata();
+        return lowest(partition, position, Set.of())
+                .map(record -> new OffsetAndMetadata(record.offset(), record.leaderEpoch(), metadata))
                 .orElseGet(() -> new OffsetAndMetadata(position));
+    }
+
+    private Optional<ConsumerRecord<byte[], byte[]>> lowest(
+            TopicPartition partition, long position, Set<String> ignoredTenants) {
+        return Optional.ofNullable(partitions.get(partition))
+                .flatMap(queue -> queue.lowest(ignoredTenants))
+                .filter(record -> record.offset() < position);
     }
 
     /// Returns the partitions that must not be fetched: at the memory limit, those that have used their equal share,

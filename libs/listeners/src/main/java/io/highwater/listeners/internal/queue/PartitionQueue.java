@@ -69,9 +69,10 @@ final class PartitionQueue {
                 .takeWhile(queued -> !queued.runsAlone());
     }
 
-    Optional<ConsumerRecord<byte[], byte[]>> lowest() {
+    /// Returns the fetched record with the lowest offset, apart from those of some tenants.
+    Optional<ConsumerRecord<byte[], byte[]>> lowest(Set<String> ignoredTenants) {
         return records.stream()
-                .filter(queued -> queued.redrive == null)
+                .filter(queued -> queued.redrive == null && !ignoredTenants.contains(queued.key.tenant()))
                 .map(queued -> queued.record)
                 .min(Comparator.comparingLong(ConsumerRecord::offset));
     }

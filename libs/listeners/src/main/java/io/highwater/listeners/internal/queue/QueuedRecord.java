@@ -42,10 +42,10 @@ final class QueuedRecord {
     @Nullable
     CompletableFuture<RedriveResult.Outcome> redrive;
 
-    QueuedRecord(ConsumerRecord<byte[], byte[]> record, PartitionQueue partition, long sequence) {
+    QueuedRecord(ConsumerRecord<byte[], byte[]> record, RecordKey key, PartitionQueue partition, long sequence) {
         this.partition = partition;
         this.record = record;
-        this.key = RecordKey.of(record);
+        this.key = key;
         this.bytes = heapBytesOf(record);
         this.sequence = sequence;
     }

@@ -2,6 +2,7 @@ package io.highwater.listeners.internal.queue;
 
 import io.highwater.listeners.internal.retry.RecordFailure;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// The work that the [Workers] of one consumer do with the records of a turn.
@@ -26,6 +27,11 @@ public interface TurnHandler {
     /// @return whether a handler was called. It is not for duplicates, unknown types and filtered records
     /// @throws RecordFailure if the records have not taken effect
     boolean handle(Work work);
+
+    /// Runs [#handle] or [#explain] as the tenant of the records.
+    ///
+    /// @throws RecordFailure also if that tenant cannot be served
+    boolean asTenantOf(Work work, BooleanSupplier turn);
 
     /// Classifies the failure of a turn whose [#handle] has not returned.
     RecordFailure explain(Work work, RuntimeException thrown);

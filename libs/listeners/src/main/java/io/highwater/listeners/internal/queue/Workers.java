@@ -94,7 +94,8 @@ public final class Workers {
             first.run();
             for (var next = take(); next.isPresent(); next = take()) {
                 var turn = next.get();
-                run(turn, () -> !turn.isWithdrawn() && handler.handle(turn.work()));
+                var work = turn.work();
+                run(turn, () -> !turn.isWithdrawn() && handler.asTenantOf(work, () -> handler.handle(work)));
             }
         } catch (Throwable e) { // A handler's exceptions do not arrive here, but its errors do.
             LOG.error("a worker has failed, and its listener stops: {}", LogText.of(e));
@@ -196,15 +197,15 @@ public final class Workers {
     }
 
     private static boolean outcomeOf(HandlerTimeout.AbandonedCall call, Turn turn, TurnHandler handler) {
-        if (call.hasCommitted()) {
-            return false;
-        }
-        try {
-            call.afterRollback().run(call.failure());
-        } catch (RuntimeException e) {
-            throw handler.explain(turn.work(), e);
-        }
-        throw handler.explain(turn.work(), call.failure());
+        return !call.hasCommitted()
+                && handler.asTenantOf(turn.work(), () -> {
+                    try {
+                        call.afterRollback().run(call.failure());
+                    } catch (RuntimeException e) {
+                        throw handler.explain(turn.work(), e);
+                    }
+                    throw handler.explain(turn.work(), call.failure());
+                });
     }
 
     /// Rethrows the `Error` that has ended a worker, so that it stops the container.

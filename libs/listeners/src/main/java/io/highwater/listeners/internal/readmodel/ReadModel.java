@@ -1,5 +1,6 @@
 package io.highwater.listeners.internal.readmodel;
 
+import io.highwater.listeners.internal.retry.RecordFailure;
 import io.highwater.listeners.internal.transaction.ListenerTransactions;
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.consume.ReadModelStatus;
@@ -7,15 +8,21 @@ import io.highwater.outbox.consume.ReadModelStatus.State;
 import io.highwater.outbox.consume.ReplayRefusedException;
 import io.highwater.outbox.consume.ReplayRequest;
 import io.highwater.outbox.internal.outage.OutageLog;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -30,10 +37,13 @@ import org.springframework.transaction.support.TransactionOperations;
 /// One read model in this instance. It begins generations, keeps a copy of the current one for the consumers, and saves
 /// their progress. Every instance does the same, and each step can be repeated, so none is a leader.
 ///
+/// With tenants, each of their databases has a copy of that state, of which the most advanced counts.
+///
 /// Thread-safety: [#synchronize] by one thread, the rest by any.
 public final class ReadModel {
     private static final Logger LOG = LoggerFactory.getLogger(ReadModel.class);
     private static final ReplayRequest FIRST_BUILD = new ReplayRequest("the application", "the first build");
+    private static final ReplayRequest COPY = new ReplayRequest("the application", "a copy from another database");
 
     private final String group;
     private final Context context;
@@ -42,6 +52,7 @@ public final class ReadModel {
     private final Set<Runnable> resetHandlers = new CopyOnWriteArraySet<>();
     private final Map<TopicPartition, Reached> reached = new ConcurrentHashMap<>();
     private final OutageLog problems;
+    private final TenantResets tenants;
     private volatile @Nullable Generation current;
     private volatile boolean hasConsumer;
 
@@ -51,6 +62,7 @@ public final class ReadModel {
     /// @param deadLetterConnection the addresses and credentials of the cluster that has the dead letters
     public record Context(
             ReplayTables tables,
+            Tenancy tenancy,
             ListenerTransactions transactions,
             TransactionOperations autoCommit,
             Predicate<String> hasHandled,
@@ -62,6 +74,7 @@ public final class ReadModel {
         this.group = group;
         this.context = context;
         this.connection = connection;
+        this.tenants = new TenantResets(group, context, resetHandlers);
         this.problems = new OutageLog("the state of the read model " + group);
     }
 
@@ -70,13 +83,27 @@ public final class ReadModel {
         resetHandlers.addAll(itsResetHandlers);
     }
 
+    /// Must be called before a handler's transaction. It clears the current tenant's part if a replay has begun.
+    ///
+    /// @throws RecordFailure if that fails
+    public void prepareTenant(int generation) {
+        var known = current;
+        try {
+            if (known != null && known.number == generation) {
+                tenants.catchUp(known);
+            }
+        } catch (RuntimeException e) {
+            throw new RecordFailure(RecordFailure.Kind.TENANT_OUTAGE, e);
+        }
+    }
+
     /// Must be the first statement of a handler's transaction. No replay begins until that has ended.
     ///
     /// @param generation the generation for which the records were fetched
     /// @throws ReplayBegunException if that is not the current one any more
     public Generation enter(int generation) {
         var known = current;
-        if (known == null || known.number != generation || !context.tables().enter(group, generation)) {
+        if (known == null || known.number != generation || !context.tables().enter(tenants.consumer(), generation)) {
             throw new ReplayBegunException(group);
         }
         return known;
@@ -111,12 +138,25 @@ public final class ReadModel {
             return;
         }
         try {
-            context.autoCommit().executeWithoutResult(_ -> saveProgress());
-            var loaded = context.tables().current(group).orElseGet(this::register);
+            saveProgress();
+            var copies = copies();
+            if (copies.isEmpty() && context.tenancy().hasTenants() && !inEachDatabase(() -> {})) {
+                return; // A database that is down may have the state.
+            }
+            var loaded = newestOf(copies).or(this::register).orElse(null);
+            var known = current;
+            if (loaded == null || (context.tenancy().hasTenants() && known != null && loaded.number < known.number)) {
+                return;
+            }
             if (loaded.state() == State.NEEDS_OPERATOR && current == null) {
                 LOG.warn("the new read model {} {}", group, loaded.summary(group));
             }
-            current = loaded;
+            try {
+                spread(loaded, copies);
+                tenants.catchUpAll(loaded);
+            } finally {
+                current = loaded; // A tenant whose reset fails holds up no other.
+            }
             if (loaded.state() == State.BUILDING && loaded.hasReachedEnds()) {
                 finishOrExtend(loaded);
             }
@@ -128,14 +168,54 @@ public final class ReadModel {
         }
     }
 
+    private boolean inEachDatabase(Runnable statements) {
+        return context.tenancy().inEachDatabase(statements);
+    }
+
+    private void updateEachDatabase(Runnable statements) {
+        inEachDatabase(() -> context.autoCommit().executeWithoutResult(_ -> statements.run()));
+    }
+
+    private List<Generation> copies() {
+        var copies = new ArrayList<Generation>();
+        inEachDatabase(() -> context.tables().current(group).ifPresent(copies::add));
+        return copies;
+    }
+
+    private static Optional<Generation> newestOf(List<Generation> copies) {
+        return copies.stream()
+                .max(Comparator.comparingInt(Generation::number)
+                        .thenComparing(it -> it.state() == State.CAUGHT_UP)
+                        .thenComparingLong(Generation::read));
+    }
+
+    /// Copies a generation to the databases that were down when it began, or are new.
+    private void spread(Generation newest, List<Generation> copies) {
+        if (!context.tenancy().hasTenants()
+                || copies.stream().filter(it -> it.number == newest.number).count()
+                        >= context.tenancy().databases().size()) {
+            return;
+        }
+        var history = new History(newest.partitions, newest.missingRecords, newest.deadLettersUntil);
+        exclusively(() -> {
+            if (context.tables().numberOf(group).orElse(-1) < newest.number) {
+                context.tables().begin(group, newest.number, COPY, history);
+                if (newest.state() == State.CAUGHT_UP) {
+                    context.tables().finish(group, newest.number);
+                }
+            }
+        });
+    }
+
     private void saveProgress() {
         Map.copyOf(reached).forEach((partition, it) -> {
-            context.tables().advance(group, it.generation(), partition, it.offset());
+            updateEachDatabase(() -> context.tables().advance(group, it.generation(), partition, it.offset()));
             reached.remove(partition, it);
         });
     }
 
-    private Generation register() {
+    /// Returns empty while the application has no tenant.
+    private Optional<Generation> register() {
         var sources = sources();
         var partitions = sources.measure();
         var history = new History(partitions, sources.missingRecords(partitions, Map.of()), null);
@@ -147,19 +227,21 @@ public final class ReadModel {
                 }
             }
         });
-        return context.tables().current(group).orElseThrow();
+        return newestOf(copies());
     }
 
     private void finishOrExtend(Generation generation) {
         if (!generation.hasRecentEnds()) {
             var measured = sources().measure();
-            context.autoCommit().executeWithoutResult(_ -> context.tables().extend(group, generation.number, measured));
+            updateEachDatabase(() -> context.tables().extend(group, generation.number, measured));
             return;
         }
         if (generation.deadLettersUntil != null) {
             deleteDeadLetters(generation.deadLettersUntil);
         }
-        if (context.autoCommit().execute(_ -> context.tables().finish(group, generation.number))) {
+        var wasFirst = new ArrayList<Boolean>();
+        updateEachDatabase(() -> wasFirst.add(context.tables().finish(group, generation.number)));
+        if (wasFirst.contains(true)) {
             LOG.info("the read model {} has caught up, after {} offsets", group, generation.total());
         }
     }
@@ -175,13 +257,14 @@ public final class ReadModel {
         }
     }
 
-    /// Clears the model and begins its next generation, in one transaction.
+    /// Clears the model and begins its next generation, in one transaction. With tenants, it begins the generation
+    /// in one database, and [#synchronize] does the rest.
     ///
     /// @param seen the generation that the caller means to replace. If the next one has begun, nothing happens
     void replay(ReplayRequest request, int seen) {
         var letters = letters().find();
         var isBegun = new AtomicBoolean();
-        exclusively(() -> {
+        inNewestDatabase(() -> underLock(() -> {
             var previous = context.tables().current(group);
             int number = previous.map(Generation::number).orElse(0);
             if (number > 0 && number == seen + 1) {
@@ -201,10 +284,12 @@ public final class ReadModel {
                         "The read model %s would be incomplete, because %s. Accept the missing records to replay the rest."
                                 .formatted(group, missing));
             }
-            resetHandlers.forEach(Runnable::run);
+            if (!context.tenancy().hasTenants()) {
+                resetHandlers.forEach(Runnable::run);
+            }
             context.tables().begin(group, seen + 1, request, letters.addTo(partitions, missing));
             isBegun.set(true);
-        });
+        }));
         if (isBegun.get()) {
             LOG.info(
                     "the read model {} is cleared for replay {}, by {} ({})",
@@ -216,6 +301,29 @@ public final class ReadModel {
     }
 
     private void exclusively(Runnable work) {
+        inEachDatabase(() -> underLock(work));
+    }
+
+    /// Runs `work` in the database with the most advanced copy. Of equal ones, every instance takes the same.
+    private void inNewestDatabase(Runnable work) {
+        var tenancy = context.tenancy();
+        if (!tenancy.hasTenants()) {
+            work.run();
+            return;
+        }
+        var copies = new TreeMap<String, Optional<Generation>>();
+        inEachDatabase(
+                () -> copies.put(tenancy.current().get(), context.tables().current(group)));
+        var newest = newestOf(copies.values().stream().flatMap(Optional::stream).toList());
+        var tenant = copies.entrySet().stream()
+                .filter(copy -> copy.getValue().equals(newest))
+                .findFirst()
+                .orElseThrow(() -> new ReplayRefusedException("No tenant's database is up."))
+                .getKey();
+        tenancy.current().run(tenant, work);
+    }
+
+    private void underLock(Runnable work) {
         context.transactions()
                 .execute(context.transactions().readCommitted(), group, "the reset of its read model", _ -> {
                     context.tables().lock(group);
@@ -224,6 +332,12 @@ public final class ReadModel {
     }
 
     ReadModelStatus status() {
+        var status = new AtomicReference<ReadModelStatus>();
+        inNewestDatabase(() -> status.set(statusHere()));
+        return Objects.requireNonNull(status.get());
+    }
+
+    private ReadModelStatus statusHere() {
         return context.tables()
                 .current(group)
                 .map(it -> new ReadModelStatus(

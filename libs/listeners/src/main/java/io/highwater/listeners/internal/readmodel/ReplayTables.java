@@ -58,6 +58,12 @@ public final class ReplayTables {
                 .listOfRows();
     }
 
+    Optional<Integer> numberOf(String group) {
+        return sql("SELECT generation FROM inbox_replay WHERE consumer = :group AND is_current", group)
+                .query(Integer.class)
+                .optional();
+    }
+
     Optional<Generation> current(String group) {
         return sql("""
                     SELECT generation, missing_records, dead_letters_until, finished_at IS NOT NULL AS is_finished,

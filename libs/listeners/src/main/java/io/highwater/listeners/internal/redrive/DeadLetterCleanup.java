@@ -6,6 +6,7 @@ import io.highwater.kafka.deadletter.Ledger;
 import io.highwater.kafka.deadletter.RedriveReader;
 import io.highwater.kafka.internal.Scan;
 import io.highwater.listeners.internal.client.DeadLetterClients;
+import io.highwater.listeners.internal.handle.TenantScope;
 import io.highwater.listeners.internal.handle.TransactionalHandler;
 import io.highwater.listeners.internal.retry.ServerUnavailableException;
 import io.highwater.listeners.internal.topic.DeadLetterRetention;
@@ -15,10 +16,13 @@ import io.highwater.outbox.internal.housekeeping.Cleanup;
 import io.highwater.outbox.internal.outage.OutageLog;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -44,14 +48,22 @@ public final class DeadLetterCleanup implements Cleanup {
     private final Inbox inbox;
     private final TransactionOperations autoCommit;
     private final OutageLog problems = new OutageLog("the clean-up of dead letters");
+    private final TenantScope tenants;
     private volatile boolean mayForgetIds = true;
+
+    /// The tenants whose database was down when their rows were to be renewed.
+    private final Set<String> unrenewed = ConcurrentHashMap.newKeySet();
+
+    private record Reader(String tenant, String group) {}
 
     public DeadLetterCleanup(
             LocalListeners listeners,
             Map<String, Object> connection,
             DeadLetterRetention retention,
             Inbox inbox,
+            TenantScope tenants,
             TransactionOperations autoCommit) {
+        this.tenants = tenants;
         this.listeners = listeners;
         this.connection = connection;
         this.retention = retention;
@@ -59,9 +71,12 @@ public final class DeadLetterCleanup implements Cleanup {
         this.autoCommit = autoCommit;
     }
 
-    /// Whether the inbox may delete old rows. It may not until a run has renewed those of the dead letters.
+    /// Whether the current tenant's inbox may delete old rows. It may not until a run has renewed those
+    /// of the dead letters.
     public boolean mayForgetIds() {
-        return mayForgetIds;
+        return mayForgetIds
+                && Collections.disjoint(
+                        unrenewed, tenants.tenancy().awaitDatabase().tenants());
     }
 
     @Override
@@ -71,6 +86,7 @@ public final class DeadLetterCleanup implements Cleanup {
             return;
         }
         mayForgetIds = false;
+        unrenewed.clear();
         try (var clients = new DeadLetterClients(connection)) {
             var refusals = new ArrayList<String>();
             var hasRenewedAll = true;
@@ -124,23 +140,30 @@ public final class DeadLetterCleanup implements Cleanup {
     }
 
     private void renewIds(RedriveReader reader, String topic, List<TransactionalHandler> handlers) {
-        var idsByGroup = new HashMap<String, List<Inbox.Identity>>();
+        var idsByReader = new HashMap<Reader, List<Inbox.Identity>>();
         reader.forEachWaiting(topic, (letter, record) -> {
             for (var handler : handlers) {
                 if (letter.group().isEmpty() || letter.group().equals(handler.group())) {
-                    var ids = idsByGroup.computeIfAbsent(handler.group(), _ -> new ArrayList<>());
+                    var whose = new Reader(tenants.tenantOf(record), handler.group());
+                    var ids = idsByReader.computeIfAbsent(whose, _ -> new ArrayList<>());
                     handler.identityOf(record).ifPresent(ids::add);
                     if (ids.size() == IDS_PER_STATEMENT) {
-                        renew(handler.group(), ids);
+                        renew(whose, ids);
                     }
                 }
             }
         });
-        idsByGroup.forEach(this::renew);
+        idsByReader.forEach(this::renew);
     }
 
-    private void renew(String group, List<Inbox.Identity> ids) {
-        autoCommit.executeWithoutResult(scope -> inbox.renew(group, ids));
+    private void renew(Reader reader, List<Inbox.Identity> ids) {
+        if (tenants.tenancy().isReachable(reader.tenant())) {
+            tenants.tenancy()
+                    .current()
+                    .run(reader.tenant(), () -> autoCommit.executeWithoutResult(_ -> inbox.renew(reader.group(), ids)));
+        } else {
+            unrenewed.add(reader.tenant());
+        }
         ids.clear();
     }
 }

@@ -60,6 +60,25 @@ public record LocalListeners(
                         .findFirst());
     }
 
+    /// Returns the groups of all listeners.
+    public Set<String> groups() {
+        return Stream.concat(typed.get().stream(), untyped())
+                .flatMap(container -> Stream.ofNullable(container.getGroupId()))
+                .collect(Collectors.toSet());
+    }
+
+    /// Returns the dead letter topics that any instance may have written: also those of the topics that an untyped
+    /// listener names, and of which this instance has no partition.
+    public Set<String> everyDeadLetterTopic() {
+        var topics = allDeadLetterTopics();
+        untyped()
+                .flatMap(container ->
+                        Stream.ofNullable(container.getContainerProperties().getTopics()))
+                .flatMap(Stream::of)
+                .forEach(topic -> topics.add(topic + DeadLetterTopics.SUFFIX));
+        return topics;
+    }
+
     /// Returns the handlers of the typed listeners that read a topic.
     List<TransactionalHandler> handlersOf(String topic) {
         return typed.get().stream()
@@ -74,9 +93,16 @@ public record LocalListeners(
     boolean hasHandled(String group, ConsumerRecord<byte[], byte[]> record) {
         return handlersOf(record.topic()).stream()
                 .filter(handler -> handler.group().equals(group))
-                .anyMatch(handler -> handler.identityOf(record)
-                        .filter(id -> handler.context().inbox().mayKnow(group, id))
-                        .isPresent());
+                .anyMatch(handler -> {
+                    var tenants = handler.context().tenants();
+                    return tenants.query(
+                                    tenants.tenantOf(record),
+                                    () -> handler.identityOf(record)
+                                            .filter(id ->
+                                                    handler.context().inbox().mayKnow(group, id))
+                                            .isPresent())
+                            .orElse(false);
+                });
     }
 
     static Collection<TopicPartition> partitionsOf(MessageListenerContainer container) {

@@ -2,7 +2,6 @@ package io.highwater.listeners.internal.redrive;
 
 import io.highwater.kafka.deadletter.RedriveResult;
 import io.highwater.listeners.internal.queue.KeyQueue;
-import io.highwater.listeners.internal.queue.RecordKey;
 import io.highwater.listeners.internal.queue.Workers;
 import java.util.Collection;
 import java.util.Optional;
@@ -15,8 +14,7 @@ record TypedTarget(Workers workers) implements RedriveTarget {
 
     @Override
     public Optional<Admission> admit(Collection<ConsumerRecord<byte[], byte[]>> records) {
-        var keys = records.stream().map(RecordKey::of).toList();
-        workers.update(queue -> queue.watch(keys));
+        workers.update(queue -> queue.watch(records.stream().map(queue::keyOf).toList()));
         return Optional.of(new Admission() {
             @Override
             public CompletableFuture<RedriveResult.Outcome> deliver(ConsumerRecord<byte[], byte[]> record) {

@@ -106,7 +106,8 @@ public final class Attempts {
                 && outage.failures >= policy.attempts()
                 && (nowNs - outage.aloneSinceNs >= PATIENCE_ALONE.toNanos()
                         || nowNs - overtakenNs >= PATIENCE_AMONG_OTHERS.toNanos());
-        return isOfTheMessage ? Optional.empty() : waitFor(outage.backOff, !isOvertaken());
+        var reservesWorker = !isOvertaken() && failure.kind() != RecordFailure.Kind.TENANT_OUTAGE;
+        return isOfTheMessage ? Optional.empty() : waitFor(outage.backOff, reservesWorker);
     }
 
     private static Optional<Wait> waitFor(BackOffExecution delays, boolean reservesWorker) {

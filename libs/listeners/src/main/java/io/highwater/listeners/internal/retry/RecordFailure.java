@@ -12,6 +12,8 @@ public final class RecordFailure extends RuntimeException {
         /// A probe has shown that the listener's database or broker is down.
         OWN_OUTAGE,
 
+        /// The same for one tenant. Its records wait, and those of others go on.
+        TENANT_OUTAGE,
         /// A replay clears the listener's read model. The records wait as in an outage, and are dropped if it succeeds.
         RESET,
 
@@ -39,9 +41,9 @@ public final class RecordFailure extends RuntimeException {
         return kind;
     }
 
-    /// Whether the failure is the same for all records, so that it says nothing about one.
+    /// Whether the failure is the same for all records of the tenant, so that it says nothing about one.
     public boolean concernsAll() {
-        return kind == Kind.OWN_OUTAGE || kind == Kind.RESET;
+        return kind == Kind.OWN_OUTAGE || kind == Kind.TENANT_OUTAGE || kind == Kind.RESET;
     }
 
     public boolean isOutage() {

@@ -160,7 +160,7 @@ class KeyQueueSimulationTest {
 
     private void kill() {
         running.clear();
-        queue = new KeyQueue(limits, new RetryPolicy(2));
+        queue = new KeyQueue(limits, new RetryPolicy(2), _ -> "");
         System.arraycopy(committed, 0, positions, 0, 2);
     }
 }

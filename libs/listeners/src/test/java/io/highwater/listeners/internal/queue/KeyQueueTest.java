@@ -225,7 +225,7 @@ class KeyQueueTest {
         var queued = new CompletableFuture<RedriveResult.Outcome>();
         var overtaken = new CompletableFuture<RedriveResult.Outcome>();
         queue.assign(Set.of(FIRST), Set.of());
-        queue.watch(List.of(RecordKey.of(old)));
+        queue.watch(List.of(queue.keyOf(old)));
 
         queue.redrive(old, queued);
         assertThat(queue.finishedOffset(FIRST, 9).offset()).isEqualTo(9);
@@ -251,7 +251,7 @@ class KeyQueueTest {
     }
 
     private static KeyQueue queue(int workers, int batchSize) {
-        return new KeyQueue(new KeyQueue.Limits(workers, batchSize, 500_000), new RetryPolicy(16));
+        return new KeyQueue(new KeyQueue.Limits(workers, batchSize, 500_000), new RetryPolicy(16), _ -> "");
     }
 
     private static RecordFailure failure(Kind kind, Exception cause) {

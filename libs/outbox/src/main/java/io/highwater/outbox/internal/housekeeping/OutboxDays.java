@@ -34,6 +34,17 @@ public final class OutboxDays {
     /// The first key of the relay's advisory lock ("sent" in ASCII). The second is the table's OID.
     private static final int RELAYS_LOCK = 0x73656e74;
 
+    /// The LSN up to which the outbox is sent; no row if no slot is known to send it.
+    private static final String CONFIRMED = """
+        SELECT min(confirmed_flush_lsn) FROM pg_replication_slots
+        WHERE database = current_database() AND slot_type = 'logical'
+        HAVING bool_and(wal_status <> 'lost') AND (
+          bool_or(active AND slot_name = coalesce(nullif(:connectSlot, ''), 'connect_relay_' || current_database()))
+          OR EXISTS (SELECT FROM pg_locks JOIN pg_database ON pg_database.oid = pg_locks.database
+                     WHERE datname = current_database() AND locktype = 'advisory' AND objsubid = 2
+                       AND classid = :relaysLock::oid AND objid = 'outbox_event'::regclass))\
+        """;
+
     private final JdbcClient jdbc;
     private final Tables tables;
     private final Catalog catalog;
@@ -120,6 +131,16 @@ public final class OutboxDays {
         return transactions.execute(transaction -> lock() ? dropConfirmed() : List.<String>of());
     }
 
+    /// Whether the rows that were committed before this LSN are sent, by the rule for dropping a partition.
+    public boolean hasRelayConfirmed(String lsn) {
+        return jdbc.sql(tables.in("SELECT coalesce(:lsn::pg_lsn <= (%s), false)".formatted(CONFIRMED)))
+                .param("lsn", lsn)
+                .param("connectSlot", connectSlot)
+                .param("relaysLock", RELAYS_LOCK)
+                .query(Boolean.class)
+                .single();
+    }
+
     private void note(LocalDate firstKept) {
         jdbc.sql(tables.in("""
             INSERT INTO outbox_expired_day (table_name, end_lsn)
@@ -138,20 +159,12 @@ public final class OutboxDays {
         boundTheWait();
         var days = jdbc.sql(tables.in("""
             WITH confirmed AS (
-                DELETE FROM outbox_expired_day WHERE end_lsn <= (
-                    SELECT min(confirmed_flush_lsn) FROM pg_replication_slots
-                    WHERE database = current_database() AND slot_type = 'logical'
-                    HAVING bool_and(wal_status <> 'lost') AND (
-                        bool_or(active
-                            AND slot_name = coalesce(nullif(:connectSlot, ''), 'connect_relay_' || current_database()))
-                        OR EXISTS (SELECT FROM pg_locks JOIN pg_database ON pg_database.oid = pg_locks.database
-                            WHERE datname = current_database() AND locktype = 'advisory' AND objsubid = 2
-                                AND classid = :relaysLock::oid AND objid = 'outbox_event'::regclass)))
+                DELETE FROM outbox_expired_day WHERE end_lsn <= (%s)
                 RETURNING table_name)
             SELECT inhrelid::regclass::text
             FROM confirmed JOIN pg_class ON relname = table_name JOIN pg_inherits ON inhrelid = oid
             WHERE inhparent = 'outbox_event'::regclass ORDER BY table_name\
-            """))
+            """.formatted(CONFIRMED)))
                 .param("connectSlot", connectSlot)
                 .param("relaysLock", RELAYS_LOCK)
                 .query((row, number) -> row.getString(1))

@@ -3,11 +3,13 @@ package io.highwater.outbox.internal.row;
 import static java.util.stream.Collectors.joining;
 
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.Placement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.SqlParameterValue;
@@ -35,7 +37,8 @@ public final class RowInserter {
         this.source = source;
     }
 
-    public void insert(Row row) {
+    /// Returns the [Placement#PLACE] of the row.
+    public Optional<String> insert(Row row) {
         var insert = inserts.computeIfAbsent(new Shape(row.headers() != null, row.isBinary()), this::insertOf);
         var parameters = new ArrayList<Object>(insert.columns().size() + 2);
         parameters.add(source);
@@ -44,7 +47,11 @@ public final class RowInserter {
             // The value has a type, because Spring queries the driver's metadata for an untyped null.
             parameters.add(new SqlParameterValue(Types.VARCHAR, column.value().apply(row)));
         }
-        jdbc.sql(insert.sql()).params(parameters).update();
+        // A trigger of the application's may keep the row out.
+        return jdbc.sql(insert.sql())
+                .params(parameters)
+                .query((result, _) -> result.getString(1))
+                .optional();
     }
 
     /// Aborts the transaction like a constraint violation: it can only be rolled back, fully or to a savepoint.
@@ -74,7 +81,8 @@ public final class RowInserter {
         }
         var names = columns.stream().map(Column::name).collect(joining(", "));
         var placeholders = String.join(", ", Collections.nCopies(columns.size(), "?"));
-        var sql = "INSERT INTO outbox_event (source, id, %s) VALUES (?, ?::uuid, %s)".formatted(names, placeholders);
+        var sql = "INSERT INTO outbox_event (source, id, %s) VALUES (?, ?::uuid, %s) RETURNING %s"
+                .formatted(names, placeholders, Placement.PLACE);
         return new Insert(tables.in(sql), List.copyOf(columns));
     }
 }

@@ -35,7 +35,7 @@ final class DueMessageMover implements Mover {
     /// With `now()`, unlike `clock_timestamp()`, the index scan ends at the first message that is not due. The limit
     /// is appended as a literal, because PostgreSQL would plan a parameter as a tenth of the rows.
     private static final String NEXT_BATCH =
-            "state = 'WAITING' AND due_at <= now() AND retry_at IS NULL ORDER BY due_at, appended_at LIMIT ";
+            "state = 'WAITING' AND due_at <= now() AND retry_at IS NULL /*[AND tenant = :tenant AND ended_at IS NULL]*/ ORDER BY due_at, appended_at LIMIT ";
 
     /// Selects one due row by `clock_timestamp()`, because `now()` precedes the `append` in the caller's
     /// transaction. A plain comparison of `state` could make PostgreSQL scan the index of all waiting messages.

@@ -4,12 +4,21 @@ import io.highwater.outbox.LogText;
 import io.highwater.outbox.internal.outage.Failure;
 import io.highwater.outbox.internal.outage.OutageLog;
 import io.highwater.outbox.internal.scheduling.OverdueMessages.Overdue;
+import io.highwater.outbox.internal.tenant.SeparateThreads;
+import io.highwater.outbox.internal.tenant.Tenancy;
+import io.highwater.outbox.internal.tenant.TenantDatabase;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,10 +52,12 @@ final class DueMessagePoller implements SmartLifecycle {
     private final List<Mover> movers;
     private final TransactionOperations autoCommit;
     private final SchedulingSettings settings;
-    private final Runnable beforeStart;
+    private final Runnable declare;
     private final boolean isAutoStartup;
-    private final OutageLog outages = new OutageLog("the database (scheduled messages)");
-    private volatile Measurement latest = new Measurement(Overdue.NOTHING, System.nanoTime());
+    private final Tenancy tenancy;
+    private final SeparateThreads threads;
+    private final Map<TenantDatabase, Polls> polls = new ConcurrentHashMap<>();
+
     private @Nullable Running running;
 
     private record Measurement(Overdue overdue, long atNs) {
@@ -55,16 +66,28 @@ final class DueMessagePoller implements SmartLifecycle {
         }
     }
 
+    /// What the polls of one database have found.
+    private static final class Polls {
+        private final OutageLog outages;
+        private final Set<String> declared = ConcurrentHashMap.newKeySet();
+        private volatile Measurement latest = new Measurement(Overdue.NOTHING, System.nanoTime());
+
+        Polls(TenantDatabase database) {
+            this.outages = new OutageLog(database.label("the database (scheduled messages)"));
+        }
+    }
+
     /// The polling thread and its stop latch. An interrupt is not used, because it would reach the connection pool.
     private record Running(Thread thread, CountDownLatch stop) {}
 
-    /// @param beforeStart stores the declared schedules, so that none is sent in its former version
+    /// @param declare stores the current tenant's declared schedules, so that none is sent in its former version
     DueMessagePoller(
             ScheduledMessageTable table,
             DeclaredSchedules declared,
             TransactionOperations autoCommit,
             SchedulingSettings settings,
-            Runnable beforeStart,
+            Tenancy tenancy,
+            Runnable declare,
             boolean isAutoStartup) {
         this.table = table;
         this.due = new OverdueMessages(table, declared);
@@ -72,15 +95,25 @@ final class DueMessagePoller implements SmartLifecycle {
         this.movers = List.of(single, new OccurrenceMover(table, declared, table::now));
         this.autoCommit = autoCommit;
         this.settings = settings;
-        this.beforeStart = beforeStart;
+        this.tenancy = tenancy;
+        this.threads = new SeparateThreads(tenancy.current());
+        this.declare = declare;
         this.isAutoStartup = isAutoStartup;
     }
 
     /// Returns the oldest due message. While polls fail or hang, its time is an upper bound.
     Overdue overdue() {
-        var measured = latest;
+        return longest(polls.values().stream().map(this::overdueOf));
+    }
+
+    private static Overdue longest(Stream<Overdue> overdue) {
+        return overdue.max(Comparator.comparing(Overdue::time)).orElse(Overdue.NOTHING);
+    }
+
+    private Overdue overdueOf(Polls ofDatabase) {
+        var measured = ofDatabase.latest;
         var overdue = measured.overdue();
-        var isExpected = table.isInUse() || outages.waitingFor().isPresent();
+        var isExpected = table.isInUse() || ofDatabase.outages.waitingFor().isPresent();
         var isStale = measured.age().compareTo(settings.pollInterval().plus(LONGEST_POLL)) >= 0;
         return isExpected && isStale && isAutoStartup
                 ? new Overdue(overdue.time().plus(measured.age()), overdue.message())
@@ -89,7 +122,9 @@ final class DueMessagePoller implements SmartLifecycle {
 
     /// Returns why the latest poll failed, or empty if it succeeded.
     Optional<String> waitingFor() {
-        return outages.waitingFor();
+        return polls.values().stream()
+                .flatMap(each -> each.outages.waitingFor().stream())
+                .findFirst();
     }
 
     @Override
@@ -100,7 +135,10 @@ final class DueMessagePoller implements SmartLifecycle {
     @Override
     public synchronized void start() {
         if (running == null) {
-            beforeStart.run();
+            polls.clear();
+            if (!tenancy.hasTenants()) { // A failure then stops the start.
+                tenancy.databases().forEach(database -> declareIn(database, pollsOf(database)));
+            }
             var stop = new CountDownLatch(1);
             running = new Running(
                     Thread.ofPlatform().name("highwater-scheduling").daemon().start(() -> pollUntil(stop)), stop);
@@ -109,32 +147,74 @@ final class DueMessagePoller implements SmartLifecycle {
 
     private void pollUntil(CountDownLatch stop) {
         try {
-            var hasMoved = poll();
-            var polledNs = System.nanoTime();
-            while (!stop.await(
-                    (hasMoved ? BETWEEN_BATCHES : settings.pollInterval()).toMillis(), TimeUnit.MILLISECONDS)) {
+            var polledNs = System.nanoTime() - WHILE_UNUSED.toNanos();
+            do {
                 if (table.isInUse() || System.nanoTime() - polledNs >= WHILE_UNUSED.toNanos()) {
-                    hasMoved = poll();
+                    var databases = tenancy.databases();
+                    polls.keySet().retainAll(Set.copyOf(databases));
+                    databases.forEach(database -> threads.start(database, () -> drain(database, stop)));
                     polledNs = System.nanoTime();
                 }
+            } while (!stop.await(settings.pollInterval().toMillis(), TimeUnit.MILLISECONDS));
+            threads.awaitEnd(LONGEST_POLL);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void drain(TenantDatabase database, CountDownLatch stop) {
+        try {
+            var hasMoved = poll(database, pollsOf(database));
+            while (hasMoved && !stop.await(BETWEEN_BATCHES.toMillis(), TimeUnit.MILLISECONDS)) {
+                hasMoved = poll(database, pollsOf(database));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
+    private Polls pollsOf(TenantDatabase database) {
+        return polls.computeIfAbsent(database, Polls::new);
+    }
+
+    private void declareIn(TenantDatabase database, Polls found) {
+        var undeclared = database.tenants().stream().filter(tenant -> !found.declared.contains(tenant));
+        tenancy.current().forEach(undeclared.toList(), tenant -> {
+            declare.run();
+            found.declared.add(tenant);
+        });
+    }
+
     /// Returns whether a batch was processed. No failure may end the thread, not even an `OutOfMemoryError`.
-    private boolean poll() {
+    private boolean poll(TenantDatabase database, Polls found) {
         try {
-            var oldest = table.isInUse() || table.hasMessages() ? oldestDue() : Optional.<Overdue>empty();
-            latest = new Measurement(oldest.orElse(Overdue.NOTHING), System.nanoTime());
-            var hasMoved = oldest.isPresent() && autoCommit.execute(_ -> moveDue());
-            outages.up();
-            return hasMoved;
+            declareIn(database, found);
+            var oldest = new LinkedHashMap<String, Overdue>();
+            tenancy.current()
+                    .forEach(candidatesIn(database), tenant -> oldestDue().ifPresent(it -> oldest.put(tenant, it)));
+            found.latest = new Measurement(longest(oldest.values().stream()), System.nanoTime());
+            var moved = new ArrayList<Boolean>();
+            tenancy.current().forEach(oldest.keySet(), _ -> moved.add(autoCommit.execute(_ -> moveDue())));
+            found.outages.up();
+            return moved.contains(true);
         } catch (RuntimeException | Error e) {
-            outages.down(reasonOf(e));
+            found.outages.down(reasonOf(e));
             return false;
         }
+    }
+
+    /// Returns the tenants that may have a due message.
+    private List<String> candidatesIn(TenantDatabase database) {
+        return database.call(() -> {
+            if (!table.isInUse() && !table.hasMessages()) {
+                return List.of();
+            }
+            if (!tenancy.hasTenants()) {
+                return database.tenants();
+            }
+            table.use();
+            return due.tenantsAmong(database.tenants());
+        });
     }
 
     private Optional<Overdue> oldestDue() {
@@ -191,7 +271,7 @@ final class DueMessagePoller implements SmartLifecycle {
     }
 
     /// Returns only the first line of the error, because PostgreSQL quotes the row in later lines.
-    static String reasonOf(Throwable thrown) {
+    private static String reasonOf(Throwable thrown) {
         var cause = NestedExceptionUtils.getMostSpecificCause(thrown);
         return Optional.ofNullable(cause.getMessage())
                 .flatMap(message -> message.lines().findFirst())

@@ -32,7 +32,7 @@ final class JdbcScheduledMessages implements ScheduledMessages {
 
     private static final String AUDIT = """
         SELECT taken_at, action, row_id AS id, label AS message, operator, reason
-        FROM outbox_scheduled_action ORDER BY taken_at DESC LIMIT 20\
+        FROM outbox_scheduled_action /*[WHERE tenant = :tenant]*/ ORDER BY taken_at DESC LIMIT 20\
         """;
 
     private final ScheduledMessageTable table;
@@ -183,10 +183,15 @@ final class JdbcScheduledMessages implements ScheduledMessages {
     private void record(String action, ScheduledMessage message, ScheduleRequest request) {
         var label = Objects.requireNonNullElse(message.name(), message.type());
         table.sql("""
-            INSERT INTO outbox_scheduled_action (request_id, action, row_id, label, operator, reason)
-            VALUES (?, ?, ?, ?, ?, ?)\
+            INSERT INTO outbox_scheduled_action (request_id, action, row_id, label, operator, reason /*[, tenant]*/)
+            VALUES (:request, :action, :id, :label, :operator, :reason /*[, :tenant]*/)\
             """)
-                .params(request.id(), action, message.id(), label, request.operator(), request.reason())
+                .param("request", request.id())
+                .param("action", action)
+                .param("id", message.id())
+                .param("label", label)
+                .param("operator", request.operator())
+                .param("reason", request.reason())
                 .update();
         AfterCommit.run(() -> LOG.info(
                 "{} of the scheduled message {} (id {}), by {}: {}",

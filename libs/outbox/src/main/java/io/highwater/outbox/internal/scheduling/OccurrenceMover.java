@@ -33,7 +33,7 @@ final class OccurrenceMover implements Mover {
     private static final String IS_DUE = "due_at <= :now AND " + IS_SENT_HERE;
 
     private static final String NEXT_BATCH = "ended_at IS NULL AND state = 'RECURRING' AND retry_at IS NULL AND "
-            + IS_DUE + " ORDER BY due_at LIMIT %s FOR UPDATE SKIP LOCKED";
+            + IS_DUE + " /*[AND tenant = :tenant]*/ ORDER BY due_at LIMIT %s FOR UPDATE SKIP LOCKED";
 
     private static final String WRITE =
             """

@@ -1,6 +1,7 @@
 package io.highwater.outbox.internal.scheduling;
 
 import static io.highwater.outbox.internal.scheduling.DeclaredSchedules.IS_SENT_HERE;
+import static io.highwater.outbox.internal.scheduling.ScheduledMessageTable.OF_TENANT;
 
 import java.time.Duration;
 import java.util.List;
@@ -16,8 +17,8 @@ final class OverdueMessages {
             format('%%s (id %%s)', coalesce(name, type), row_id) || coalesce(': ' || error, '')
         FROM (VALUES ('WAITING'), ('RECURRING')) AS wanted, LATERAL (
             SELECT * FROM outbox_scheduled_message
-            WHERE ended_at IS NULL AND state = wanted.column1 AND due_at <= now() AND %s
-            ORDER BY due_at, row_id LIMIT 1) AS oldest
+            WHERE ended_at IS NULL AND state = wanted.column1 AND due_at <= now() AND %s /*[AND tenant = :tenant]*/
+          ORDER BY due_at, row_id LIMIT 1) AS oldest
         ORDER BY due_at LIMIT 1\
         """.formatted(IS_SENT_HERE);
 
@@ -34,6 +35,19 @@ final class OverdueMessages {
         this.declared = declared;
     }
 
+    /// Returns those of one database's tenants that have a due message. The `LIMIT` forces one lookup for each.
+    List<String> tenantsAmong(List<String> tenants) {
+        return table.sql("""
+            SELECT DISTINCT id FROM unnest(:ids::text[]) AS listed (id), (VALUES ('WAITING'), ('RECURRING')) AS wanted, LATERAL (
+              SELECT FROM outbox_scheduled_message
+              WHERE ended_at IS NULL AND tenant = listed.id AND state = wanted.column1 AND due_at <= now()
+              ORDER BY due_at LIMIT 1) AS due\
+            """)
+                .param("ids", tenants.toArray(String[]::new))
+                .query((row, _) -> row.getString(1))
+                .list();
+    }
+
     /// Returns the message that has been due for longest, or empty if none is due.
     Optional<Overdue> oldest() {
         return table.sql(OLDEST)
@@ -45,8 +59,8 @@ final class OverdueMessages {
     /// Returns the ids of the postponed rows whose retry time has come.
     List<Long> nextRetries(int size) {
         return table.sql(
-                        "SELECT row_id FROM outbox_scheduled_message WHERE retry_at <= now() AND %s ORDER BY retry_at LIMIT %s"
-                                .formatted(IS_SENT_HERE, size))
+                        "SELECT row_id FROM outbox_scheduled_message WHERE retry_at <= now() AND %s %s ORDER BY retry_at LIMIT %s"
+                                .formatted(IS_SENT_HERE, OF_TENANT, size))
                 .param("declared", declared.names())
                 .query((row, _) -> row.getLong(1))
                 .list();

@@ -29,7 +29,7 @@ final class ScheduledMessageQueries {
     private static final String COLUMNS = """
         SELECT row_id, name, %s AS shown_state, coalesce(topic, binary_topic) AS topic, message_key, type, due_at,
             due_at + %s AS shown_due_at, recurrence, error
-        FROM outbox_scheduled_message WHERE ended_at IS NULL\
+        FROM outbox_scheduled_message WHERE ended_at IS NULL /*[AND tenant = :tenant]*/\
         """.formatted(STATE, ADVANCED);
 
     /// `CASE` hides the filters from the planner, which would leave the index if it took them to be selective.
@@ -116,7 +116,7 @@ final class ScheduledMessageQueries {
                 .optional();
     }
 
-    private static Found foundOf(ResultSet row) throws SQLException {
+    private Found foundOf(ResultSet row) throws SQLException {
         var message = new ScheduledMessage(
                 row.getLong("row_id"),
                 row.getString("name"),
@@ -126,7 +126,8 @@ final class ScheduledMessageQueries {
                 row.getString("type"),
                 row.getObject("shown_due_at", OffsetDateTime.class).toInstant(),
                 row.getString("recurrence"),
-                row.getString("error"));
+                row.getString("error"),
+                table.tenant());
         return new Found(message, row.getObject("due_at", OffsetDateTime.class));
     }
 }

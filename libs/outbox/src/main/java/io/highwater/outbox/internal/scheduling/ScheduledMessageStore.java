@@ -3,6 +3,7 @@ package io.highwater.outbox.internal.scheduling;
 import static io.highwater.outbox.internal.scheduling.DeclaredSchedules.IS_SENT_HERE;
 import static io.highwater.outbox.internal.scheduling.ScheduledMessageTable.ADVANCED;
 import static io.highwater.outbox.internal.scheduling.ScheduledMessageTable.END;
+import static io.highwater.outbox.internal.scheduling.ScheduledMessageTable.OF_TENANT;
 import static io.highwater.outbox.internal.scheduling.ScheduledMessageTable.eachColumn;
 
 import io.highwater.outbox.CancelResult;
@@ -10,6 +11,7 @@ import io.highwater.outbox.Schedule;
 import io.highwater.outbox.ScheduleResult;
 import io.highwater.outbox.internal.row.Column;
 import io.highwater.outbox.internal.row.Row;
+import io.highwater.outbox.internal.tenant.Placement;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Stores, replaces and cancels scheduled messages in the caller's transaction. A change locks the named row until the
@@ -31,12 +34,12 @@ public final class ScheduledMessageStore {
     /// same recurrence keeps its place, and one that was paused stays so.
     private static final String SAVE = """
         INSERT INTO outbox_scheduled_message AS stored
-            (name, state, recurrence, missed, declared, due_at, id, source, %1$s)
+            (name, state, recurrence, missed, declared, due_at, id, source, %1$s /*[, tenant]*/)
         VALUES (:name, :state, :recurrence, :missed, :declared,
             coalesce(:first::timestamptz,
                 greatest(clock_timestamp(), :time::timestamptz, clock_timestamp() + :micros * interval '1 microsecond')),
-            :id::uuid, :source, %2$s)
-        ON CONFLICT (name) DO UPDATE SET
+            :id::uuid, :source, %2$s /*[, :tenant]*/)
+        ON CONFLICT (name /*[, tenant]*/) DO UPDATE SET
             previous_state = stored.state, ended_at = NULL, retry_at = NULL, error = NULL,
             state = CASE WHEN stored.recurrence IS NOT NULL AND excluded.recurrence IS NOT NULL
                 THEN stored.state ELSE excluded.state END,
@@ -46,16 +49,17 @@ public final class ScheduledMessageStore {
             recurrence = excluded.recurrence, missed = excluded.missed, declared = excluded.declared,
             appended_at = excluded.appended_at, source = excluded.source, %3$s
         RETURNING row_id, id, due_at + %5$s AS due_at, state = 'WAITING' AND due_at <= clock_timestamp() AS is_due,
-            previous_state\
+            previous_state, %6$s AS place\
         """.formatted(
                     eachColumn("%s"),
                     eachColumn(":%s"),
                     eachColumn("%1$s = excluded.%1$s"),
                     "stored.recurrence = excluded.recurrence",
-                    ADVANCED);
+                    ADVANCED,
+                    Placement.PLACE);
 
     private static final String CANCEL =
-            "UPDATE outbox_scheduled_message SET state = 'CANCELLED', " + END + " WHERE name = ?";
+            "UPDATE outbox_scheduled_message SET state = 'CANCELLED', " + END + " WHERE name = :name " + OF_TENANT;
 
     private static final String DELETE = """
         DELETE FROM outbox_scheduled_message WHERE row_id = ANY (ARRAY(
@@ -67,7 +71,7 @@ public final class ScheduledMessageStore {
     private final DueMessageMover mover;
     private final InstantSource databaseClock;
 
-    private record Saved(long rowId, boolean isDue, ScheduleResult result) {}
+    private record Saved(long rowId, boolean isDue, String place, ScheduleResult result) {}
 
     public ScheduledMessageStore(ScheduledMessageTable table, DeclaredSchedules declared, InstantSource databaseClock) {
         this.table = table;
@@ -78,8 +82,9 @@ public final class ScheduledMessageStore {
 
     /// Stores a message, replacing any with the same name. One that is due already goes into the outbox.
     ///
+    /// @param placeCheck gets the [Placement#PLACE] of the row
     /// @throws io.highwater.outbox.schema.SetupException if the message could not be sent
-    public ScheduleResult save(Row row, String source, Schedule schedule) {
+    public ScheduleResult save(Row row, String source, Schedule schedule, Consumer<String> placeCheck) {
         table.use();
         var recurrence = schedule.recurrence();
         if (recurrence == null) {
@@ -103,11 +108,13 @@ public final class ScheduledMessageStore {
                 .query((stored, _) -> new Saved(
                         stored.getLong("row_id"),
                         stored.getBoolean("is_due"),
+                        stored.getString("place"),
                         new ScheduleResult(
                                 stored.getObject("id", UUID.class),
                                 stored.getObject("due_at", OffsetDateTime.class).toInstant(),
                                 resultOf(stored.getString("previous_state")))))
                 .single();
+        placeCheck.accept(saved.place());
         if (saved.isDue()) {
             mover.moveAtOnce(saved.rowId());
         }
@@ -126,13 +133,14 @@ public final class ScheduledMessageStore {
     public CancelResult cancel(String name) {
         table.use();
         declared.requireUndeclared(name);
-        var result = resultOf(table.sql("SELECT state FROM outbox_scheduled_message WHERE name = ? FOR UPDATE")
-                .param(name)
-                .query(String.class)
-                .optional()
-                .orElse(null));
+        var result = resultOf(
+                table.sql("SELECT state FROM outbox_scheduled_message WHERE name = :name " + OF_TENANT + " FOR UPDATE")
+                        .param("name", name)
+                        .query(String.class)
+                        .optional()
+                        .orElse(null));
         if (result == CancelResult.CANCELLED) {
-            table.sql(CANCEL).param(name).update();
+            table.sql(CANCEL).param("name", name).update();
         }
         return result;
     }
@@ -142,8 +150,8 @@ public final class ScheduledMessageStore {
         if (table.isCurrent()) {
             table.sql("""
                 UPDATE outbox_scheduled_message SET declared = true
-                WHERE name = ? AND recurrence IS NOT NULL AND NOT declared\
-                """).param(name).update();
+                WHERE name = :name /*[AND tenant = :tenant]*/ AND recurrence IS NOT NULL AND NOT declared\
+                """).param("name", name).update();
         }
     }
 

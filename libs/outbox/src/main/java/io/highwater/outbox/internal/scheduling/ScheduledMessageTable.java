@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -35,16 +36,26 @@ public final class ScheduledMessageTable {
                     "io/highwater/outbox/scheduling/1-scheduled-messages.sql",
                     "io/highwater/outbox/scheduling/2-recurring-messages.sql"),
             List.of(
-                    new Schema.Mark(1, NAME, "row_id", "previous_state", "due_at", "a unique key (name)"),
+                    new Schema.Mark(
+                            1,
+                            NAME,
+                            "row_id",
+                            "previous_state",
+                            "due_at",
+                            "a unique key (name) or a unique key (name, tenant)"),
                     new Schema.Mark(2, NAME, "recurrence", "missed", "declared", "advanced_micros")));
 
     /// The SQL assignments that clear the content of a sent or cancelled message, keeping name and id.
     static final String END = "ended_at = now(), retry_at = NULL, error = NULL, recurrence = NULL, declared = false, "
             + eachColumn("%s = NULL");
 
+    /// The SQL that continues a condition with that for the current tenant's rows.
+    static final String OF_TENANT = "/*[AND tenant = :tenant]*/";
+
     /// The SQL expression for how far a test has advanced a row's time.
     static final String ADVANCED = "advanced_micros * interval '1 microsecond'";
 
+    private final Schema schema;
     private final JdbcClient jdbc;
     private final Tables tables;
     private final Catalog catalog;
@@ -56,6 +67,8 @@ public final class ScheduledMessageTable {
     public ScheduledMessageTable(DataSource database, Tables tables) {
         this.jdbc = JdbcClient.create(database);
         this.tables = tables;
+        this.schema =
+                SCHEMA.forTenants(tables, "io/highwater/outbox/scheduling/tenants.sql", "a unique key (name, tenant)");
         this.autoCommit = new AutoCommit(database);
         this.catalog = new Catalog(jdbc, tables);
         this.schemas = new Schemas(database, tables, "");
@@ -66,7 +79,7 @@ public final class ScheduledMessageTable {
     /// @throws SetupException if the table exists and cannot be upgraded, because messages may wait in it
     public void migrate() {
         try {
-            schemas.migrate(SCHEMA);
+            schemas.migrate(schema);
         } catch (SetupException e) {
             if (exists()) {
                 throw e;
@@ -78,7 +91,14 @@ public final class ScheduledMessageTable {
     /// @throws SetupException if the table exists, and lacks a script
     public void validate() {
         if (exists()) {
-            schemas.validate(SCHEMA);
+            schemas.validate(schema);
+        }
+    }
+
+    /// @throws SetupException if the poller would miss a tenant's messages
+    void requireTenantRows() {
+        if (exists()) {
+            catalog.requireTenantRows(NAME, "ended_at IS NULL AND NOT declared");
         }
     }
 
@@ -89,7 +109,7 @@ public final class ScheduledMessageTable {
         if (isInUse) {
             return;
         }
-        schemas.validate(SCHEMA);
+        schemas.validate(schema);
         if (!catalog.hasPlainColumn("outbox_event", "headers", "text")) {
             throw new SetupException(tables.in("Scheduled messages need the column headers of outbox_event as nullable"
                     + " text without a default: rename your own column."));
@@ -109,7 +129,7 @@ public final class ScheduledMessageTable {
     /// Returns the number of applied scripts, which is 0 for an unrelated table of this name.
     private int version() {
         try {
-            return catalog.versionOf(SCHEMA);
+            return catalog.versionOf(schema);
         } catch (SetupException unrelatedTable) {
             return 0;
         }
@@ -117,7 +137,7 @@ public final class ScheduledMessageTable {
 
     /// Whether the table exists with all of its scripts. Once it does, the catalog is not read again.
     boolean isCurrent() {
-        if (!isCurrent && version() == SCHEMA.scripts().size()) {
+        if (!isCurrent && version() == schema.scripts().size()) {
             isCurrent = true;
         }
         return isCurrent;
@@ -141,6 +161,12 @@ public final class ScheduledMessageTable {
         }
     }
 
+    /// Returns the current tenant, or null in an application without tenants.
+    @Nullable
+    String tenant() {
+        return tables.tenant().hasTenants() ? tables.tenant().get() : null;
+    }
+
     /// Returns the time by the database's clock.
     public Instant now() {
         return jdbc.sql("SELECT clock_timestamp()")
@@ -151,7 +177,7 @@ public final class ScheduledMessageTable {
 
     /// Begins a statement that uses the default names of the tables.
     JdbcClient.StatementSpec sql(String statement) {
-        return jdbc.sql(tables.in(statement));
+        return tables.sql(jdbc, statement);
     }
 
     /// Returns a comma-separated SQL list, with `format` applied to the name of each message column.

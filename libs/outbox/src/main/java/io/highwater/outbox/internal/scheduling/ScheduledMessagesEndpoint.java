@@ -2,51 +2,49 @@ package io.highwater.outbox.internal.scheduling;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.highwater.outbox.LogText;
+import io.highwater.outbox.internal.endpoint.Problem;
+import io.highwater.outbox.internal.tenant.OperatorScope;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.scheduling.ScheduleQuery;
-import io.highwater.outbox.scheduling.ScheduleRefusedException;
 import io.highwater.outbox.scheduling.ScheduleRequest;
 import io.highwater.outbox.scheduling.ScheduledMessage;
 import io.highwater.outbox.scheduling.ScheduledMessages;
-import io.highwater.outbox.schema.SetupException;
 import java.security.Principal;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
-import org.springframework.dao.DataAccessException;
-import org.springframework.transaction.TransactionException;
-import org.springframework.util.MimeType;
 
-/// Serves [ScheduledMessages] at `/actuator/scheduledmessages`.
+/// Serves [ScheduledMessages] at `/actuator/scheduledmessages`. With tenants, the list has one after the other.
 @WebEndpoint(id = "scheduledmessages")
 public class ScheduledMessagesEndpoint {
-    private static final Logger LOG = LoggerFactory.getLogger(ScheduledMessagesEndpoint.class);
-
     private final ScheduledMessages messages;
+    private final Tenancy tenancy;
 
-    ScheduledMessagesEndpoint(ScheduledMessages messages) {
+    ScheduledMessagesEndpoint(ScheduledMessages messages, Tenancy tenancy) {
         this.messages = messages;
+        this.tenancy = tenancy;
     }
 
-    /// A page of the list, with the latest actions.
+    /// A page of the list, with the latest actions of its tenants.
+    ///
+    /// @param unreachableTenants those that the page lacks, because their database is down
     public record Listing(
-            List<ScheduledMessage> messages, @Nullable String nextCursor, List<ScheduledMessages.AuditEntry> audit)
+            List<ScheduledMessage> messages,
+            @Nullable String nextCursor,
+            List<ScheduledMessages.AuditEntry> audit,
+            List<String> unreachableTenants)
             implements OperationResponseBody {}
 
     /// @param message null if no such message waits
     public record One(@Nullable ScheduledMessage message) implements OperationResponseBody {}
-
-    /// The members of RFC 9457 that say why a request has failed.
-    public record Problem(int status, String detail) implements OperationResponseBody {}
 
     @ReadOperation
     public WebEndpointResponse<OperationResponseBody> list(
@@ -54,21 +52,53 @@ public class ScheduledMessagesEndpoint {
             @Nullable String name,
             @Nullable String text,
             @Nullable String cursor,
-            @Nullable Integer size) {
-        return answer(() -> {
-            var page = messages.list(new ScheduleQuery(
-                    state,
-                    requireNonNullElse(name, ""),
-                    requireNonNullElse(text, ""),
-                    requireNonNullElse(cursor, ""),
-                    requireNonNullElse(size, ScheduleQuery.ALL.size())));
-            return new Listing(page.messages(), page.nextCursor(), messages.audit());
-        });
+            @Nullable Integer size,
+            @Nullable String tenant) {
+        return Problem.answer(() -> list(
+                new OperatorScope(tenancy, tenant),
+                new ScheduleQuery(
+                        state,
+                        requireNonNullElse(name, ""),
+                        requireNonNullElse(text, ""),
+                        requireNonNullElse(cursor, ""),
+                        requireNonNullElse(size, ScheduleQuery.ALL.size()))));
+    }
+
+    /// With tenants, a cursor is that of one tenant's list, after the tenant and a tab.
+    private Listing list(OperatorScope scope, ScheduleQuery query) {
+        var start = tenancy.hasTenants() ? query.cursor().indexOf('\t') + 1 : 0;
+        var first = query.cursor().substring(0, Math.max(0, start - 1));
+        var found = new ArrayList<ScheduledMessage>();
+        var audit = new ArrayList<ScheduledMessages.AuditEntry>();
+        String next = null;
+        for (var tenant : scope.tenants()) {
+            if (next != null || tenant.compareTo(first) < 0) {
+                continue;
+            }
+            var prefix = tenancy.hasTenants() ? tenant + '\t' : "";
+            if (found.size() == query.size()) {
+                next = prefix;
+                continue;
+            }
+            var rest = query.withCursor(tenant.equals(first) ? query.cursor().substring(start) : "")
+                    .withSize(query.size() - found.size());
+            var page = scope.query(tenant, () -> {
+                audit.addAll(messages.audit());
+                return messages.list(rest);
+            });
+            page.ifPresent(it -> found.addAll(it.messages()));
+            next = page.map(ScheduledMessages.Page::nextCursor)
+                    .map(prefix::concat)
+                    .orElse(null);
+        }
+        audit.sort(Comparator.comparing(ScheduledMessages.AuditEntry::takenAt).reversed());
+        return new Listing(found, next, audit.stream().limit(20).toList(), scope.unreachable());
     }
 
     @ReadOperation
-    public WebEndpointResponse<OperationResponseBody> find(@Selector long id) {
-        return answer(() -> messages.find(id)
+    public WebEndpointResponse<OperationResponseBody> find(@Selector long id, @Nullable String tenant) {
+        return Problem.answer(() -> new OperatorScope(tenancy, tenant)
+                .asOnlyTenant(() -> messages.find(id))
                 .<OperationResponseBody>map(One::new)
                 .orElseGet(() -> new Problem(404, "No message with the id %s waits.".formatted(id))));
     }
@@ -81,8 +111,9 @@ public class ScheduledMessagesEndpoint {
             @Selector String action,
             @Nullable String operator,
             @Nullable String reason,
-            @Nullable UUID requestId) {
-        return answer(() -> {
+            @Nullable UUID requestId,
+            @Nullable String tenant) {
+        return Problem.answer(() -> new OperatorScope(tenancy, tenant).asOnlyTenant(() -> {
             var request = new ScheduleRequest(
                     login != null ? login.getName() : requireNonNullElse(operator, "operator"),
                     requireNonNullElse(reason, ""),
@@ -95,24 +126,6 @@ public class ScheduledMessagesEndpoint {
                 default -> throw new IllegalArgumentException("the action must be pause, resume, send-now or cancel");
             }
             return new One(messages.find(id).orElse(null));
-        });
-    }
-
-    private static WebEndpointResponse<OperationResponseBody> answer(Supplier<OperationResponseBody> work) {
-        OperationResponseBody body;
-        try {
-            body = work.get();
-        } catch (IllegalArgumentException e) {
-            body = new Problem(400, String.valueOf(e.getMessage()));
-        } catch (ScheduleRefusedException | SetupException e) {
-            body = new Problem(409, String.valueOf(e.getMessage()));
-        } catch (DataAccessException | TransactionException e) {
-            var reason = DueMessagePoller.reasonOf(e);
-            LOG.warn("a request for scheduled messages has failed: {}", LogText.of(reason));
-            body = new Problem(503, reason);
-        }
-        return body instanceof Problem problem
-                ? new WebEndpointResponse<>(body, problem.status(), MimeType.valueOf("application/problem+json"))
-                : new WebEndpointResponse<>(body);
+        }));
     }
 }

@@ -2,7 +2,10 @@ package io.highwater.outbox.internal.scheduling;
 
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.outbox.internal.erasure.Eraser;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.DatabaseSetup;
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.internal.testing.SchemaSetup;
 import io.highwater.outbox.internal.transaction.AutoCommit;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
@@ -20,6 +23,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
+import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -32,6 +36,11 @@ public final class SchedulingConfiguration {
     @Bean
     ScheduledMessageTable highwaterScheduledMessageTable(DataSource dataSource, Tables tables) {
         return new ScheduledMessageTable(dataSource, tables);
+    }
+
+    @Bean
+    DatabaseSetup highwaterScheduledMessageCheck(ScheduledMessageTable table) {
+        return table::requireTenantRows;
     }
 
     @Bean
@@ -53,6 +62,7 @@ public final class SchedulingConfiguration {
             ScheduledMessageStore store,
             ObjectProvider<Outbox> outbox,
             SchedulingSettings settings,
+            Tenancy tenancy,
             SchemaSetup setup) {
         Runnable declare = () -> declared.all()
                 .forEach(bean -> transactionsOf(dataSource).executeWithoutResult(_ -> {
@@ -60,7 +70,13 @@ public final class SchedulingConfiguration {
                     store.markDeclared(bean.name());
                 }));
         return new DueMessagePoller(
-                table, declared, new AutoCommit(dataSource), settings, declare, !setup.isTestWithoutPostgres());
+                table,
+                declared,
+                new AutoCommit(dataSource),
+                settings,
+                tenancy,
+                declare,
+                !setup.isTestWithoutPostgres());
     }
 
     @Bean
@@ -68,6 +84,12 @@ public final class SchedulingConfiguration {
     ScheduledMessages highwaterScheduledMessages(
             DataSource dataSource, ScheduledMessageTable table, DeclaredSchedules declared, TransactionGuard guard) {
         return new JdbcScheduledMessages(table, declared, guard, transactionsOf(dataSource));
+    }
+
+    @Bean
+    @Order(Eraser.TABLES)
+    Eraser highwaterScheduledMessageEraser(ScheduledMessageTable table, DataSource dataSource) {
+        return new ScheduledMessageEraser(table, new AutoCommit(dataSource));
     }
 
     /// Uses the system clock instead of the application's `Clock`, because the rows carry the database's time.
@@ -111,8 +133,8 @@ public final class SchedulingConfiguration {
     @ConditionalOnClass(WebEndpoint.class)
     static final class Endpoint {
         @Bean
-        ScheduledMessagesEndpoint highwaterScheduledMessagesEndpoint(ScheduledMessages messages) {
-            return new ScheduledMessagesEndpoint(messages);
+        ScheduledMessagesEndpoint highwaterScheduledMessagesEndpoint(ScheduledMessages messages, Tenancy tenancy) {
+            return new ScheduledMessagesEndpoint(messages, tenancy);
         }
     }
 }

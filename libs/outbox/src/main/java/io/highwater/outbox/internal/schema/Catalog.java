@@ -74,6 +74,28 @@ public final class Catalog {
                 .orElseThrow(() -> new SetupException("The table %s does not exist.".formatted(tables.in(table))));
     }
 
+    /// Checks that the pollers will find all open rows of a table under a tenant.
+    ///
+    /// @param isOpen the SQL condition for a row that has work left
+    /// @throws SetupException if row-level security hides rows, or open ones are from before the
+    /// application had tenants
+    public void requireTenantRows(String table, String isOpen) {
+        if (isTrue("SELECT row_security_active('%s')".formatted(table))) {
+            throw new SetupException(tables.in(
+                    "Row-level security hides tenants from the pollers: disable it for %s, which has its own column tenant."
+                            .formatted(table)));
+        }
+        if (isTrue("SELECT EXISTS (SELECT FROM %s WHERE tenant = '' AND %s)".formatted(table, isOpen))) {
+            throw new SetupException(tables.in(
+                    "Rows of %s are from before the tenants, and nothing would pick them up: set their column tenant, which is empty."
+                            .formatted(table)));
+        }
+    }
+
+    private boolean isTrue(String query) {
+        return jdbc.sql(tables.in(query)).query(Boolean.class).single();
+    }
+
     /// Returns whether the column has this type, is nullable and has no default.
     ///
     /// @param type the type as PostgreSQL prints it, such as `character varying(256)`

@@ -100,7 +100,9 @@ public final class Publication {
         }
         var place = table().equals(OutboxTable.NAME) ? schema() : schema() + "_" + table();
         var own = USUAL + "_" + place.toLowerCase(Locale.ROOT).replaceAll("\\W", "_");
-        return stateOf(own) == State.LEFT_BEHIND || stateOf(USUAL) == State.TAKEN ? own : USUAL;
+        // The name of a tenant's publication must not depend on which tenant is set up first.
+        var isTenants = tables.tenant().hasTenants() && tables.schema().isEmpty() && !schema().equals("public");
+        return isTenants || stateOf(own) == State.LEFT_BEHIND || stateOf(USUAL) == State.TAKEN ? own : USUAL;
     }
 
     /// @param name empty for any publication

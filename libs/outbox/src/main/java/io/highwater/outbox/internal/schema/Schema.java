@@ -1,6 +1,7 @@
 package io.highwater.outbox.internal.schema;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The tables of one library. If it is declared as a bean, they are created or validated at startup.
 ///
@@ -12,6 +13,22 @@ public record Schema(String name, String table, List<String> scripts, List<Mark>
     public Schema {
         scripts = List.copyOf(scripts);
         marks = List.copyOf(marks);
+    }
+
+    /// Returns this schema with the script that gives its tables the column `tenant`, if the application has tenants.
+    /// That script stays the last, so it must be harmless to repeat.
+    ///
+    /// @param mark what the script adds to the schema's main table
+    public Schema forTenants(Tables tables, String script, String mark) {
+        if (!tables.tenant().hasTenants()) {
+            return this;
+        }
+        return new Schema(
+                name,
+                table,
+                Stream.concat(scripts.stream(), Stream.of(script)).toList(),
+                Stream.concat(marks.stream(), Stream.of(new Mark(scripts.size() + 1, table, mark)))
+                        .toList());
     }
 
     /// The catalog entries that show that a script was applied. Each script has at least one mark.

@@ -64,6 +64,24 @@ public final class Schemas {
         return catalog.versionOf(schema);
     }
 
+    /// Checks where the tables were found, before they are used or changed.
+    ///
+    /// @throws SetupException if they are not in the first schema of the search path, and so may be
+    /// another service's
+    public void requireFirstOnPath(Schema schema) {
+        if (!tables.schema().isEmpty() || versionOf(schema) == 0) {
+            return;
+        }
+        var found = catalog.schemaOf(schema.table());
+        var first = statements.queryForObject("SELECT current_schema()", String.class);
+        if (!found.equals(first)) {
+            throw new SetupException(
+                    ("The table %s is in the schema %s, which is not the first of the search path, so it may be"
+                                    + " another service's: set highwater.schema.name to %2$s if it is this one's, or else to %3$s.")
+                            .formatted(tables.nameOf(schema.table()), found, first));
+        }
+    }
+
     /// Applies the missing scripts. A database with a newer schema, as during a rolling upgrade, is left unchanged.
     ///
     /// @throws SetupException as [#versionOf] does, or if a script fails or finds its table locked

@@ -1,5 +1,6 @@
 package io.highwater.outbox.internal.schema;
 
+import io.highwater.outbox.internal.tenant.CurrentTenant;
 import io.highwater.outbox.schema.SetupException;
 import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -33,7 +34,7 @@ public record TableSettings(
             @DefaultValue("") String sagaSteps) {}
 
     /// @throws SetupException if a name is invalid
-    public Tables resolve() {
+    public Tables resolve(CurrentTenant tenant) {
         return new Tables(
                 name,
                 tablePrefix,
@@ -50,7 +51,8 @@ public record TableSettings(
                         Map.entry("saga_step", tables.sagaSteps()),
                         Map.entry("saga_input", beside(tables.sagas(), "_input")),
                         Map.entry("saga_route", beside(tables.sagas(), "_route")),
-                        Map.entry("saga_element", beside(tables.sagas(), "_element"))));
+                        Map.entry("saga_element", beside(tables.sagas(), "_element"))),
+                tenant);
     }
 
     /// Derives a dependent table's name, so that applications with separate main tables do not share it either.

@@ -1,5 +1,6 @@
 package io.highwater.outbox.internal.schema;
 
+import io.highwater.outbox.internal.tenant.CurrentTenant;
 import io.highwater.outbox.schema.SetupException;
 import java.util.HashMap;
 import java.util.List;
@@ -7,9 +8,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The names of the libraries' tables in this application. Statements and scripts use the default names, so that they
 /// can also be run by hand, and [#in] rewrites them.
+///
+/// With tenants, a table whose keys they could share has a column `tenant`. A statement mentions it in comments, such
+/// as `/*[AND tenant = :tenant]*/`, which [#sql] turns into SQL.
 ///
 /// Thread-safety: immutable.
 public final class Tables {
@@ -44,14 +49,15 @@ public final class Tables {
     private static final Pattern SCHEMA = Pattern.compile("[\\w -]{0,63}");
 
     /// The default names, resolved through the connection's search path.
-    public static final Tables DEFAULT = new Tables("", "", Map.of());
+    public static final Tables DEFAULT = new Tables("", "", Map.of(), CurrentTenant.NONE);
 
     private final String schema;
     private final Map<String, String> names = new HashMap<>();
     private final boolean isDefault;
+    private final CurrentTenant tenant;
 
     /// @param chosen the custom names, keyed by default name; an empty value is ignored
-    Tables(String schema, String prefix, Map<String, String> chosen) {
+    Tables(String schema, String prefix, Map<String, String> chosen, CurrentTenant tenant) {
         if (!SCHEMA.matcher(schema).matches()) {
             throw new SetupException(
                     "highwater.schema.name has at most 63 of A-Z, a-z, 0-9, _, - and space, but is '%s'."
@@ -68,6 +74,7 @@ public final class Tables {
             names.put(table, name);
         }
         this.schema = schema;
+        this.tenant = tenant;
         this.isDefault = schema.isEmpty() && DEFAULT_NAMES.stream().allMatch(table -> table.equals(names.get(table)));
     }
 
@@ -87,6 +94,19 @@ public final class Tables {
                 ? sql
                 : MENTION.matcher(sql)
                         .replaceAll(found -> found.group(2) == null ? qualified(renamed(found)) : renamed(found));
+    }
+
+    public CurrentTenant tenant() {
+        return tenant;
+    }
+
+    /// Begins a statement on the current tenant's rows. If it mentions `:tenant`, all its parameters must be named.
+    public JdbcClient.StatementSpec sql(JdbcClient jdbc, String sql) {
+        if (!tenant.hasTenants()) {
+            return jdbc.sql(in(sql));
+        }
+        var statement = jdbc.sql(in(sql.replace("/*[", "").replace("]*/", "")));
+        return sql.contains(":tenant") ? statement.param("tenant", tenant.get()) : statement;
     }
 
     private String renamed(MatchResult mention) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -32,7 +33,7 @@ public final class Waiters<K, V> implements SmartLifecycle {
     private final AtomicBoolean isPolling = new AtomicBoolean();
     private volatile boolean isStopped;
 
-    private record Waiter<K, V>(K key, CompletableFuture<V> result, long startNs, long timeoutNs) {}
+    private record Waiter<K, V>(K key, CompletableFuture<V> result, Executor scope, long startNs, long timeoutNs) {}
 
     /// @param name the name of the thread
     /// @param results returns the results that exist for these keys
@@ -43,9 +44,12 @@ public final class Waiters<K, V> implements SmartLifecycle {
 
     /// Returns a future that completes on a virtual thread. It fails with a [TimeoutException] after the timeout, or
     /// when the application stops. It outlasts an outage of the database.
+    ///
+    /// @param scope runs the completion, and with it the caller's stages, on the thread that calls it
     @SuppressWarnings("FutureReturnValueIgnored") // The caller gets the failures of the future itself.
-    public CompletableFuture<V> await(K key, Duration timeout) {
-        var waiter = new Waiter<>(key, new CompletableFuture<V>(), System.nanoTime(), NANOSECONDS.convert(timeout));
+    public CompletableFuture<V> await(K key, Duration timeout, Executor scope) {
+        var waiter =
+                new Waiter<>(key, new CompletableFuture<V>(), scope, System.nanoTime(), NANOSECONDS.convert(timeout));
         waiters.add(waiter);
         // A timer of its own, because the caller's stages must not run on the JVM's only timer thread.
         var timer = new CompletableFuture<Boolean>();
@@ -100,7 +104,13 @@ public final class Waiters<K, V> implements SmartLifecycle {
     /// Completes on another thread, because the caller's stages run there, and may block.
     private void end(Waiter<K, V> waiter, Runnable completion) {
         waiters.remove(waiter);
-        Thread.startVirtualThread(completion);
+        Thread.startVirtualThread(() -> {
+            try {
+                waiter.scope().execute(completion);
+            } catch (RuntimeException e) {
+                waiter.result().completeExceptionally(e);
+            }
+        });
     }
 
     private void timeOutAll() {

@@ -151,7 +151,8 @@ class RecurringYearIT {
                 store.save(
                         new Row(UUID.randomUUID().toString(), content, "Due.v1", "", null, null, null, null, "{}"),
                         "/reports",
-                        schedule);
+                        schedule,
+                        _ -> {});
             }
         }
 

@@ -29,7 +29,7 @@ class WaitersTest {
         });
 
         var waits = IntStream.range(0, 1000)
-                .mapToObj(key -> waiters.await(key, LONG))
+                .mapToObj(key -> waiters.await(key, LONG, Runnable::run))
                 .toList();
         allWait.complete(true);
 
@@ -47,7 +47,9 @@ class WaitersTest {
             return Map.of("key", "value");
         });
 
-        assertThat(waiters.await("key", LONG)).succeedsWithin(LONG).isEqualTo("value");
+        assertThat(waiters.await("key", LONG, Runnable::run))
+                .succeedsWithin(LONG)
+                .isEqualTo("value");
     }
 
     @Test
@@ -56,7 +58,7 @@ class WaitersTest {
             throw new CannotGetJdbcConnectionException("down");
         });
 
-        var wait = waiters.await("key", Duration.ZERO);
+        var wait = waiters.await("key", Duration.ZERO, Runnable::run);
 
         assertThat(wait).failsWithin(LONG).withThrowableThat().withCauseInstanceOf(TimeoutException.class);
     }
@@ -67,7 +69,7 @@ class WaitersTest {
             throw new IllegalStateException("no such table");
         });
 
-        assertThat(waiters.await("key", LONG))
+        assertThat(waiters.await("key", LONG, Runnable::run))
                 .failsWithin(LONG)
                 .withThrowableThat()
                 .withMessageContaining("no such table");
@@ -79,8 +81,8 @@ class WaitersTest {
         var waiters =
                 new Waiters<String, String>("test", _ -> registered.join() ? Map.of("one", "1", "two", "2") : Map.of());
 
-        var nested = waiters.await("one", LONG)
-                .thenApply(_ -> waiters.await("two", LONG).join());
+        var nested = waiters.await("one", LONG, Runnable::run)
+                .thenApply(_ -> waiters.await("two", LONG, Runnable::run).join());
         registered.complete(true);
 
         assertThat(nested).succeedsWithin(LONG).isEqualTo("2");

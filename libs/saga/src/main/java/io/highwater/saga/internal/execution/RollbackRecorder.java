@@ -2,6 +2,8 @@ package io.highwater.saga.internal.execution;
 
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.internal.tenant.CurrentTenant;
+import io.highwater.outbox.internal.tenant.TenantDatabase;
 import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.engine.TimelineEntry.What;
@@ -16,8 +18,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
@@ -29,7 +31,7 @@ import org.springframework.transaction.support.TransactionOperations;
 public final class RollbackRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(RollbackRecorder.class);
 
-    /// Maximum number of failures held in memory. Further ones are only logged, until they happen again.
+    /// Maximum number of a tenant's failures held in memory. Further ones are only logged, until they happen again.
     private static final int CAPACITY = 1_000;
 
     /// Minimum number of attempts under any retry policy, so that one deadlock does not escalate to an operator.
@@ -39,12 +41,24 @@ public final class RollbackRecorder {
     private final SagaExecutor executor;
     private final TransactionOperations transactions;
     private final Clock clock;
-    private final Queue<Note> unwritten = new ArrayBlockingQueue<>(CAPACITY);
-    private final Map<UUID, String> postponed = new ConcurrentHashMap<>();
+    private final CurrentTenant tenant;
+    private final Map<String, Failures> byTenant = new ConcurrentHashMap<>();
 
     private record Note(UUID sagaId, TimelineEntry entry) {}
 
-    public RollbackRecorder(SagaStore store, SagaExecutor executor, TransactionOperations transactions, Clock clock) {
+    /// The failures of one tenant. Its lock keeps two threads from writing a note.
+    private static final class Failures {
+        private final Queue<Note> unwritten = new LinkedBlockingQueue<>(CAPACITY);
+        private final Map<UUID, String> postponed = new ConcurrentHashMap<>();
+    }
+
+    public RollbackRecorder(
+            SagaStore store,
+            SagaExecutor executor,
+            TransactionOperations transactions,
+            CurrentTenant tenant,
+            Clock clock) {
+        this.tenant = tenant;
         this.store = store;
         this.executor = executor;
         this.transactions = transactions;
@@ -54,7 +68,7 @@ public final class RollbackRecorder {
     /// Queues a timeline entry for the next scan, because a second connection here could exhaust the pool.
     public void note(StoredSaga saga, String what, Throwable cause) {
         if (Failure.of(cause) == Failure.DEFECT) {
-            unwritten.offer(new Note(saga.id(), entry(saga, what, cause)));
+            failures().unwritten.offer(new Note(saga.id(), entry(saga, what, cause)));
         }
     }
 
@@ -66,6 +80,7 @@ public final class RollbackRecorder {
                 .addKeyValue("sagaId", sagaId)
                 .setCause(cause)
                 .log("processing the due saga {} failed; it is postponed and will be retried", sagaId);
+        var postponed = failures().postponed;
         if (postponed.size() < CAPACITY) {
             postponed.put(sagaId, LogText.of(cause));
         }
@@ -77,21 +92,35 @@ public final class RollbackRecorder {
     }
 
     /// Writes the queued entries, and stops tracking sagas that have advanced. Throws if the database is down.
-    public synchronized void flush() {
-        for (var note : List.copyOf(unwritten)) {
-            transactions.executeWithoutResult(transaction -> store.noteOnce(note.sagaId(), note.entry()));
-            unwritten.remove();
+    public void flush(TenantDatabase database) {
+        var failed = database.tenants().stream().filter(byTenant::containsKey).toList();
+        tenant.forEach(failed, _ -> flush(failures()));
+    }
+
+    private void flush(Failures failures) {
+        synchronized (failures) {
+            for (var note : List.copyOf(failures.unwritten)) {
+                transactions.executeWithoutResult(transaction -> store.noteOnce(note.sagaId(), note.entry()));
+                failures.unwritten.remove();
+            }
+            if (!failures.postponed.isEmpty()) {
+                var moved = new HashSet<>(failures.postponed.keySet());
+                moved.removeAll(store.postponedAmong(moved, 1));
+                moved.forEach(failures.postponed::remove);
+            }
         }
-        if (!postponed.isEmpty()) {
-            var moved = new HashSet<>(postponed.keySet());
-            moved.removeAll(store.postponedAmong(moved, 1));
-            moved.forEach(postponed::remove);
-        }
+    }
+
+    private Failures failures() {
+        return byTenant.computeIfAbsent(tenant.get(), _ -> new Failures());
     }
 
     /// Describes the postponed sagas for the health indicator.
     public List<String> waitingFor() {
-        return postponed.entrySet().stream()
+        var postponed = byTenant.values().stream()
+                .flatMap(failures -> failures.postponed.entrySet().stream())
+                .toList();
+        return postponed.stream()
                 .limit(1)
                 .map(it -> "the next attempt of %s due sagas whose processing has failed, such as %s: %s"
                         .formatted(postponed.size(), it.getKey(), it.getValue()))

@@ -22,6 +22,7 @@ final class LocalStepAttempt implements TransactionSynchronization {
 
     private final Thread thread = Thread.currentThread();
     private final long startNs = System.nanoTime();
+    private final String tenant;
     private final StoredSaga saga;
     private final Duration timeout;
     private final @Nullable Instant deadline;
@@ -34,11 +35,16 @@ final class LocalStepAttempt implements TransactionSynchronization {
     private boolean noted;
 
     /// @param deadline when the saga expires; null if it no longer can
-    LocalStepAttempt(StoredSaga saga, Duration timeout, @Nullable Instant deadline, Backend backend) {
+    LocalStepAttempt(String tenant, StoredSaga saga, Duration timeout, @Nullable Instant deadline, Backend backend) {
         this.deadline = deadline;
+        this.tenant = tenant;
         this.saga = saga;
         this.timeout = timeout;
         this.backend = backend;
+    }
+
+    String tenant() {
+        return tenant;
     }
 
     /// Returns the saga as it was before the attempt.

@@ -1,6 +1,7 @@
 package io.highwater.saga.internal.local;
 
 import io.highwater.listeners.internal.transaction.Backend;
+import io.highwater.outbox.internal.tenant.CurrentTenant;
 import io.highwater.outbox.internal.transaction.CommitCheck;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.TimelineEntry.What;
@@ -42,6 +43,7 @@ public final class LocalStepExecutor {
     private final SagaTracing trace;
     private final TransactionOperations transactions;
     private final RollbackRecorder failures;
+    private final CurrentTenant tenant;
     private final DataSource database;
     private final CommitCheck commitCheck;
     private final Set<LocalStepAttempt> attempts = ConcurrentHashMap.newKeySet();
@@ -53,7 +55,9 @@ public final class LocalStepExecutor {
             SagaTracing trace,
             TransactionOperations transactions,
             RollbackRecorder failures,
+            CurrentTenant tenant,
             DataSource database) {
+        this.tenant = tenant;
         this.store = store;
         this.inputQueue = inputQueue;
         this.executor = executor;
@@ -134,8 +138,8 @@ public final class LocalStepExecutor {
 
     private LocalStepAttempt begin(StoredSaga saga, @Nullable Instant deadline) {
         var timeout = executor.localStepOf(saga).orElseThrow().timeout();
-        var attempt =
-                new LocalStepAttempt(saga, timeout, deadline, Backend.of(DataSourceUtils.getConnection(database)));
+        var attempt = new LocalStepAttempt(
+                tenant.get(), saga, timeout, deadline, Backend.of(DataSourceUtils.getConnection(database)));
         TransactionSynchronizationManager.registerSynchronization(attempt);
         attempts.add(attempt);
         return attempt;

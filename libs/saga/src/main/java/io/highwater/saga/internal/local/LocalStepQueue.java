@@ -1,5 +1,6 @@
 package io.highwater.saga.internal.local;
 
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.saga.internal.execution.LocalStepKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,15 +32,20 @@ public final class LocalStepQueue implements SmartLifecycle {
 
     private final BiConsumer<UUID, LocalStepKey> localSteps;
     private final int threads;
+    private final Tenancy tenancy;
     private final ThreadPoolTaskExecutor executor = new ThreadPoolTaskExecutor();
-    private final SequencedMap<LocalStepKey, SequencedSet<UUID>> waiting = new LinkedHashMap<>();
+    private final SequencedMap<Lane, SequencedSet<UUID>> waiting = new LinkedHashMap<>();
 
     /// The running steps, with one entry for each busy thread.
-    private final List<LocalStepKey> active = new ArrayList<>();
+    private final List<Lane> active = new ArrayList<>();
 
     private boolean running;
 
-    public LocalStepQueue(BiConsumer<UUID, LocalStepKey> localSteps, int threads) {
+    /// One step of one tenant.
+    record Lane(String tenant, LocalStepKey code) {}
+
+    public LocalStepQueue(BiConsumer<UUID, LocalStepKey> localSteps, int threads, Tenancy tenancy) {
+        this.tenancy = tenancy;
         this.localSteps = localSteps;
         this.threads = threads;
         var factory = Thread.ofPlatform()
@@ -59,8 +65,9 @@ public final class LocalStepQueue implements SmartLifecycle {
         executor.setAwaitTerminationSeconds(SECONDS_TO_FINISH);
     }
 
+    /// Queues a step of the current tenant.
     public synchronized void add(UUID sagaId, LocalStepKey code) {
-        var sagas = waiting.computeIfAbsent(code, key -> new LinkedHashSet<>());
+        var sagas = waiting.computeIfAbsent(new Lane(tenancy.current().get(), code), key -> new LinkedHashSet<>());
         if (sagas.size() < CAPACITY_PER_CODE) {
             sagas.add(sagaId);
         }
@@ -68,42 +75,46 @@ public final class LocalStepQueue implements SmartLifecycle {
     }
 
     /// Removes and returns the queued sagas that cannot get a thread while the stuck attempts hold theirs.
-    synchronized Map<LocalStepKey, Set<UUID>> drainBlockedBy(List<LocalStepKey> stuck) {
-        var blocked = new HashMap<LocalStepKey, Set<UUID>>(waiting);
-        blocked.keySet().removeIf(code -> hasThreadFor(code, stuck));
+    synchronized Map<Lane, Set<UUID>> drainBlockedBy(List<Lane> stuck) {
+        var blocked = new HashMap<Lane, Set<UUID>>(waiting);
+        blocked.keySet().removeIf(lane -> hasThreadFor(lane, stuck));
         blocked.keySet().forEach(waiting::remove);
         return blocked;
     }
 
     private void dispatch() {
         for (var entry : new LinkedHashMap<>(waiting).entrySet()) {
-            var code = entry.getKey();
+            var lane = entry.getKey();
             var sagas = entry.getValue();
-            while (running && !sagas.isEmpty() && hasThreadFor(code, active)) {
+            while (running && !sagas.isEmpty() && hasThreadFor(lane, active)) {
                 var sagaId = sagas.removeFirst();
-                waiting.putLast(code, sagas);
-                active.add(code);
-                executor.execute(() -> run(sagaId, code));
+                waiting.putLast(lane, sagas);
+                active.add(lane);
+                executor.execute(() -> run(sagaId, lane));
+            }
+            if (sagas.isEmpty()) { // There may be thousands of tenants.
+                waiting.remove(lane);
             }
         }
     }
 
-    private boolean hasThreadFor(LocalStepKey code, List<LocalStepKey> taken) {
-        return taken.size() < (taken.contains(code) ? threads / 2 : threads);
+    private boolean hasThreadFor(Lane lane, List<Lane> taken) {
+        return taken.size() < (taken.contains(lane) ? threads / 2 : threads);
     }
 
-    private void run(UUID sagaId, LocalStepKey code) {
+    private void run(UUID sagaId, Lane lane) {
         try {
-            localSteps.accept(sagaId, code);
+            tenancy.requireReachable(lane.tenant());
+            tenancy.current().run(lane.tenant(), () -> localSteps.accept(sagaId, lane.code()));
         } catch (RuntimeException e) {
             LOG.atDebug().setCause(e).log("the local step of saga {} is left to the next scan", sagaId);
         } finally {
-            release(code);
+            release(lane);
         }
     }
 
-    private synchronized void release(LocalStepKey code) {
-        active.remove(code);
+    private synchronized void release(Lane lane) {
+        active.remove(lane);
         dispatch();
     }
 

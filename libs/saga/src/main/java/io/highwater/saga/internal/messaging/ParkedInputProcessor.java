@@ -29,7 +29,10 @@ public final class ParkedInputProcessor {
     private final SagaTracing trace;
     private final TransactionOperations transactions;
     private final Duration keepEarly;
-    private volatile List<String> waitingFor = List.of();
+
+    /// @param isComplete false if the batch was full, so that more inputs may be deliverable
+    /// @param waitingFor describes what the remaining inputs wait for
+    public record Result(boolean isComplete, List<String> waitingFor) {}
 
     public ParkedInputProcessor(
             SagaStore store,
@@ -51,12 +54,9 @@ public final class ParkedInputProcessor {
     }
 
     /// Delivers one batch of parked inputs, and deletes expired ones. Throws if the database is down.
-    ///
-    /// @return false if the batch was full, so that more inputs may be deliverable
-    public boolean run(Instant now) {
+    public Result run(Instant now) {
         if (parked.isEmpty()) {
-            waitingFor = List.of();
-            return true;
+            return new Result(true, List.of());
         }
         transactions.executeWithoutResult(transaction -> parked.resumeDue(now));
         var deliverable = parked.deliverable(
@@ -68,15 +68,10 @@ public final class ParkedInputProcessor {
         }
         transactions.executeWithoutResult(
                 transaction -> parked.deferEarly(now.minus(SagaInputQueue.USUAL_DELAY), now, keepEarly));
-        waitingFor = parked.held(now.minus(SagaInputQueue.USUAL_DELAY)).stream()
+        var waitingFor = parked.held(now.minus(SagaInputQueue.USUAL_DELAY)).stream()
                 .map(ParkedInputProcessor::describe)
                 .toList();
-        return deliverable.size() < MAX_PER_RUN;
-    }
-
-    /// Describes what the parked inputs were waiting for at the last run.
-    public List<String> waitingFor() {
-        return waitingFor;
+        return new Result(deliverable.size() < MAX_PER_RUN, waitingFor);
     }
 
     /// @param isCrowded whether the batch is full; if so, inputs of a saga locked in a local step are postponed

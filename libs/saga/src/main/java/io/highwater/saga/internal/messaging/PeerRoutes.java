@@ -1,14 +1,18 @@
 package io.highwater.saga.internal.messaging;
 
 import io.highwater.outbox.Envelope;
+import io.highwater.outbox.internal.tenant.Tenancy;
+import io.highwater.outbox.internal.tenant.TenantDatabase;
 import io.highwater.saga.internal.registry.MessageTypeRegistry;
 import io.highwater.saga.internal.store.SharedRoutes;
 import io.highwater.saga.internal.store.SharedRoutes.Route;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.WeakHashMap;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Tracks the message types that other instances read and this one does not, as during a rolling upgrade. Each instance
@@ -26,16 +30,19 @@ public final class PeerRoutes {
     private final TransactionOperations transactions;
     private final Clock clock;
     private final Duration maxAge;
-    private volatile @Nullable Snapshot known;
-    private volatile Instant nextAnnouncement = Instant.MIN;
+    private final Tenancy tenancy;
+    private final Map<TenantDatabase, Snapshot> known = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<TenantDatabase, Instant> nextAnnouncements = Collections.synchronizedMap(new WeakHashMap<>());
 
     /// @param maxAge how long [#knownReadersOf] may use cached routes
     public PeerRoutes(
             MessageTypeRegistry own,
             SharedRoutes shared,
             TransactionOperations transactions,
+            Tenancy tenancy,
             Clock clock,
             Duration maxAge) {
+        this.tenancy = tenancy;
         this.own = own;
         this.shared = shared;
         this.transactions = transactions;
@@ -43,24 +50,31 @@ public final class PeerRoutes {
         this.maxAge = maxAge;
     }
 
-    /// Stores this instance's routes, at most hourly. Call it at startup and periodically, outside a transaction.
+    /// Stores this instance's routes, at most hourly. Call it periodically, outside a transaction.
+    public void announceIfDue(TenantDatabase database) {
+        var now = clock.instant();
+        if (now.isAfter(nextAnnouncements.getOrDefault(database, Instant.MIN))) {
+            database.run(this::announce);
+            nextAnnouncements.put(database, now.plus(ANNOUNCE_PERIOD));
+        }
+    }
+
+    /// Stores this instance's routes in the current tenant's database.
     public void announce() {
         var now = clock.instant();
-        if (now.isAfter(nextAnnouncement)) {
-            own.routesByVersion()
-                    .forEach((version, routes) ->
-                            transactions.executeWithoutResult(transaction -> shared.announce(version, routes, now)));
-            transactions.executeWithoutResult(transaction -> shared.deleteUnused(now.minus(FORGET_AFTER)));
-            nextAnnouncement = now.plus(ANNOUNCE_PERIOD);
-        }
+        own.routesByVersion()
+                .forEach((version, routes) ->
+                        transactions.executeWithoutResult(transaction -> shared.announce(version, routes, now)));
+        transactions.executeWithoutResult(transaction -> shared.deleteUnused(now.minus(FORGET_AFTER)));
     }
 
     /// Returns the saga types that read this message only on other instances, cached for up to `maxAge`.
     List<String> knownReadersOf(Envelope message) {
-        var recent = known;
+        var database = tenancy.awaitDatabase();
+        var recent = known.get(database);
         if (recent == null || recent.age().compareTo(maxAge) > 0) {
             recent = read();
-            known = recent;
+            known.put(database, recent);
         }
         return recent.readersOf(message);
     }

@@ -23,12 +23,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public final class ParkedInputs {
     /// SQL condition that input `i` is addressed to saga `s`.
     static final String IS_FOR_SAGA =
-            "(i.saga_id = s.saga_id OR i.saga_type = s.type AND i.business_key = s.business_key)";
+            "(i.saga_id = s.saga_id OR i.saga_type = s.type AND i.business_key = s.business_key) /*[AND i.tenant = s.tenant]*/";
 
     /// SQL that joins the non-deferred inputs `i` to their sagas `s`. The `LIMIT` forces one lookup per input,
     /// whatever the planner estimates for this mostly empty table.
     private static final String WITH_SAGAS = """
-        (SELECT * FROM saga_input WHERE deferred_until IS NULL) i
+        (SELECT * FROM saga_input WHERE deferred_until IS NULL /*[AND tenant = :tenant]*/) i
         LEFT JOIN LATERAL (SELECT * FROM saga_instance s WHERE %s LIMIT 1) s ON true\
         """.formatted(IS_FOR_SAGA);
 
@@ -55,11 +55,11 @@ public final class ParkedInputs {
     public void add(ParkedInput input, Instant now) {
         var address = input.address();
         var message = input.envelope();
-        jdbc.sql(tables.in("""
+        tables.sql(jdbc, """
             INSERT INTO saga_input (kind, saga_id, saga_type, business_key, topic, message_key, message_type, caused_by,
-                payload, parked_at)
-            VALUES (:kind, :id::uuid, :type, :businessKey, :topic, :key, :message, :cause, :payload, :now)\
-            """))
+                payload, parked_at /*[, tenant]*/)
+            VALUES (:kind, :id::uuid, :type, :businessKey, :topic, :key, :message, :cause, :payload, :now /*[, :tenant]*/)\
+            """)
                 .param("kind", input.kind().name())
                 .param("id", address.sagaId(), Types.OTHER)
                 .param("type", address.type())
@@ -81,10 +81,10 @@ public final class ParkedInputs {
 
     /// Locks and returns a saga's inputs up to `upTo`, in order. Skips failed inputs, except number `upTo` itself.
     public List<Entry> lock(UUID sagaId, long upTo) {
-        return jdbc.sql(tables.in("""
+        return tables.sql(jdbc, """
             SELECT i.* FROM saga_input i JOIN saga_instance s ON %s
             WHERE s.saga_id = :id AND (n = :upTo OR n < :upTo AND failure IS NULL) ORDER BY n FOR UPDATE OF i\
-            """.formatted(IS_FOR_SAGA)))
+            """.formatted(IS_FOR_SAGA))
                 .param("id", sagaId)
                 .param("upTo", upTo)
                 .query(ParkedInputs::entry)
@@ -102,13 +102,13 @@ public final class ParkedInputs {
     /// Returns the oldest inputs that an instance with these versions and routes can deliver.
     public List<Deliverable> deliverable(
             Set<Version> versions, Set<SharedRoutes.Route> routes, Instant now, int limit) {
-        return jdbc.sql(tables.in("""
+        return tables.sql(jdbc, """
             SELECT n, s.saga_id FROM %s
             WHERE coalesce(retry_at <= :now, true) AND (s.status IN ('COMPLETED', 'REJECTED')
                 OR s.type || ' version ' || s.version = ANY (:versions)
                 OR kind = 'UNREAD' AND concat_ws(' ', saga_type, topic, message_type) = ANY (:routes))
             ORDER BY n LIMIT :limit\
-            """.formatted(WITH_SAGAS)))
+            """.formatted(WITH_SAGAS))
                 .param("now", SagaColumns.time(now))
                 .param("versions", Version.names(versions))
                 .param(
@@ -126,11 +126,11 @@ public final class ParkedInputs {
     ///
     /// @param failure the error, or null if the input did not cause it; later inputs then do not overtake it
     public void postpone(long number, @Nullable String failure, Instant now) {
-        jdbc.sql(tables.in("""
+        tables.sql(jdbc, """
             UPDATE saga_input SET failure = left(:failure, 500),
                 retry_at = :now + least(greatest(:now - parked_at, interval '1 second'), interval '5 minutes')
             WHERE n = (SELECT n FROM saga_input WHERE n = :n FOR UPDATE SKIP LOCKED)\
-            """))
+            """)
                 .param("n", number)
                 .param("failure", failure == null ? null : SagaColumns.text(failure), Types.VARCHAR)
                 .param("now", SagaColumns.time(now))
@@ -139,11 +139,11 @@ public final class ParkedInputs {
 
     /// Counts the inputs parked before this time, except those that only wait for their saga to start.
     public List<Held> held(Instant before) {
-        return jdbc.sql(tables.in("""
+        return tables.sql(jdbc, """
             SELECT count(*), coalesce(s.type || ' version ' || s.version, saga_type) AS saga, min(failure) AS failure
-            FROM %s WHERE parked_at < ? AND (kind = 'UNREAD' OR s.saga_id IS NOT NULL) GROUP BY 2 ORDER BY 2\
-            """.formatted(WITH_SAGAS)))
-                .param(SagaColumns.time(before))
+            FROM %s WHERE parked_at < :before AND (kind = 'UNREAD' OR s.saga_id IS NOT NULL) GROUP BY 2 ORDER BY 2\
+            """.formatted(WITH_SAGAS))
+                .param("before", SagaColumns.time(before))
                 .query((row, index) -> new Held(row.getLong("count"), row.getString("saga"), row.getString("failure")))
                 .list();
     }
@@ -152,14 +152,14 @@ public final class ParkedInputs {
     ///
     /// @return the number of deleted inputs
     public int deleteUnclaimed(Instant before) {
-        return jdbc.sql(tables.in("""
+        return tables.sql(jdbc, """
             DELETE FROM saga_input WHERE n = ANY (ARRAY(
                 SELECT n FROM %s
-                WHERE parked_at < ? AND s.saga_id IS NULL AND (kind <> 'UNREAD'
+                WHERE parked_at < :before AND s.saga_id IS NULL AND (kind <> 'UNREAD'
                     OR (saga_type, topic, message_type) NOT IN (SELECT saga_type, topic, message_type FROM saga_route))
                 FOR UPDATE OF i SKIP LOCKED))\
-            """.formatted(WITH_SAGAS)))
-                .param(SagaColumns.time(before))
+            """.formatted(WITH_SAGAS))
+                .param("before", SagaColumns.time(before))
                 .update();
     }
 
@@ -170,19 +170,19 @@ public final class ParkedInputs {
     /// @param keep the age at which an input is checked again at the latest
     public void deferEarly(Instant before, Instant now, Duration keep) {
         // Lock first, so that a concurrent start either waits for this transaction or is seen by the update.
-        var numbers = jdbc.sql(tables.in("""
-            SELECT n FROM %s WHERE parked_at < ? AND kind <> 'UNREAD' AND s.saga_id IS NULL
+        var numbers = tables.sql(jdbc, """
+            SELECT n FROM %s WHERE parked_at < :before AND kind <> 'UNREAD' AND s.saga_id IS NULL
             FOR UPDATE OF i SKIP LOCKED\
-            """.formatted(WITH_SAGAS)))
-                .param(SagaColumns.time(before))
+            """.formatted(WITH_SAGAS))
+                .param("before", SagaColumns.time(before))
                 .query(Long.class)
                 .list();
         if (!numbers.isEmpty()) {
-            jdbc.sql(tables.in("""
+            tables.sql(jdbc, """
                 UPDATE saga_input i
                 SET deferred_until = least(:now + (:now - parked_at), parked_at + :keepMs * interval '1 millisecond')
                 WHERE n = ANY (:numbers) AND NOT EXISTS (SELECT FROM saga_instance s WHERE %s OFFSET 0)\
-                """.formatted(IS_FOR_SAGA)))
+                """.formatted(IS_FOR_SAGA))
                     .param("now", SagaColumns.time(now))
                     .param("keepMs", keep.toMillis())
                     .param("numbers", numbers.toArray(Long[]::new))
@@ -192,10 +192,10 @@ public final class ParkedInputs {
 
     /// Includes deferred inputs in scans again once their deferral has expired.
     public void resumeDue(Instant now) {
-        jdbc.sql(tables.in("""
+        tables.sql(jdbc, """
             UPDATE saga_input SET deferred_until = NULL WHERE n = ANY (ARRAY(
                 SELECT n FROM saga_input WHERE deferred_until <= ? FOR UPDATE SKIP LOCKED))\
-            """)).param(SagaColumns.time(now)).update();
+            """).param(SagaColumns.time(now)).update();
     }
 
     private static Entry entry(ResultSet row, int index) throws SQLException {

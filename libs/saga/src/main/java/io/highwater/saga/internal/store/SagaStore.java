@@ -4,6 +4,7 @@ import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.internal.schema.Catalog;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.Placement;
 import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.store.StoredSaga;
 import java.sql.ResultSet;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.springframework.jdbc.core.SqlParameterValue;
 import org.springframework.jdbc.core.namedparam.MapSqlParameterSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -46,7 +48,10 @@ public final class SagaStore {
                     new Schema.Mark(5, "saga_element", "saga_id", "step", "position", "value", "types", "has_reply"),
                     new Schema.Mark(6, "saga_instance", "start_digest")));
 
-    private static final String HAS_KEY = "type = :type AND business_key = :key";
+    private static final String HAS_KEY = "type = :type AND business_key = :key /*[AND tenant = :tenant]*/";
+
+    /// A message can name any saga's id, even one of another tenant.
+    private static final String HAS_ID = "saga_id = :id /*[AND tenant = :tenant]*/";
 
     /// SQL that resumes the deferred inputs of a new saga, so that the next scan delivers them.
     private static final String RESUME_INPUTS =
@@ -55,9 +60,11 @@ public final class SagaStore {
 
     private final JdbcClient jdbc;
     private final Tables tables;
+    private final Placement placement;
     private final ExactDataRows exactRows;
 
-    public SagaStore(DataSource database, Tables tables) {
+    public SagaStore(DataSource database, Tables tables, Placement placement) {
+        this.placement = placement;
         this.tables = tables;
         this.jdbc = JdbcClient.create(database);
         this.exactRows = new ExactDataRows(jdbc, tables);
@@ -67,6 +74,7 @@ public final class SagaStore {
     ///
     /// @param startDigest identifies the data with which the saga starts
     /// @return whether the saga was inserted
+    /// @throws io.highwater.outbox.schema.SetupException if no scan would find it
     public boolean add(StoredSaga saga, String startDigest) {
         var row = columnsOf(saga)
                 .addValue("type", saga.type())
@@ -76,18 +84,21 @@ public final class SagaStore {
                 .addValue("key", saga.businessKey())
                 .addValue("data", SagaColumns.json(saga.data()))
                 .addValue("traceparent", saga.traceparent());
-        return jdbc.sql(tables.in("""
+        var added = tables.sql(jdbc, """
             WITH s AS (
-                INSERT INTO saga_instance (saga_id, type, version, outline, business_key, data, state, status, step,
-                    wake_at, traceparent, started_at, updated_at, start_digest)
-                VALUES (:id, :type, :version, :outline, :key, :data::jsonb, :state::jsonb, :status, :step,
-                    :wakeAt::timestamptz, :traceparent, :now, :now, :digest)
-                ON CONFLICT (type, business_key) DO NOTHING RETURNING saga_id, type, business_key)%s
-            SELECT EXISTS (SELECT FROM s)\
-            """.formatted(RESUME_INPUTS)))
-                .paramSource(row)
-                .query(Boolean.class)
-                .single();
+              INSERT INTO saga_instance (saga_id, type, version, outline, business_key, data, state, status, step,
+                                         wake_at, traceparent, started_at, updated_at, start_digest /*[, tenant]*/)
+              VALUES (:id, :type, :version, :outline, :key, :data::jsonb, :state::jsonb, :status, :step,
+                      :wakeAt::timestamptz, :traceparent, :now, :now, :digest /*[, :tenant]*/)
+              ON CONFLICT (type, business_key /*[, tenant]*/) DO NOTHING
+              RETURNING saga_id, type, business_key /*[, tenant]*/)%s
+            SELECT %s FROM s\
+            """.formatted(RESUME_INPUTS, Placement.PLACE))
+                .params(row.getValues())
+                .query(String.class)
+                .optional();
+        added.ifPresent(place -> placement.requirePolled(place, "saga"));
+        return added.isPresent();
     }
 
     /// Reads a saga with its data, and does not wait for its lock.
@@ -110,21 +121,18 @@ public final class SagaStore {
 
     /// Locks and returns a saga. The data of a saga with a `ForEach` step is not loaded; see [#withData].
     public Optional<StoredSaga> lock(UUID sagaId) {
-        return locking("saga_id = :id")
-                .param("id", sagaId)
-                .query(SagaStore::lockedSaga)
-                .optional();
+        return locking(HAS_ID).param("id", sagaId).query(SagaStore::lockedSaga).optional();
     }
 
     public Optional<StoredSaga> lock(String type, String businessKey) {
         var params = Map.of("type", type, "key", businessKey);
-        var exists = tables.in("SELECT EXISTS (SELECT FROM saga_instance WHERE %s)".formatted(HAS_KEY));
+        var exists = "SELECT EXISTS (SELECT FROM saga_instance WHERE %s)".formatted(HAS_KEY);
         Optional<StoredSaga> saga;
         // A statement that waited for the lock while the key passed to a new saga finds neither row, so retry.
         do {
             saga = locking(HAS_KEY).params(params).query(SagaStore::lockedSaga).optional();
         } while (saga.isEmpty()
-                && jdbc.sql(exists).params(params).query(Boolean.class).single());
+                && tables.sql(jdbc, exists).params(params).query(Boolean.class).single());
         return saga;
     }
 
@@ -149,8 +157,11 @@ public final class SagaStore {
     /// Frees the business key of an ended saga, which the caller has locked, and deletes the inputs parked under
     /// that key. The saga id is appended to the row's key, because the key is unique for each type.
     public void releaseKey(StoredSaga ended) {
-        jdbc.sql(tables.in("DELETE FROM saga_input WHERE saga_type = ? AND business_key = ?"))
-                .params(ended.type(), ended.businessKey())
+        tables.sql(
+                        jdbc,
+                        "DELETE FROM saga_input WHERE saga_type = :type AND business_key = :key /*[AND tenant = :tenant]*/")
+                .param("type", ended.type())
+                .param("key", ended.businessKey())
                 .update();
         jdbc.sql(tables.in("UPDATE saga_instance SET business_key = business_key || ' ' || saga_id WHERE saga_id = ?"))
                 .param(ended.id())
@@ -159,8 +170,11 @@ public final class SagaStore {
 
     /// Returns the id of the earlier saga with the same business key that this command belongs to, if any.
     public Optional<UUID> predecessorWith(UUID commandId, StoredSaga saga) {
-        return jdbc
-                .sql(tables.in(SagaColumns.SELECT_SAGA + "WHERE type = :type AND " + SagaColumns.HAD_KEY))
+        return tables
+                .sql(
+                        jdbc,
+                        SagaColumns.SELECT_SAGA + "WHERE type = :type /*[AND tenant = :tenant]*/ AND "
+                                + SagaColumns.HAD_KEY)
                 .param("type", saga.type())
                 .param("key", saga.businessKey())
                 .query(SagaColumns::saga)
@@ -175,10 +189,10 @@ public final class SagaStore {
     ///
     /// @return the saga as last committed if another transaction holds its lock; otherwise empty
     public Optional<StoredSaga> lockedByOther(ParkedInput.Address address) {
-        var condition = address.sagaId() == null ? HAS_KEY : "saga_id = :id";
-        return jdbc.sql(tables.in(SagaColumns.SELECT_SAGA + """
+        var condition = address.sagaId() == null ? HAS_KEY : HAS_ID;
+        return tables.sql(jdbc, SagaColumns.SELECT_SAGA + """
             WHERE %1$s AND NOT EXISTS (SELECT FROM saga_instance WHERE %1$s FOR NO KEY UPDATE SKIP LOCKED)\
-            """.formatted(condition)))
+            """.formatted(condition))
                 .param("id", address.sagaId())
                 .param("type", address.type())
                 .param("key", address.businessKey())
@@ -199,8 +213,23 @@ public final class SagaStore {
             """.formatted(limit.toMillis(), sagaId))).update();
     }
 
-    /// Whether no saga is due and no input is parked.
-    public boolean isIdle(Instant now) {
+    /// Returns those of one database's tenants that have a due saga, or a parked input.
+    public List<String> busyAmong(List<String> tenants, Instant now) {
+        if (!tables.tenant().hasTenants()) {
+            return isIdle(now) ? List.of() : tenants;
+        }
+        return jdbc.sql(tables.in("""
+            SELECT id FROM unnest(:ids::text[]) AS listed (id)
+            WHERE (SELECT min(wake_at) FROM saga_instance WHERE tenant = listed.id) <= :now
+               OR id IN (SELECT tenant FROM saga_input WHERE deferred_until IS NULL OR deferred_until <= :now)\
+            """))
+                .param("ids", tenants.toArray(String[]::new))
+                .param("now", SagaColumns.time(now))
+                .query((row, _) -> row.getString(1))
+                .list();
+    }
+
+    private boolean isIdle(Instant now) {
         // The minimum is read from the index, whereas EXISTS may be planned as a scan of all sagas.
         return jdbc.sql(tables.in("""
                     SELECT coalesce((SELECT min(wake_at) FROM saga_instance) > ?, true)
@@ -214,8 +243,10 @@ public final class SagaStore {
     /// Returns the earliest due time of each version that has due sagas.
     public Map<Version, Instant> dueSince(Instant now) {
         var due = new HashMap<Version, Instant>();
-        jdbc.sql(tables.in("SELECT type, version, min(wake_at) FROM saga_instance WHERE wake_at <= ? GROUP BY 1, 2"))
-                .param(SagaColumns.time(now))
+        tables.sql(
+                        jdbc,
+                        "SELECT type, version, min(wake_at) FROM saga_instance WHERE wake_at <= :now /*[AND tenant = :tenant]*/ GROUP BY 1, 2")
+                .param("now", SagaColumns.time(now))
                 .query(row -> {
                     due.put(new Version(row.getString("type"), row.getInt("version")), SagaColumns.instant(row, "min"));
                 });
@@ -224,11 +255,11 @@ public final class SagaStore {
 
     /// Locks the saga of these versions that has been due the longest, skipping locked sagas, and returns its id.
     public Optional<UUID> lockNextDue(Instant now, Set<Version> versions) {
-        return jdbc.sql(tables.in("""
-            SELECT saga_id FROM saga_instance WHERE wake_at <= :now
+        return tables.sql(jdbc, """
+            SELECT saga_id FROM saga_instance WHERE wake_at <= :now /*[AND tenant = :tenant]*/
                 AND array_position(:versions::text[], type || ' version ' || version) IS NOT NULL
             ORDER BY wake_at LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED\
-            """))
+            """)
                 .param("now", SagaColumns.time(now))
                 .param("versions", Version.names(versions))
                 .query(UUID.class)
@@ -348,8 +379,10 @@ public final class SagaStore {
 
     private JdbcClient.StatementSpec locking(String condition) {
         var hasParked = "failed_turns > 0 OR EXISTS (SELECT FROM saga_input i WHERE " + ParkedInputs.IS_FOR_SAGA + ")";
-        return jdbc.sql(tables.in("SELECT %s, %s AS has_parked FROM saga_instance s WHERE %s FOR NO KEY UPDATE"
-                .formatted(SagaColumns.SAGA_WITHOUT_LISTS, hasParked, condition)));
+        return tables.sql(
+                jdbc,
+                "SELECT %s, %s AS has_parked FROM saga_instance s WHERE %s FOR NO KEY UPDATE"
+                        .formatted(SagaColumns.SAGA_WITHOUT_LISTS, hasParked, condition));
     }
 
     private static StoredSaga lockedSaga(ResultSet row, int number) throws SQLException {
@@ -366,7 +399,11 @@ public final class SagaStore {
                 .addValue("step", awaited.isEmpty() ? "" : awaited.getFirst().step())
                 .addValue("reason", SagaColumns.text(state.failure().reason()))
                 // Bound as text: for an untyped null, Spring would query the database for the parameter's type.
-                .addValue("wakeAt", state.wakeUp().map(Instant::toString).orElse(null), Types.VARCHAR)
+                .addValue(
+                        "wakeAt",
+                        new SqlParameterValue(
+                                Types.VARCHAR,
+                                state.wakeUp().map(Instant::toString).orElse(null)))
                 .addValue("now", SagaColumns.time(saga.updatedAt()));
     }
 

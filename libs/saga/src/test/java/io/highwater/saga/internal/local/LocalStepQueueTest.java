@@ -3,6 +3,7 @@ package io.highwater.saga.internal.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.saga.engine.Leg;
 import io.highwater.saga.internal.execution.LocalStepKey;
 import java.time.Duration;
@@ -23,7 +24,7 @@ class LocalStepQueueTest {
         var application = new ClassLoader() {};
         var seen = new CompletableFuture<ClassLoader>();
         var created = new FutureTask<>(() -> new LocalStepQueue(
-                (_, _) -> seen.complete(Thread.currentThread().getContextClassLoader()), 2));
+                (_, _) -> seen.complete(Thread.currentThread().getContextClassLoader()), 2, Tenancy.NONE));
         var startup = new Thread(created);
         startup.setContextClassLoader(application);
         startup.start();
@@ -47,7 +48,8 @@ class LocalStepQueueTest {
                     begun.add(code.step());
                     gate.acquireUninterruptibly();
                 },
-                4);
+                4,
+                Tenancy.NONE);
         queue.start();
         try {
             for (var step : List.of("a", "b", "c")) {

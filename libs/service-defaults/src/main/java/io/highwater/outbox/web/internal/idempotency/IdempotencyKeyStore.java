@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -83,12 +84,30 @@ public record IdempotencyKeyStore(JdbcClient jdbc, Tables tables, TransactionOpe
                 .update();
     }
 
+    /// Erases the responses that were given to one of the keys as a user, or have it as a string. Their rows stay, so
+    /// that a repeated request is not executed again.
+    public int erase(Set<String> keys) {
+        return transactions.execute(_ -> jdbc.sql(tables.in("""
+            UPDATE idempotency_key SET target = '', fingerprint = '', response = ''
+            WHERE response <> '' AND starts_with(user_id, :prefix)
+              AND (user_id = ANY (:owners) OR EXISTS (SELECT FROM unnest(:strings) AS s WHERE strpos(response, s) > 0))\
+            """))
+                .param("prefix", tables.tenant().qualify(""))
+                .param("owners", keys.stream().map(tables.tenant()::qualify).toArray(String[]::new))
+                .param("strings", keys.stream().map(json::writeValueAsString).toArray(String[]::new))
+                .update());
+    }
+
     private String responseTo(RequestKey key, String fingerprint) {
         var stored = find(key)
                 .orElseThrow(() -> new RefusedRequestException(
                         HttpStatus.CONFLICT,
                         IdempotencyKey.HEADER,
                         "belongs to a request that is still running; try again soon"));
+        if (stored.response().isEmpty()) {
+            throw new RefusedRequestException(
+                    HttpStatus.GONE, IdempotencyKey.HEADER, "belongs to a request whose response is erased");
+        }
         if (!stored.target().equals(key.target()) || !stored.fingerprint().equals(fingerprint)) {
             throw new RefusedRequestException(
                     HttpStatus.UNPROCESSABLE_CONTENT, IdempotencyKey.HEADER, "was used for another request");
@@ -134,6 +153,8 @@ public record IdempotencyKeyStore(JdbcClient jdbc, Tables tables, TransactionOpe
     }
 
     private JdbcClient.StatementSpec sql(RequestKey key, String sql) {
-        return jdbc.sql(tables.in(sql)).param("key", key.key()).param("owner", key.owner());
+        return jdbc.sql(tables.in(sql))
+                .param("key", key.key())
+                .param("owner", tables.tenant().qualify(key.owner()));
     }
 }

@@ -1,0 +1,79 @@
+package io.highwater.runner.erase;
+
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.actuator.ActuatorClient;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+
+/// Erases keys in all services. It asks each one first, because only a saga's own service knows whether it has ended.
+///
+/// @param tenant empty for services without tenants
+public record EraseTool(SequencedMap<String, ActuatorClient> services, String tenant, PrintStream out) {
+    /// An erasure reads the dead letter topics, and searches tables that have no index for it.
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
+    /// Returns the keys together with the ids of their sagas.
+    ///
+    /// @throws PlatformException if a service refuses, or does not answer
+    public Set<String> check(List<String> keys) throws InterruptedException {
+        if (keys.stream().anyMatch(key -> key.lines().count() != 1)) {
+            throw new PlatformException("a key must be one line, and not empty");
+        }
+        var all = new TreeSet<String>();
+        for (var service : services.values()) {
+            post(service, keys, true, "keys").forEach(key -> all.add(key.asString()));
+        }
+        return all;
+    }
+
+    /// Prints each service's report.
+    ///
+    /// @return false if the erasure must be repeated
+    public boolean erase(Set<String> keys) throws InterruptedException {
+        var isComplete = true;
+        var remaining = new LinkedHashSet<String>();
+        for (var service : services.entrySet()) {
+            var report = post(service.getValue(), keys, false, "report");
+            out.printf("%s has erased %s%n", service.getKey(), describeErased(report.path("erased")));
+            report.path("remaining").forEach(remainder -> remaining.add(describeRemainder(remainder)));
+            isComplete &= report.path("isComplete").asBoolean();
+        }
+        out.println("what may remain, and what removes it:");
+        remaining.stream().sorted().forEach(line -> out.println("  " + line));
+        if (!isComplete) {
+            out.println("the erasure is not complete: run it again");
+        }
+        return isComplete;
+    }
+
+    private JsonNode post(ActuatorClient service, Collection<String> keys, boolean isDryRun, String member)
+            throws InterruptedException {
+        var body = Map.of("keys", String.join("\n", keys), "tenant", tenant, "dryRun", String.valueOf(isDryRun));
+        return service.post("erasure", body, member, TIMEOUT);
+    }
+
+    private static String describeErased(JsonNode counts) {
+        var kinds = counts.propertyStream()
+                .filter(kind -> kind.getValue().asInt() > 0)
+                .map(kind -> kind.getKey() + ": " + kind.getValue().asInt())
+                .toList();
+        return kinds.isEmpty() ? "nothing" : String.join(", ", kinds);
+    }
+
+    private static String describeRemainder(JsonNode remainder) {
+        var until = remainder.path("until").asString("");
+        return "%s: %s%s"
+                .formatted(
+                        remainder.path("place").asString(),
+                        remainder.path("remedy").asString(),
+                        until.contains("T") ? ", by " + until.substring(0, until.indexOf('T')) : "");
+    }
+}
