@@ -94,7 +94,8 @@ class AccessIT {
         "order-insights, POST /insights/rebuild",
         "outbox-relay, POST /actuator/relay/orders",
         "order-service, GET /actuator/readmodels",
-        "order-service, GET /actuator/scheduledmessages"
+        "order-service, GET /actuator/scheduledmessages",
+        "order-service, POST /actuator/erasure"
     })
     void operatorRoutesNeedAnOperator(String service, String route) throws Exception {
         assertThat(status("", service, route)).isEqualTo(401);

@@ -76,6 +76,7 @@ class PersonalDataIT {
                 .contains("orders.orders", "payments.payment", "topic notifications_dlq", "notification-service.log")
                 .doesNotContain("notifications.delivery", "notifications.stand_in_message");
         assertThat(status("DELETE")).isEqualTo(204);
+        assertThat(placesWith(user)).noneMatch(place -> place.startsWith("notifications.outbox_event"));
     }
 
     private static Map<String, Object> contact(String address) {

@@ -25,6 +25,7 @@ public record Saga(
         String sagaPage,
         String type,
         String businessKey,
+        @Nullable String tenant,
         String state,
         String detail,
         Instant startedAt,

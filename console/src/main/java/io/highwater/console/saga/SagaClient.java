@@ -3,6 +3,7 @@ package io.highwater.console.saga;
 import io.highwater.console.access.Operator;
 import io.highwater.console.reading.ProblemException;
 import io.highwater.console.service.ServiceClients;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -199,6 +200,8 @@ public final class SagaClient {
         String key = saga.optional("businessKey")
                 .or(() -> saga.propertyStream()
                         .filter(field -> field.getValue().isString() && !FIXED_NAMES.contains(field.getKey()))
+                        // The field tenant is the business key only if there is no other.
+                        .sorted(Comparator.comparing(field -> field.getKey().equals("tenant")))
                         .map(Map.Entry::getValue)
                         .findFirst())
                 .map(JsonNode::asString)

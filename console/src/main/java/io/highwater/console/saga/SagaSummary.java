@@ -2,6 +2,7 @@ package io.highwater.console.saga;
 
 import java.time.Instant;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// A saga in a list.
 ///
@@ -14,6 +15,7 @@ public record SagaSummary(
         String sagaPage,
         String type,
         String businessKey,
+        @Nullable String tenant,
         String state,
         String step,
         String reason,

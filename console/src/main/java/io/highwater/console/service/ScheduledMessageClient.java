@@ -18,7 +18,11 @@ import org.springframework.web.service.annotation.PostExchange;
 @HttpExchange(url = "/actuator/scheduledmessages", accept = "application/json")
 public interface ScheduledMessageClient {
     /// A page of the list, with the latest actions.
-    record Listing(List<Message> messages, @Nullable String nextCursor, List<AuditEntry> audit) {}
+    record Listing(
+            List<Message> messages,
+            @Nullable String nextCursor,
+            List<AuditEntry> audit,
+            @Nullable List<String> unreachableTenants) {}
 
     record One(Message message) {}
 
@@ -31,7 +35,8 @@ public interface ScheduledMessageClient {
             String type,
             Instant dueAt,
             @Nullable String recurrence,
-            @Nullable String error) {
+            @Nullable String error,
+            @Nullable String tenant) {
         public String label() {
             return Objects.requireNonNullElse(name, type);
         }
@@ -48,13 +53,13 @@ public interface ScheduledMessageClient {
     record AuditEntry(Instant takenAt, String action, String message, String operator, String reason) {}
 
     /// @param requestId makes a form that is sent twice act once
-    record Request(String operator, String reason, UUID requestId) {}
+    record Request(String operator, String reason, UUID requestId, String tenant) {}
 
     @GetExchange
     Listing list(Operator operator, @RequestParam Map<String, String> query);
 
     @GetExchange("/{id}")
-    One find(Operator operator, @PathVariable long id);
+    One find(Operator operator, @PathVariable long id, @RequestParam String tenant);
 
     @PostExchange("/{id}/{action}")
     void act(Operator operator, @PathVariable long id, @PathVariable String action, @RequestBody Request request);

@@ -37,7 +37,7 @@ public final class JdbcOutbox implements Outbox {
             TraceContext traces,
             String source,
             Clock clock) {
-        this.inserter = new RowInserter(jdbc, tables, source);
+        this.inserter = new RowInserter(jdbc, tables, source, placement.isPostgres());
         this.factory = new RowFactory(
                 source, guard::require, new MessageEncoder(payloads, serializers), traces, clock, tables.tenant());
         this.scheduled = scheduled;

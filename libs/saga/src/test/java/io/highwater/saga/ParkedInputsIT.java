@@ -4,6 +4,7 @@ import static io.highwater.saga.engine.TripSaga.TIMING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.engine.TripSaga;
@@ -116,7 +117,8 @@ class ParkedInputsIT extends BareApplication {
             app.getBean(Sagas.class).start("trip", "not due", ADA);
 
             assertThat(Statements.of(() -> {
-                        app.getBean(PeerRoutes.class).announce();
+                        app.getBean(PeerRoutes.class)
+                                .announceIfDue(app.getBean(Tenancy.class).awaitDatabase());
                         app.getBean(DueSagas.class).scanOnceHeard();
                     }))
                     .hasSize(1);

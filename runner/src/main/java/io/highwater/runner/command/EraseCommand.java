@@ -32,11 +32,11 @@ final class EraseCommand extends ActuatorCommand {
     public Integer call() throws InterruptedException {
         var services = ServiceCatalog.current().databaseOwners().stream().map(ServiceDefinition::name);
         var tool = new EraseTool(clientsOf(services.toList()), tenant, System.out);
-        var all = tool.check(keys);
+        var plan = tool.check(keys);
         if (isDryRun) {
             System.out.println("no service refuses the erasure");
             return 0;
         }
-        return tool.erase(all) ? 0 : 1;
+        return tool.erase(plan) ? 0 : 1;
     }
 }

@@ -4,10 +4,12 @@ import io.highwater.runner.PlatformException;
 import io.highwater.runner.actuator.ActuatorClient;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,29 +22,36 @@ public record EraseTool(SequencedMap<String, ActuatorClient> services, String te
     /// An erasure reads the dead letter topics, and searches tables that have no index for it.
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
-    /// Returns the keys together with the ids of their sagas.
+    /// @param keys the given keys, and the ids of their sagas
+    /// @param services those with such sagas come last, so that a repetition after a failure still learns the ids
+    public record Plan(Set<String> keys, List<String> services) {}
+
+    /// Asks each service whether it would erase the keys.
     ///
     /// @throws PlatformException if a service refuses, or does not answer
-    public Set<String> check(List<String> keys) throws InterruptedException {
+    public Plan check(List<String> keys) throws InterruptedException {
         if (keys.stream().anyMatch(key -> key.lines().count() != 1)) {
             throw new PlatformException("a key must be one line, and not empty");
         }
         var all = new TreeSet<String>();
-        for (var service : services.values()) {
-            post(service, keys, true, "keys").forEach(key -> all.add(key.asString()));
+        var order = new ArrayList<String>();
+        for (var service : services.entrySet()) {
+            var found = post(service.getValue(), keys, true, "keys");
+            found.forEach(key -> all.add(key.asString()));
+            order.add(found.size() > Set.copyOf(keys).size() ? order.size() : 0, service.getKey());
         }
-        return all;
+        return new Plan(all, order);
     }
 
     /// Prints each service's report.
     ///
     /// @return false if the erasure must be repeated
-    public boolean erase(Set<String> keys) throws InterruptedException {
+    public boolean erase(Plan plan) throws InterruptedException {
         var isComplete = true;
         var remaining = new LinkedHashSet<String>();
-        for (var service : services.entrySet()) {
-            var report = post(service.getValue(), keys, false, "report");
-            out.printf("%s has erased %s%n", service.getKey(), describeErased(report.path("erased")));
+        for (var service : plan.services()) {
+            var report = post(Objects.requireNonNull(services.get(service)), plan.keys(), false, "report");
+            out.printf("%s has erased %s%n", service, describeErased(report.path("erased")));
             report.path("remaining").forEach(remainder -> remaining.add(describeRemainder(remainder)));
             isComplete &= report.path("isComplete").asBoolean();
         }

@@ -90,8 +90,12 @@ final class ScheduledMessagesController {
 
     @GetMapping("/{service}/{id}/{action}")
     ModelAndView ask(
-            Operator operator, @PathVariable String service, @PathVariable long id, @PathVariable String action) {
-        var message = clientOf(service).find(operator, id).message();
+            Operator operator,
+            @PathVariable String service,
+            @PathVariable long id,
+            @PathVariable String action,
+            @RequestParam(defaultValue = "") String tenant) {
+        var message = clientOf(service).find(operator, id, tenant).message();
         return new ModelAndView(
                 "cluster/scheduled/action",
                 Map.of("action", actionOf(action), "message", message, "requestId", UUID.randomUUID()));
@@ -104,14 +108,20 @@ final class ScheduledMessagesController {
             @PathVariable long id,
             @PathVariable String action,
             @RequestParam UUID requestId,
-            @RequestParam String reason) {
+            @RequestParam String reason,
+            @RequestParam(defaultValue = "") String tenant) {
         var client = clientOf(service);
         audit.run(
                 operator,
-                "%s: the scheduled message %s of %s".formatted(actionOf(action).label(), id, service),
+                "%s: the scheduled message %s of %s"
+                        .formatted(
+                                actionOf(action).label(), id, tenant.isEmpty() ? service : tenant + " in " + service),
                 new Reason(reason),
                 () -> client.act(
-                        operator, id, action, new ScheduledMessageClient.Request(operator.name(), reason, requestId)));
+                        operator,
+                        id,
+                        action,
+                        new ScheduledMessageClient.Request(operator.name(), reason, requestId, tenant)));
         return "redirect:/cluster/scheduled?service=" + service;
     }
 

@@ -46,8 +46,7 @@ final class Instance {
                 "spring.jpa.properties.hibernate.boot.allow_jdbc_metadata_access=false",
                 "management.health.db.enabled=false",
                 "highwater.outbox.relay-role=",
-                "highwater.saga.grace=0s",
-                "highwater.saga.scan-interval=100ms");
+                "highwater.saga.grace=0s");
         return new SpringApplicationBuilder(ClinicsApplication.class)
                 .initializers(routing)
                 .properties("spring.main.web-application-type=none")

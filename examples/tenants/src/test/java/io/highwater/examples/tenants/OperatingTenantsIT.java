@@ -9,10 +9,12 @@ import io.highwater.outbox.scheduling.ScheduledMessages;
 import io.highwater.outbox.tenant.Tenants;
 import io.highwater.saga.Sagas;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -157,7 +159,7 @@ class OperatingTenantsIT {
     }
 
     @Test
-    void anUntypedListenerRunsAsTheTenantOfItsRecord() {
+    void anUntypedListenerRunsAsTheTenantOfItsRecordAndKeepsItsRetries() {
         var listener = new Untyped(clinics, new CopyOnWriteArrayList<>());
         world.broker.createTopic("untyped", 1);
         world.broker.send("untyped", "key", "first", Map.of(Tenants.HEADER, "west"));
@@ -165,14 +167,17 @@ class OperatingTenantsIT {
 
         application.getAutowireCapableBeanFactory().initializeBean(listener, "untyped");
 
-        await().atMost(World.TIMEOUT).until(() -> listener.heard().size() == 2);
-        assertThat(listener.heard()).containsExactly("first as west", "second as null");
+        await().atMost(World.TIMEOUT).until(() -> Collections.frequency(listener.heard(), "second as null") >= 2);
+        assertThat(listener.heard()).containsOnly("first as west", "second as null");
     }
 
     record Untyped(Clinics clinics, List<String> heard) {
         @KafkaListener(groupId = "untyped", topics = "untyped", properties = "auto.offset.reset=earliest")
-        void on(String text) {
+        CompletableFuture<Void> on(String text) {
             heard.add(text + " as " + clinics.current());
+            return text.equals("first")
+                    ? CompletableFuture.completedFuture(null)
+                    : CompletableFuture.failedFuture(new IllegalStateException("later"));
         }
     }
 

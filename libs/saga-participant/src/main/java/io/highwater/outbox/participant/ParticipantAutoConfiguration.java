@@ -5,10 +5,12 @@ import io.highwater.outbox.Outbox;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.internal.erasure.Eraser;
+import io.highwater.outbox.internal.schema.Catalog;
 import io.highwater.outbox.internal.schema.SagaStepTable;
 import io.highwater.outbox.internal.schema.Schema;
 import io.highwater.outbox.internal.schema.Schemas;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.outbox.internal.tenant.DatabaseSetup;
 import io.highwater.outbox.internal.transaction.AutoCommit;
 import io.highwater.outbox.internal.transaction.TransactionHeartbeat;
 import java.time.Clock;
@@ -38,6 +40,16 @@ public final class ParticipantAutoConfiguration {
     Schema highwaterSagaStepSchema(Tables tables) {
         return SagaStepTable.SCHEMA.forTenants(
                 tables, "io/highwater/outbox/schema/saga-step-tenants.sql", "a unique key (saga_id, step, tenant)");
+    }
+
+    @Bean
+    DatabaseSetup highwaterSagaStepCheck(DataSource dataSource, Tables tables) {
+        var catalog = new Catalog(JdbcClient.create(dataSource), tables);
+        return () -> {
+            if (catalog.versionOf(SagaStepTable.SCHEMA) > 0) {
+                catalog.requireTenantRows("saga_step", "done_at > now() - interval '14 days'");
+            }
+        };
     }
 
     @Bean

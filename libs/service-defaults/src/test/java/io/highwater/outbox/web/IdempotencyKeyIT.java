@@ -3,6 +3,7 @@ package io.highwater.outbox.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.highwater.outbox.erasure.Erasure;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.testing.TestDatabase;
 import java.util.List;
@@ -163,6 +164,17 @@ class IdempotencyKeyIT {
         expiries.forEach(Expiry::run);
 
         assertThat(numberIn(post("ada", "hamlet", BODY))).isGreaterThan(first);
+    }
+
+    @Test
+    void anErasedResponseIsGoneAndItsRequestIsNotExecutedAgain(@Autowired Erasure erasure) {
+        post("eve", "hamlet", BODY);
+        var others = numberIn(post("ada", "hamlet", BODY));
+
+        assertThat(erasure.erase(List.of("eve", "number")).erased()).containsEntry("stored responses", 1);
+
+        assertThat(post("eve", "hamlet", BODY)).hasStatus(410);
+        assertThat(numberIn(post("ada", "hamlet", BODY))).isEqualTo(others).isEqualTo(tickets.sold.get());
     }
 
     private MvcTestResult post(String caller, String show, String body) {

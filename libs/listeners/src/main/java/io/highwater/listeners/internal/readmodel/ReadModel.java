@@ -44,6 +44,8 @@ public final class ReadModel {
     private static final Logger LOG = LoggerFactory.getLogger(ReadModel.class);
     private static final ReplayRequest FIRST_BUILD = new ReplayRequest("the application", "the first build");
     private static final ReplayRequest COPY = new ReplayRequest("the application", "a copy from another database");
+    private static final Comparator<Generation> BY_STAGE =
+            Comparator.comparingInt(Generation::number).thenComparing(it -> it.state() == State.CAUGHT_UP);
 
     private final String group;
     private final Context context;
@@ -104,6 +106,7 @@ public final class ReadModel {
     public Generation enter(int generation) {
         var known = current;
         if (known == null || known.number != generation || !context.tables().enter(tenants.consumer(), generation)) {
+            tenants.forget();
             throw new ReplayBegunException(group);
         }
         return known;
@@ -145,7 +148,12 @@ public final class ReadModel {
             }
             var loaded = newestOf(copies).or(this::register).orElse(null);
             var known = current;
-            if (loaded == null || (context.tenancy().hasTenants() && known != null && loaded.number < known.number)) {
+            var isPartial = copies.size() < context.tenancy().databases().size();
+            if (loaded == null
+                    || (context.tenancy().hasTenants()
+                            && isPartial
+                            && known != null
+                            && BY_STAGE.compare(loaded, known) < 0)) {
                 return;
             }
             if (loaded.state() == State.NEEDS_OPERATOR && current == null) {
@@ -183,16 +191,15 @@ public final class ReadModel {
     }
 
     private static Optional<Generation> newestOf(List<Generation> copies) {
-        return copies.stream()
-                .max(Comparator.comparingInt(Generation::number)
-                        .thenComparing(it -> it.state() == State.CAUGHT_UP)
-                        .thenComparingLong(Generation::read));
+        return copies.stream().max(BY_STAGE.thenComparingLong(Generation::read));
     }
 
-    /// Copies a generation to the databases that were down when it began, or are new.
+    /// Copies a generation to the databases that were down when it began or ended, or are new.
     private void spread(Generation newest, List<Generation> copies) {
         if (!context.tenancy().hasTenants()
-                || copies.stream().filter(it -> it.number == newest.number).count()
+                || copies.stream()
+                                .filter(it -> BY_STAGE.compare(it, newest) == 0)
+                                .count()
                         >= context.tenancy().databases().size()) {
             return;
         }
@@ -200,9 +207,9 @@ public final class ReadModel {
         exclusively(() -> {
             if (context.tables().numberOf(group).orElse(-1) < newest.number) {
                 context.tables().begin(group, newest.number, COPY, history);
-                if (newest.state() == State.CAUGHT_UP) {
-                    context.tables().finish(group, newest.number);
-                }
+            }
+            if (newest.state() == State.CAUGHT_UP) {
+                context.tables().finish(group, newest.number);
             }
         });
     }

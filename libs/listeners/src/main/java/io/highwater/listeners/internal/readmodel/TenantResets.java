@@ -51,16 +51,20 @@ final class TenantResets {
         context.transactions()
                 .execute(context.transactions().readCommitted(), group, "the reset of its read model", _ -> {
                     tables.lock(consumer());
-                    var own = tables.numberOf(consumer());
-                    if (own.orElse(-1) < generation.number) {
-                        // Once a replay has ended, nothing would rebuild what a tenant without a row has.
-                        if (own.isPresent() || generation.isReplaying()) {
+                    if (tables.numberOf(consumer()).orElse(-1) < generation.number) {
+                        // Once a replay has ended, nothing would rebuild the rows, as of a tenant that was restored.
+                        if (generation.isReplaying()) {
                             resetHandlers.forEach(Runnable::run);
                         }
                         tables.begin(consumer(), generation.number, RESET, new History(Map.of(), "", null));
                     }
                 });
         generations.merge(tenant, generation.number, Math::max);
+    }
+
+    /// Has the current tenant's row read again, because its database may have been restored or replaced.
+    void forget() {
+        generations.remove(context.tenancy().current().get());
     }
 
     private boolean isBehind(String tenant, Generation generation) {

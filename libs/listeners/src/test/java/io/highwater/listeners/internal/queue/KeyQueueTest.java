@@ -250,6 +250,46 @@ class KeyQueueTest {
         assertThat(queue.fullOfFailures()).containsExactly(FIRST);
     }
 
+    @Test
+    void aTenantsOutageHoldsItsRecordsInOrderAndNoOthers() {
+        queue = queueOfTenants(1);
+        add(FIRST, "a1 south", "b1 south", "a2 north", "a3 south", "c1 north");
+
+        run(
+                Duration.ofMinutes(90),
+                value -> value.endsWith("south") ? failure(Kind.TENANT_OUTAGE, new ConnectException()) : null);
+
+        assertThat(handled).containsExactly("a2 north", "c1 north");
+        assertThat(calls).doesNotContain("b1 south");
+        var committed = queue.finishedOffset(FIRST, 5);
+        assertThat(committed.offset()).isZero();
+        assertThat(OtherTenantsOffset.finishedFor(List.of("north"), committed)).isEqualTo(5);
+        assertThat(OtherTenantsOffset.finishedFor(List.of("north", "south"), committed))
+                .isZero();
+
+        run(Duration.ofSeconds(10), _ -> null);
+
+        assertThat(handled).endsWith("a1 south", "b1 south", "a3 south");
+    }
+
+    @Test
+    void aBatchHasOneTenant() {
+        queue = queueOfTenants(10);
+        add(FIRST, "a1 south", "a2 north", "b1 south");
+
+        assertThat(queue.next(0).orElseThrow().records())
+                .extracting(ConsumerRecord::offset)
+                .containsExactly(0L, 2L);
+    }
+
+    /// A record's tenant follows the space in its value.
+    private static KeyQueue queueOfTenants(int batchSize) {
+        return new KeyQueue(
+                new KeyQueue.Limits(1, batchSize, 500_000),
+                new RetryPolicy(16),
+                record -> new String((byte[]) record.value(), UTF_8).substring(3));
+    }
+
     private static KeyQueue queue(int workers, int batchSize) {
         return new KeyQueue(new KeyQueue.Limits(workers, batchSize, 500_000), new RetryPolicy(16), _ -> "");
     }

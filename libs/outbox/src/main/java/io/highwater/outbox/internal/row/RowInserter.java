@@ -23,6 +23,7 @@ public final class RowInserter {
     private final JdbcClient jdbc;
     private final Tables tables;
     private final String source;
+    private final boolean isPostgres;
     private final Map<Shape, Insert> inserts = new ConcurrentHashMap<>();
 
     private record Shape(boolean hasHeaders, boolean isBinary) {}
@@ -31,7 +32,9 @@ public final class RowInserter {
     private record Insert(String sql, List<Column> columns) {}
 
     /// @param source the producer's name in every row
-    public RowInserter(JdbcClient jdbc, Tables tables, String source) {
+    /// @param isPostgres false for a test's own table in another database, which has no `RETURNING`
+    public RowInserter(JdbcClient jdbc, Tables tables, String source, boolean isPostgres) {
+        this.isPostgres = isPostgres;
         this.jdbc = jdbc;
         this.tables = tables;
         this.source = source;
@@ -47,11 +50,13 @@ public final class RowInserter {
             // The value has a type, because Spring queries the driver's metadata for an untyped null.
             parameters.add(new SqlParameterValue(Types.VARCHAR, column.value().apply(row)));
         }
+        var statement = jdbc.sql(insert.sql()).params(parameters);
+        if (!isPostgres) {
+            statement.update();
+            return Optional.empty();
+        }
         // A trigger of the application's may keep the row out.
-        return jdbc.sql(insert.sql())
-                .params(parameters)
-                .query((result, _) -> result.getString(1))
-                .optional();
+        return statement.query((result, _) -> result.getString(1)).optional();
     }
 
     /// Aborts the transaction like a constraint violation: it can only be rolled back, fully or to a savepoint.
@@ -81,8 +86,8 @@ public final class RowInserter {
         }
         var names = columns.stream().map(Column::name).collect(joining(", "));
         var placeholders = String.join(", ", Collections.nCopies(columns.size(), "?"));
-        var sql = "INSERT INTO outbox_event (source, id, %s) VALUES (?, ?::uuid, %s) RETURNING %s"
-                .formatted(names, placeholders, Placement.PLACE);
+        var sql = "INSERT INTO outbox_event (source, id, %s) VALUES (?, ?::uuid, %s)".formatted(names, placeholders)
+                + (isPostgres ? " RETURNING " + Placement.PLACE : "");
         return new Insert(tables.in(sql), List.copyOf(columns));
     }
 }

@@ -82,12 +82,12 @@ public final class Catalog {
     public void requireTenantRows(String table, String isOpen) {
         if (isTrue("SELECT row_security_active('%s')".formatted(table))) {
             throw new SetupException(tables.in(
-                    "Row-level security hides tenants from the pollers: disable it for %s, which has its own column tenant."
+                    "Row-level security hides tenants from the pollers and clean-ups: disable it for %s, which has its own column tenant."
                             .formatted(table)));
         }
         if (isTrue("SELECT EXISTS (SELECT FROM %s WHERE tenant = '' AND %s)".formatted(table, isOpen))) {
             throw new SetupException(tables.in(
-                    "Rows of %s are from before the tenants, and nothing would pick them up: set their column tenant, which is empty."
+                    "Rows of %s are from before the tenants, so no tenant would find them: set their column tenant, which is empty."
                             .formatted(table)));
         }
     }

@@ -1,6 +1,5 @@
 package io.highwater.outbox.internal.tenant;
 
-import io.highwater.outbox.internal.outage.Failure;
 import io.highwater.outbox.tenant.Tenants;
 import java.util.Collection;
 import java.util.Map;
@@ -82,17 +81,13 @@ public final class CurrentTenant {
         return Objects.requireNonNull(result.get());
     }
 
-    /// Runs `work` as each of one database's tenants. A failure is thrown at the end, so that it holds up no other
-    /// tenant, unless the database is down.
+    /// Runs `work` as each tenant. A failure is thrown at the end, so that it holds up no other.
     public void forEach(Collection<String> tenants, Consumer<String> work) {
         RuntimeException failure = null;
         for (var tenant : tenants) {
             try {
                 run(tenant, () -> work.accept(tenant));
             } catch (RuntimeException e) {
-                if (Failure.of(e) == Failure.INFRASTRUCTURE) {
-                    throw e;
-                }
                 failure = e;
             }
         }

@@ -29,7 +29,7 @@ public final class Placement {
             JOIN pg_class t ON relnamespace = n.oid AND relname = tablename
           WHERE ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = t.oid) @> '{message_key,causation_id,created_at}')
         SELECT %s AS place, EXISTS (SELECT FROM published WHERE outbox = to_regclass('outbox_event')) AS is_published,
-               EXISTS (SELECT FROM published) AS has_any\
+               EXISTS (SELECT FROM published) AS has_any, pg_is_in_recovery() AS is_standby\
         """.formatted(PLACE);
 
     private final JdbcClient jdbc;
@@ -39,12 +39,15 @@ public final class Placement {
     private final Set<String> accepted = ConcurrentHashMap.newKeySet();
 
     /// Looks where the pollers of an application without tenants do.
-    private final SharedCall<String> home = new SharedCall<>("the database", this::lookAtHome);
+    private final SharedCall<String> home = SharedCall.ofQuery("the database", this::lookAtHome);
 
     private volatile String homePlace = "";
     private volatile boolean hasSeenPublished;
 
-    private record Look(String place, boolean isPublished, boolean hasAny) {}
+    /// Whether a query outside a transaction goes to a standby, which has a start time of its own.
+    private volatile boolean readsFromStandby;
+
+    private record Look(String place, boolean isPublished, boolean hasAny, boolean isStandby) {}
 
     public Placement(DataSource database, Tables tables, Tenancy tenancy, String publication) {
         this.jdbc = JdbcClient.create(database);
@@ -58,9 +61,16 @@ public final class Placement {
         home.await(Duration.ZERO, Duration.ofSeconds(2));
     }
 
+    /// Returns false in a test on another database, where no place is checked.
+    public boolean isPostgres() {
+        return tenancy.usesDatabase();
+    }
+
     /// See [Tenancy#awaitDatabase].
     public void awaitDatabase() {
-        tenancy.awaitDatabase();
+        if (isPostgres()) {
+            tenancy.awaitDatabase();
+        }
     }
 
     /// Checks the place of an outbox row, in the transaction that has inserted it.
@@ -98,9 +108,7 @@ public final class Placement {
 
     private void requireTenantsOwn(String place) {
         var tenant = tenancy.current().get();
-        if (tenancy.hasTenants()
-                && !tenancy.databaseOf(tenant).place().equals(place)
-                && !tenancy.relocate(tenant).place().equals(place)) {
+        if (tenancy.hasTenants() && !tenancy.isOwn(tenant, place)) {
             throw new SetupException(
                     ("This transaction is not in the database or schema of the tenant %s: set the tenant"
                                     + " before the transaction begins, and route the data source by it.")
@@ -112,17 +120,21 @@ public final class Placement {
         if (tenancy.hasTenants()) {
             return false;
         }
-        if (!place.equals(homePlace)) {
+        if (!isKnownHome(place)) {
             prepare();
         }
         // Without an answer, as while this thread has the pool's only connection, the server may have restarted.
-        return place.equals(homePlace)
-                || (home.waitingFor().isPresent()
-                        && (homePlace.isEmpty() || tableOf(place).equals(tableOf(homePlace))));
+        return isKnownHome(place)
+                || (home.waitingFor().isPresent() && (homePlace.isEmpty() || haveSameTable(place, homePlace)));
     }
 
-    private static String tableOf(String place) {
-        return place.substring(place.indexOf(' '));
+    private boolean isKnownHome(String place) {
+        return place.equals(homePlace) || (readsFromStandby && haveSameTable(place, homePlace));
+    }
+
+    /// Whether two places differ at most in the server's start time.
+    static boolean haveSameTable(String one, String other) {
+        return one.substring(one.indexOf(' ') + 1).equals(other.substring(other.indexOf(' ') + 1));
     }
 
     private String lookAtHome() {
@@ -131,6 +143,7 @@ public final class Placement {
             accepted.add(look.place());
         }
         homePlace = look.place();
+        readsFromStandby = look.isStandby();
         return look.place();
     }
 

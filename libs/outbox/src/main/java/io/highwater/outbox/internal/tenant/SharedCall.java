@@ -24,6 +24,7 @@ final class SharedCall<T> {
 
     private final String what;
     private final Supplier<T> work;
+    private final Duration longest;
     private final OutageLog outages;
     private final ClassLoader application = Thread.currentThread().getContextClassLoader();
     private @Nullable Attempt<T> latest;
@@ -31,8 +32,20 @@ final class SharedCall<T> {
 
     private record Attempt<T>(CompletableFuture<T> result, long startNs) {}
 
+    /// Creates a call that is replaced after a minute, because a host may vanish without closing its connections.
+    ///
     /// @param what the thing that is waited for, such as `the database of the tenant north`
-    SharedCall(String what, Supplier<T> work) {
+    static <T> SharedCall<T> ofQuery(String what, Supplier<T> work) {
+        return new SharedCall<>(what, work, Duration.ofMinutes(1));
+    }
+
+    /// Creates a call that may build an index, and is replaced only after an hour.
+    static <T> SharedCall<T> ofSetup(String what, Supplier<T> work) {
+        return new SharedCall<>(what, work, Duration.ofHours(1));
+    }
+
+    private SharedCall(String what, Supplier<T> work, Duration longest) {
+        this.longest = longest;
         this.what = what;
         this.work = work;
         this.outages = new OutageLog(what);
@@ -88,9 +101,13 @@ final class SharedCall<T> {
     }
 
     private synchronized Attempt<T> attempt(Duration maxAge) {
-        if (latest == null || (latest.result().isDone() && System.nanoTime() - endedNs >= maxAge.toNanos())) {
+        var nowNs = System.nanoTime();
+        if (latest == null
+                || (latest.result().isDone()
+                        ? nowNs - endedNs >= maxAge.toNanos()
+                        : nowNs - latest.startNs() >= longest.toNanos())) {
             var result = new CompletableFuture<T>();
-            latest = new Attempt<>(result, System.nanoTime());
+            latest = new Attempt<>(result, nowNs);
             Thread.ofVirtual().inheritInheritableThreadLocals(false).start(() -> complete(result));
         }
         return latest;

@@ -46,12 +46,15 @@ public final class Tenancy implements SmartLifecycle {
     private final Supplier<String> placeOfThread;
     private final Supplier<List<DatabaseSetup>> setups;
     private final boolean usesDatabase;
-    private final SharedCall<Set<String>> listing = new SharedCall<>("the list of tenants", this::list);
+    private final SharedCall<Set<String>> listing = SharedCall.ofQuery("the list of tenants", this::list);
     private final Map<String, TenantDatabase> byTenant = new ConcurrentHashMap<>();
     private final Map<String, TenantDatabase> byPlace = new ConcurrentHashMap<>();
 
     /// The search for the database of each listed tenant.
     private final NavigableMap<String, SharedCall<TenantDatabase>> searches = new ConcurrentSkipListMap<>();
+
+    /// The tenants whose server has restarted, or was replaced by a copy. They are served while that is found out.
+    private final Set<String> unverified = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable Thread thread;
 
@@ -77,6 +80,10 @@ public final class Tenancy implements SmartLifecycle {
 
     public boolean hasTenants() {
         return current.hasTenants();
+    }
+
+    boolean usesDatabase() {
+        return usesDatabase;
     }
 
     /// Returns the databases that are set up.
@@ -157,16 +164,26 @@ public final class Tenancy implements SmartLifecycle {
         return isComplete && byTenant.keySet().containsAll(searches.keySet());
     }
 
-    /// Looks for the tenant's database anew, because it has restarted, or the tenant has moved.
-    TenantDatabase relocate(String tenant) {
-        remove(tenant);
-        return databaseOf(tenant);
+    /// Whether a connection with this place leads to the tenant's database. That database may have restarted, and the
+    /// tenant may have moved.
+    boolean isOwn(String tenant, String place) {
+        var database = databaseOf(tenant);
+        if (database.place().equals(place)) {
+            return true;
+        }
+        // A search needs a second connection, which all requests would wait for after a restart.
+        if (Placement.haveSameTable(database.place(), place)
+                && (unverified.contains(tenant) || !byPlace.containsKey(place))) {
+            unverified.addAll(database.members());
+            return true;
+        }
+        return searchFor(tenant).get(Duration.ZERO, SETUP_PATIENCE).place().equals(place);
     }
 
     /// Describes the tenants that cannot be served.
     public List<String> waitingFor() {
         var unset = searches.entrySet().stream()
-                .filter(each -> !byTenant.containsKey(each.getKey()))
+                .filter(each -> !byTenant.containsKey(each.getKey()) || unverified.contains(each.getKey()))
                 .map(each -> each.getValue().waitingFor());
         var down = databases().stream().map(it -> it.ping().waitingFor().map(it::label));
         return Stream.of(Stream.of(listing.waitingFor()), down, unset)
@@ -188,7 +205,7 @@ public final class Tenancy implements SmartLifecycle {
         for (var tenant : listed) {
             searches.computeIfAbsent(
                     tenant,
-                    _ -> new SharedCall<>(
+                    _ -> SharedCall.ofSetup(
                             "the database of the tenant " + LogText.of(tenant),
                             () -> current.call(tenant, () -> locate(tenant))));
         }
@@ -202,7 +219,9 @@ public final class Tenancy implements SmartLifecycle {
             throw new SetupException("A tenant's id must have 1 to 128 characters, and no control character.");
         }
         var place = placeOfThread.get();
-        if (!byPlace.containsKey(place)) {
+        var former = byTenant.get(tenant);
+        // After a restart, the checks of a start could refuse what a newer instance has stored meanwhile.
+        if (!byPlace.containsKey(place) && (former == null || !Placement.haveSameTable(former.place(), place))) {
             setups.get().forEach(DatabaseSetup::run);
             place = placeOfThread.get(); // It names the outbox table, which may be new.
         }
@@ -210,28 +229,31 @@ public final class Tenancy implements SmartLifecycle {
     }
 
     private synchronized TenantDatabase add(String tenant, String place) {
-        remove(tenant);
         var database = byPlace.computeIfAbsent(place, _ -> new TenantDatabase(current, tenant, place, this::ping));
         database.members().add(tenant);
-        byTenant.put(tenant, database);
+        var former = byTenant.put(tenant, database);
+        if (former != null && !former.equals(database)) {
+            leave(former, tenant);
+        }
+        unverified.remove(tenant);
         return database;
     }
 
     private synchronized void remove(String tenant) {
-        var database = byTenant.remove(tenant);
-        if (database != null
-                && database.members().remove(tenant)
-                && database.members().isEmpty()) {
+        Optional.ofNullable(byTenant.remove(tenant)).ifPresent(database -> leave(database, tenant));
+    }
+
+    private void leave(TenantDatabase database, String tenant) {
+        if (database.members().remove(tenant) && database.members().isEmpty()) {
             byPlace.remove(database.place());
         }
     }
 
-    /// Forgets a database that is not the same any more, so that each of its tenants is looked for anew.
     private String ping() {
         var database = byTenant.get(current.get());
         var place = placeOfThread.get();
         if (database != null && !database.place().equals(place)) {
-            database.tenants().forEach(this::remove);
+            unverified.addAll(database.members());
         }
         return place;
     }
@@ -240,7 +262,8 @@ public final class Tenancy implements SmartLifecycle {
         listing.await(Duration.ZERO, SETUP_PATIENCE);
         databases().forEach(database -> database.ping().await(A_MOMENT, Duration.ZERO));
         searches.forEach((tenant, search) -> {
-            if (!byTenant.containsKey(tenant) && !Thread.currentThread().isInterrupted()) {
+            if ((!byTenant.containsKey(tenant) || unverified.contains(tenant))
+                    && !Thread.currentThread().isInterrupted()) {
                 search.await(A_MOMENT, STEP);
             }
         });

@@ -3,6 +3,7 @@ package io.highwater.outbox.internal.tenant;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
@@ -17,12 +18,22 @@ public final class TenantDatabase {
     private final NavigableSet<String> tenants = new ConcurrentSkipListSet<>();
     private final SharedCall<String> ping;
 
+    /// The tenant whose connections serve the statements on all rows, or else the next one.
+    private volatile String spokesman = "";
+
     /// @param placeOfThread queries the [Placement#PLACE] of the current tenant
     TenantDatabase(CurrentTenant current, String firstTenant, String place, Supplier<String> placeOfThread) {
         this.current = current;
         this.place = place;
         this.tenants.add(firstTenant);
-        this.ping = new SharedCall<>("the database of the tenant " + firstTenant, () -> call(placeOfThread));
+        this.ping = SharedCall.ofQuery("the database of the tenant " + firstTenant, () -> {
+            try {
+                return call(placeOfThread);
+            } catch (RuntimeException e) { // Only this tenant's login or pool may have failed.
+                spokesman = Objects.requireNonNullElse(tenants.higher(anyTenant()), "");
+                throw e;
+            }
+        });
     }
 
     String place() {
@@ -53,7 +64,8 @@ public final class TenantDatabase {
     }
 
     private String anyTenant() {
-        return Optional.ofNullable(tenants.ceiling(""))
+        return Optional.ofNullable(tenants.ceiling(spokesman))
+                .or(() -> tenants.stream().findFirst())
                 .orElseThrow(() -> new TransientDataAccessResourceException("the database has lost its last tenant"));
     }
 

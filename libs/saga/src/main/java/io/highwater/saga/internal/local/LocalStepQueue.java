@@ -99,7 +99,7 @@ public final class LocalStepQueue implements SmartLifecycle {
     }
 
     private boolean hasThreadFor(Lane lane, List<Lane> taken) {
-        return taken.size() < (taken.contains(lane) ? threads / 2 : threads);
+        return taken.size() < (taken.stream().map(Lane::code).anyMatch(lane.code()::equals) ? threads / 2 : threads);
     }
 
     private void run(UUID sagaId, Lane lane) {

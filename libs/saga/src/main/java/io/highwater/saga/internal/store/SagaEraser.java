@@ -40,7 +40,8 @@ public record SagaEraser(JdbcClient jdbc, Tables tables, TransactionOperations t
         transactions.executeWithoutResult(_ -> {
             var ids = ended(FIND + " FOR UPDATE", keys).toArray(UUID[]::new);
             var inputs = tables.sql(jdbc, """
-                DELETE FROM saga_input WHERE (saga_id = ANY (:ids) OR business_key = ANY (:keys)) /*[AND tenant = :tenant]*/\
+                DELETE FROM saga_input WHERE (saga_id = ANY (:ids) OR business_key = ANY (:keys)
+                  OR kind = 'UNREAD' AND message_key = ANY (:keys)) /*[AND tenant = :tenant]*/\
                 """)
                     .param("ids", Stream.concat(Stream.of(ids), idsAmong(keys)).toArray(UUID[]::new))
                     .param("keys", keys.toArray(String[]::new))

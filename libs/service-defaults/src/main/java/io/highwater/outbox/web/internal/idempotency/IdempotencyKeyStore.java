@@ -84,13 +84,14 @@ public record IdempotencyKeyStore(JdbcClient jdbc, Tables tables, TransactionOpe
                 .update();
     }
 
-    /// Erases the responses that were given to one of the keys as a user, or have it as a string. Their rows stay, so
+    /// Erases the responses that were given to one of the keys as a user, or have it as a value. Their rows stay, so
     /// that a repeated request is not executed again.
     public int erase(Set<String> keys) {
         return transactions.execute(_ -> jdbc.sql(tables.in("""
             UPDATE idempotency_key SET target = '', fingerprint = '', response = ''
             WHERE response <> '' AND starts_with(user_id, :prefix)
-              AND (user_id = ANY (:owners) OR EXISTS (SELECT FROM unnest(:strings) AS s WHERE strpos(response, s) > 0))\
+              AND (user_id = ANY (:owners) OR EXISTS (
+                SELECT FROM unnest(:strings) AS s WHERE strpos(replace(response, s || ':', ''), s) > 0))\
             """))
                 .param("prefix", tables.tenant().qualify(""))
                 .param("owners", keys.stream().map(tables.tenant()::qualify).toArray(String[]::new))

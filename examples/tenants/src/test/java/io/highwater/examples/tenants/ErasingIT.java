@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// Erases a visit of one clinic, whose key another clinic in the same tables has too.
 @Tag("full")
-class ErasureIT {
+class ErasingIT {
     private static final String VISIT = "visit-of-ann";
     private static final String ADDRESS = Instance.addressOf("north", VISIT);
 
