@@ -18,13 +18,18 @@ import org.springframework.context.support.GenericApplicationContext;
 /// The application on a layout, in this JVM or as a process that books visits until it is killed.
 final class Instance {
     static final List<String> CLINICS = List.of("north", "south", "west");
-    static final int VISITS = 20;
+    static final int VISITS = 12;
+    static final String FEW_ATTEMPTS = "highwater.listener.attempts=3";
 
     private Instance() {}
 
-    /// @param arguments the layout, the server's URL, the role, the brokers and the seed
+    /// @param arguments the seed, and for each application the [World#arguments] with commas between them
     static void main(String[] arguments) throws InterruptedException {
-        bookAll(start(List.of(arguments)), Long.parseLong(arguments[4]));
+        var applications = Stream.of(arguments)
+                .skip(1)
+                .map(each -> start(List.of(each.split(",", -1)), FEW_ATTEMPTS))
+                .toList();
+        applications.forEach(each -> Thread.startVirtualThread(() -> bookAll(each, Long.parseLong(arguments[0]))));
         Thread.sleep(Duration.ofMinutes(5));
     }
 

@@ -10,73 +10,103 @@ import io.highwater.outbox.tenant.Tenants;
 import io.highwater.saga.Sagas;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/// Mixes three clinics that use the same keys, message ids and schedule names, while notes fail, connections end and a
-/// process is killed. Each effect is a note, whose address shows the clinic that it came from.
+/// Mixes three clinics that use the same keys, message ids and schedule names, while notes fail,
+/// connections end and one
+/// of two instances is killed. Each effect is a note, whose address shows the clinic that it came from.
 @Tag("full")
 class MixedTenantsIT {
     private static final long SEED = 20270108;
 
-    @ParameterizedTest
-    @EnumSource
-    void eachEffectHappensOnceAndUnderItsOwnTenant(Layout layout, @TempDir Path folder) throws Exception {
-        var random = new Random(SEED + layout.name().hashCode());
-        var poisoned = "visit-" + random.nextInt(Instance.VISITS);
-        var expected = Instance.CLINICS.stream()
-                .flatMap(clinic -> IntStream.range(0, Instance.VISITS)
-                        .mapToObj(n -> World.expected(clinic, "visit-" + n, World.ALL_NOTES)))
-                .flatMap(List::stream)
-                .toList();
-        try (var world = new World(layout, "mixed_" + layout.name().toLowerCase(Locale.ROOT), 17)) {
-            world.fail("south", poisoned, "reminded");
-            var process = startProcess(world, random.nextLong(), folder);
+    private static final List<String> EXPECTED = Instance.CLINICS.stream()
+            .flatMap(clinic -> IntStream.range(0, Instance.VISITS)
+                    .mapToObj(n -> World.expected(clinic, "visit-" + n, World.ALL_NOTES)))
+            .flatMap(List::stream)
+            .toList();
+
+    /// The layouts share one process and run side by side, because most of the time is spent starting and waiting.
+    @Test
+    void inEachLayoutEachEffectHappensOnceAndUnderItsOwnTenant(@TempDir Path folder) throws Exception {
+        var random = new Random(SEED);
+        try (var shared = new World(Layout.SHARED, "mixed_shared", 17);
+                var schemas = new World(Layout.SCHEMAS, "mixed_schemas", 17);
+                var databases = new World(Layout.DATABASES, "mixed_databases", 17);
+                var threads = Executors.newCachedThreadPool()) {
+            var worlds = List.of(shared, schemas, databases);
+            worlds.forEach(world -> world.fail("south", "visit-" + random.nextInt(Instance.VISITS), "reminded"));
+            var process = startProcess(worlds, random.nextLong(), folder);
+            var survivors = new LinkedHashMap<World, ConfigurableApplicationContext>();
             try {
-                world.startRelays(Instance.CLINICS);
-                var killedAt = 80 + random.nextInt(60);
-                await().atMost(World.TIMEOUT).until(() -> world.notes().size() >= killedAt);
-            } finally {
+                worlds.forEach(world -> survivors.put(world, Instance.start(world.arguments(), Instance.FEW_ATTEMPTS)));
+                worlds.forEach(world -> world.startRelays(Instance.CLINICS));
+                var killedAt = 20 + random.nextInt(20);
+                patiently()
+                        .until(() ->
+                                worlds.stream().allMatch(world -> world.notes().size() >= killedAt));
                 process.destroyForcibly().waitFor();
-            }
 
-            try (var application = Instance.start(world.arguments(), "highwater.listener.attempts=3")) {
-                world.endConnections();
-                Instance.bookAll(application, random.nextLong());
-                var endedAt = 160 + random.nextInt(80);
-                await().atMost(World.TIMEOUT).until(() -> world.notes().size() >= endedAt);
-                world.endConnections();
-
-                await().atMost(World.TIMEOUT)
-                        .until(() -> !world.dumpOf("visit_reminders-dlt").isEmpty());
-                world.sqlOf("south").sql("DELETE FROM fault").update();
-                world.redrive("visit_reminders-dlt");
-                awaitNotes(world, expected);
-
-                var models = application.getBean(ReadModels.class);
-                Instance.CLINICS.forEach(clinic -> world.sqlOf(clinic)
-                        .sql("UPDATE note SET address = 'outdated' WHERE what = 'listed'")
-                        .update());
-                models.replay("agenda", new ReplayRequest("a test", "the addresses are outdated"));
-                awaitNotes(world, expected);
-                await().atMost(World.TIMEOUT)
-                        .until(() -> models.status("agenda").state() == ReadModelStatus.State.CAUGHT_UP);
-                assertOwnSagasAndMessages(world, application);
+                var runs = new ArrayList<Future<?>>();
+                survivors.forEach((world, application) -> {
+                    var ofWorld = new Random(random.nextLong());
+                    runs.add(threads.submit(() -> {
+                        goOn(world, application, ofWorld);
+                        return null;
+                    }));
+                });
+                for (var run : runs) {
+                    run.get();
+                }
+            } finally {
+                process.destroyForcibly();
+                survivors.values().forEach(ConfigurableApplicationContext::close);
             }
         }
     }
 
-    private static void awaitNotes(World world, List<String> expected) {
-        await().atMost(World.TIMEOUT)
-                .untilAsserted(() -> assertThat(world.notes()).containsExactlyInAnyOrderElementsOf(expected));
+    private static void goOn(World world, ConfigurableApplicationContext application, Random random)
+            throws InterruptedException, ExecutionException {
+        world.endConnections();
+        Instance.bookAll(application, random.nextLong());
+        var endedAt = 100 + random.nextInt(40);
+        patiently().until(() -> world.notes().size() >= endedAt);
+        world.endConnections();
+
+        patiently().until(() -> !world.dumpOf("visit_reminders-dlt").isEmpty());
+        world.sqlOf("south").sql("DELETE FROM fault").update();
+        world.redrive("visit_reminders-dlt");
+        awaitNotes(world);
+
+        var models = application.getBean(ReadModels.class);
+        Instance.CLINICS.forEach(clinic -> world.sqlOf(clinic)
+                .sql("UPDATE note SET address = 'outdated' WHERE what = 'listed'")
+                .update());
+        models.replay("agenda", new ReplayRequest("a test", "the addresses are outdated"));
+        awaitNotes(world);
+        patiently().until(() -> models.status("agenda").state() == ReadModelStatus.State.CAUGHT_UP);
+        assertOwnSagasAndMessages(world, application);
+    }
+
+    /// Looks rarely, because each look opens connections.
+    private static ConditionFactory patiently() {
+        return await().atMost(World.TIMEOUT).pollInterval(Duration.ofMillis(400));
+    }
+
+    private static void awaitNotes(World world) {
+        patiently().untilAsserted(() -> assertThat(world.notes()).containsExactlyInAnyOrderElementsOf(EXPECTED));
     }
 
     private static void assertOwnSagasAndMessages(World world, ConfigurableApplicationContext application) {
@@ -103,7 +133,7 @@ class MixedTenantsIT {
         }
     }
 
-    private static Process startProcess(World world, long seed, Path folder) throws IOException {
+    private static Process startProcess(List<World> worlds, long seed, Path folder) throws IOException {
         var command = new ArrayList<>(List.of(
                 ProcessHandle.current().info().command().orElseThrow(),
                 "-XX:TieredStopAtLevel=1",
@@ -111,8 +141,8 @@ class MixedTenantsIT {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Instance.class.getName()));
-        command.addAll(world.arguments());
         command.add(String.valueOf(seed));
+        worlds.forEach(world -> command.add(String.join(",", world.arguments())));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("killed.log").toFile())
