@@ -44,6 +44,11 @@ public final class Waiters<K, V> implements SmartLifecycle {
 
     /// Returns a future that completes on a virtual thread. It fails with a [TimeoutException] after the timeout, or
     /// when the application stops. It outlasts an outage of the database.
+    public CompletableFuture<V> await(K key, Duration timeout) {
+        return await(key, timeout, Runnable::run);
+    }
+
+    /// Waits like [#await(Object, Duration)].
     ///
     /// @param scope runs the completion, and with it the caller's stages, on the thread that calls it
     @SuppressWarnings("FutureReturnValueIgnored") // The caller gets the failures of the future itself.

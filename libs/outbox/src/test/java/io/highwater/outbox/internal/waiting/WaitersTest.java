@@ -29,7 +29,7 @@ class WaitersTest {
         });
 
         var waits = IntStream.range(0, 1000)
-                .mapToObj(key -> waiters.await(key, LONG, Runnable::run))
+                .mapToObj(key -> waiters.await(key, LONG))
                 .toList();
         allWait.complete(true);
 
@@ -47,9 +47,7 @@ class WaitersTest {
             return Map.of("key", "value");
         });
 
-        assertThat(waiters.await("key", LONG, Runnable::run))
-                .succeedsWithin(LONG)
-                .isEqualTo("value");
+        assertThat(waiters.await("key", LONG)).succeedsWithin(LONG).isEqualTo("value");
     }
 
     @Test
@@ -58,7 +56,7 @@ class WaitersTest {
             throw new CannotGetJdbcConnectionException("down");
         });
 
-        var wait = waiters.await("key", Duration.ZERO, Runnable::run);
+        var wait = waiters.await("key", Duration.ZERO);
 
         assertThat(wait).failsWithin(LONG).withThrowableThat().withCauseInstanceOf(TimeoutException.class);
     }
@@ -69,7 +67,7 @@ class WaitersTest {
             throw new IllegalStateException("no such table");
         });
 
-        assertThat(waiters.await("key", LONG, Runnable::run))
+        assertThat(waiters.await("key", LONG))
                 .failsWithin(LONG)
                 .withThrowableThat()
                 .withMessageContaining("no such table");
@@ -81,8 +79,8 @@ class WaitersTest {
         var waiters =
                 new Waiters<String, String>("test", _ -> registered.join() ? Map.of("one", "1", "two", "2") : Map.of());
 
-        var nested = waiters.await("one", LONG, Runnable::run)
-                .thenApply(_ -> waiters.await("two", LONG, Runnable::run).join());
+        var nested = waiters.await("one", LONG)
+                .thenApply(_ -> waiters.await("two", LONG).join());
         registered.complete(true);
 
         assertThat(nested).succeedsWithin(LONG).isEqualTo("2");
