@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "erase",
-        header = "Erases what the libraries keep for a customer, or for another business key.",
+        header = "Erases what the libraries keep for a business key, such as the id of a person.",
         description = {
             "",
             "In every service, it erases the key's ended sagas, stored replies, scheduled messages,",
@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
             ""
         })
 final class EraseCommand extends ActuatorCommand {
-    @Parameters(paramLabel = "KEY", arity = "1..*", description = "Such as the ids of a customer and of their orders.")
+    @Parameters(paramLabel = "KEY", arity = "1..*", description = "A key of messages, or the business key of a saga.")
     private List<String> keys = List.of();
 
     @Option(names = "--tenant", paramLabel = "ID", description = "Required if the services have several tenants.")
