@@ -47,6 +47,7 @@ class ErasureIT {
         processes.relay();
 
         assertThat(tablesWithData()).isEmpty();
+        assertThat(processes.erasedKeys).contains(user.id).doesNotContain(other.id);
         other.awaitDeliveries("SMS SENT");
         other.assertReceivedAt(other.number);
     }

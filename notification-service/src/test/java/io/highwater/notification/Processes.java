@@ -16,6 +16,8 @@ import io.highwater.notification.preferences.PreferenceCache;
 import io.highwater.notification.preferences.PreferenceService;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.MessageTypes;
+import io.highwater.outbox.erasure.Erasure;
+import io.highwater.outbox.erasure.ErasureReport;
 import io.highwater.testing.Redis;
 import io.highwater.testing.TestDatabase;
 import io.highwater.testing.TestServer;
@@ -35,11 +37,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -55,6 +60,8 @@ final class Processes implements AutoCloseable {
     }
 
     static final Processes RUNNING = new Processes();
+
+    final Set<String> erasedKeys = ConcurrentHashMap.newKeySet();
 
     private final Optional<TestServer> redis;
     private final int closedPort = ReservedPorts.take();
@@ -74,7 +81,15 @@ final class Processes implements AutoCloseable {
     }
 
     private ConfigurableApplicationContext start(String mode, int redisPort) {
+        // Without a broker, the libraries' erasure would wait five seconds for it.
+        Erasure erasure = keys -> {
+            erasedKeys.addAll(keys);
+            return new ErasureReport(Map.of(), List.of(), true);
+        };
+        ApplicationContextInitializer<GenericApplicationContext> withoutBroker =
+                context -> context.registerBean(Erasure.class, () -> erasure, bean -> bean.setPrimary(true));
         return new SpringApplicationBuilder(NotificationServiceApplication.class)
+                .initializers(withoutBroker)
                 .run(
                         "--highwater.notification.mode=" + mode,
                         "--highwater.bootstrap-servers=localhost:" + closedPort,

@@ -1,6 +1,5 @@
 package io.highwater.notification.preferences;
 
-import io.highwater.outbox.erasure.Erasure;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Objects;
@@ -29,7 +28,6 @@ public class PreferenceService {
     private final DefaultContacts defaults;
     private final TransactionOperations transactions;
     private final ApplicationEventPublisher publisher;
-    private final Erasure erasure;
     private final Clock clock;
 
     PreferenceService(
@@ -38,9 +36,7 @@ public class PreferenceService {
             DefaultContacts defaults,
             TransactionOperations transactions,
             ApplicationEventPublisher publisher,
-            Erasure erasure,
             Clock clock) {
-        this.erasure = erasure;
         this.repository = repository;
         this.cache = cache;
         this.defaults = defaults;
@@ -89,16 +85,14 @@ public class PreferenceService {
         return saved;
     }
 
-    /// Erases the user's preferences and, in the same transaction, the data of the [UserErasedEvent] listeners, and
-    /// then the user's outbox rows and dead letters. The user then has no channels, not even the default ones. Also
-    /// succeeds for an unknown or already erased user.
+    /// Erases the user's preferences and, in the same transaction, the data of the [UserErasedEvent] listeners. The
+    /// user then has no channels, not even the default ones. Also succeeds for an unknown or already erased user.
     ///
     /// @param expected tests whether the current version may be erased
     /// @throws VersionConflictException if `expected` rejects the current version
     public void erase(String userId, LongPredicate expected) {
         var none = AFTER_DEADLOCK.invoke(() -> transactions.execute(_ -> eraseStored(userId, expected)));
         cache.put(Objects.requireNonNull(none));
-        erasure.erase(userId);
     }
 
     private Preferences eraseStored(String userId, LongPredicate expected) {

@@ -36,6 +36,7 @@ class CommandsTest {
             "redrive orders_events --group billing --grep text --overtaken --dry-run --plan 1-2 --rate 5 --reason text --bootstrap-servers kafka:9092",
             "discard orders_events --group billing --grep text --dry-run --plan 1-2 --reason text --bootstrap-servers kafka:9092",
             "replay counts --accept-missing-records --reason text --detach --url http://localhost:8050",
+            "erase ann 42 --tenant north --dry-run --url http://localhost:8050",
             "check --bootstrap-servers kafka:9092",
             "move --to kafka:9092 --to-config file --dry-run --no-class-archives --health-timeout 480",
             "copy --from old:9092 --from-config file --to new:9092 --to-config file --dry-run");
@@ -104,8 +105,8 @@ class CommandsTest {
             quoteCharacter = '"',
             value = {
                 "stauts                     | there is no command 'stauts'. Did you mean 'status'?",
-                "status --dry-run           | 'status' has no option '--dry-run'; it belongs to 'redrive', 'discard', 'move',"
-                        + " 'copy'",
+                "status --dry-run           | 'status' has no option '--dry-run'; it belongs to 'redrive', 'discard', 'erase',"
+                        + " 'move', 'copy'",
                 "up --detatch               | 'up' has no option '--detatch'. Did you mean '--detach'?",
                 "--quickly                  | there is no option '--quickly'",
                 "down order-service         | 'down' takes no argument 'order-service'",

@@ -6,6 +6,7 @@ import io.highwater.notification.preferences.PreferenceService;
 import io.highwater.notification.preferences.Preferences;
 import io.highwater.notification.preferences.VersionConflictException;
 import io.highwater.notification.template.TemplateRenderer;
+import io.highwater.outbox.erasure.Erasure;
 import io.highwater.outbox.web.EntityTags;
 import io.highwater.outbox.web.UserId;
 import io.highwater.outbox.web.Violations;
@@ -36,11 +37,14 @@ class PreferencesController {
     private final PreferenceService preferences;
     private final TemplateRenderer templates;
     private final ProviderGateway providers;
+    private final Erasure erasure;
 
-    PreferencesController(PreferenceService preferences, TemplateRenderer templates, ProviderGateway providers) {
+    PreferencesController(
+            PreferenceService preferences, TemplateRenderer templates, ProviderGateway providers, Erasure erasure) {
         this.preferences = preferences;
         this.templates = templates;
         this.providers = providers;
+        this.erasure = erasure;
     }
 
     @GetMapping
@@ -65,7 +69,7 @@ class PreferencesController {
         }
     }
 
-    /// Erases the user's contact data and messages.
+    /// Erases the user's contact data and messages, and then their outbox rows and dead letters.
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void erase(
@@ -76,6 +80,7 @@ class PreferencesController {
         } catch (VersionConflictException _) {
             throw EntityTags.refusal(ifMatch);
         }
+        erasure.erase(userId);
         LOG.info("erased the contact data and messages of {}, as {} asked", userId, Caller.name("a client"));
     }
 
