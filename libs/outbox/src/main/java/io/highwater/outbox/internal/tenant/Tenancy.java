@@ -192,7 +192,7 @@ public final class Tenancy implements SmartLifecycle {
     }
 
     private SharedCall<TenantDatabase> searchFor(String tenant) {
-        setups.get(); // On another thread, their beans could wait for one that this thread is creating.
+        var _ = setups.get(); // On another thread, their beans could wait for one that this thread is creating.
         // The first call may have begun before the tenant was added.
         for (int calls = 0; calls < 2 && !searches.containsKey(tenant); calls++) {
             listing.get(Duration.ZERO);
@@ -280,7 +280,7 @@ public final class Tenancy implements SmartLifecycle {
         if (!isAutoStartup()) {
             return;
         }
-        setups.get();
+        var _ = setups.get();
         current.bean();
         var firstRound = new CountDownLatch(1);
         thread = Thread.ofVirtual().name("highwater-tenants").start(() -> follow(firstRound));
