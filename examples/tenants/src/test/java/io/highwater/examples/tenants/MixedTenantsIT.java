@@ -25,9 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/// Mixes three clinics that use the same keys, message ids and schedule names, while notes fail,
-/// connections end and one
-/// of two instances is killed. Each effect is a note, whose address shows the clinic that it came from.
+/// Mixes three clinics that use the same keys, message ids and schedule names, while notes fail, connections end and
+/// one of two instances is killed. Each effect is a note, whose address shows the clinic that it came from.
 @Tag("full")
 class MixedTenantsIT {
     private static final long SEED = 20270108;

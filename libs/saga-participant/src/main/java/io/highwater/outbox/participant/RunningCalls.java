@@ -14,9 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Renews the leases of this instance's calls, with one statement for each tenant. A call holds no
-/// connection, so only its
-/// lease tells other instances that it is still running.
+/// Renews the leases of this instance's calls, with one statement for each tenant. A call holds no connection, so
+/// only its lease tells other instances that it is still running.
 ///
 /// Thread-safety: any thread.
 final class RunningCalls implements AutoCloseable {

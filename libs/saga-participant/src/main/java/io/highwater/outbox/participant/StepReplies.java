@@ -120,9 +120,8 @@ final class StepReplies {
         store(step, id, reply);
     }
 
-    /// Sends the stored reply again unless it is erased, and returns false if there is none. It also
-    /// links a restored or
-    /// older step to its command, whose next repetition the inbox will keep from the handler.
+    /// Sends the stored reply again unless it is erased, and returns false if there is none. It also links a
+    /// restored or older step to its command, whose next repetition the inbox will keep from the handler.
     boolean resend(StepId step, String topic, Class<?> replies) {
         var stored = stored(step);
         stored.filter(it -> it.reply() != null).ifPresent(it -> {

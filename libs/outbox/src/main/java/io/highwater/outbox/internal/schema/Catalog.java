@@ -77,8 +77,7 @@ public final class Catalog {
     /// Checks that the pollers will find all open rows of a table under a tenant.
     ///
     /// @param isOpen the SQL condition for a row that has work left
-    /// @throws SetupException if row-level security hides rows, or open ones are from before the
-    /// application had tenants
+    /// @throws SetupException if row-level security hides rows, or open ones have no tenant
     public void requireTenantRows(String table, String isOpen) {
         if (isTrue("SELECT row_security_active('%s')".formatted(table))) {
             throw new SetupException(tables.in(

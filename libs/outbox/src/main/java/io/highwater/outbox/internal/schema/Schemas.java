@@ -66,8 +66,7 @@ public final class Schemas {
 
     /// Checks where the tables were found, before they are used or changed.
     ///
-    /// @throws SetupException if they are not in the first schema of the search path, and so may be
-    /// another service's
+    /// @throws SetupException if they are further down the search path, and so may be another service's
     public void requireFirstOnPath(Schema schema) {
         if (!tables.schema().isEmpty() || versionOf(schema) == 0) {
             return;
