@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// can also be run by hand, and [#in] rewrites them.
 ///
 /// With tenants, a table whose keys they could share has a column `tenant`. A statement mentions it in comments, such
-/// as `/*[AND tenant = :tenant]*/`, which [#sql] turns into SQL.
+/// as `/*[AND tenant = :tenant]*/`, which [#sql] turns into SQL, or removes.
 ///
 /// Thread-safety: immutable.
 public final class Tables {
@@ -39,6 +39,8 @@ public final class Tables {
     /// Matches a default table name, with an optional suffix for one of its indexes, partitions or functions.
     private static final Pattern MENTION =
             Pattern.compile("\\b(%s)(_\\w*)?\\b".formatted(String.join("|", DEFAULT_NAMES)));
+
+    private static final Pattern TENANT_PART = Pattern.compile("/\\*\\[[^]]*]\\*/ ?");
 
     /// Leaves space for the longest suffix within PostgreSQL's identifier limit.
     static final int MAX_NAME_CHARS = 44;
@@ -103,7 +105,7 @@ public final class Tables {
     /// Begins a statement on the current tenant's rows. If it mentions `:tenant`, all its parameters must be named.
     public JdbcClient.StatementSpec sql(JdbcClient jdbc, String sql) {
         if (!tenant.hasTenants()) {
-            return jdbc.sql(in(sql));
+            return jdbc.sql(in(TENANT_PART.matcher(sql).replaceAll("")));
         }
         var statement = jdbc.sql(in(sql.replace("/*[", "").replace("]*/", "")));
         return sql.contains(":tenant") ? statement.param("tenant", tenant.get()) : statement;
