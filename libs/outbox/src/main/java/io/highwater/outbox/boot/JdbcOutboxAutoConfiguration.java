@@ -43,6 +43,7 @@ import io.micrometer.tracing.propagation.Propagator;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.postgresql.PGConnection;
@@ -229,7 +230,7 @@ public final class JdbcOutboxAutoConfiguration {
             Tenancy tenancy,
             HousekeepingSettings settings,
             ObjectProvider<Cleanup> cleanups,
-            ObjectProvider<Expiry> expiries,
+            Map<String, Expiry> expiries,
             ObjectProvider<Clock> clock) {
         if (setup.isTestWithoutPostgres()) {
             return new CleanupJob(List.of());
@@ -237,9 +238,14 @@ public final class JdbcOutboxAutoConfiguration {
         var upkeep = new OutboxUpkeep(days, settings.outboxRetention(), clock.getIfUnique(Clock::systemUTC));
         var tasks = new ArrayList<Runnable>(List.of(() -> tenancy.inEachDatabase(upkeep)));
         cleanups.orderedStream().forEach(cleanup -> tasks.add(cleanup::run));
-        expiries.orderedStream()
-                .map(expiry -> expiry.committedBy(new AutoCommit(dataSource)))
-                .forEach(expiry -> tasks.add(() -> tenancy.inEachDatabase(expiry)));
+        expiries.forEach((name, expiry) -> {
+            var committed = expiry.committedBy(new AutoCommit(dataSource));
+            // The libraries' own cover all rows of a database, but an application's may see only one tenant's.
+            tasks.add(
+                    name.startsWith("highwater")
+                            ? () -> tenancy.inEachDatabase(committed)
+                            : () -> tenancy.asEachTenant(committed));
+        });
         return new CleanupJob(tasks);
     }
 

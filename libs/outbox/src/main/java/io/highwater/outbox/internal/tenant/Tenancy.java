@@ -164,6 +164,11 @@ public final class Tenancy implements SmartLifecycle {
         return isComplete && byTenant.keySet().containsAll(searches.keySet());
     }
 
+    /// Runs `work` as each tenant whose database is up. A failure is thrown at the end.
+    public void asEachTenant(Runnable work) {
+        current.forEach(tenants().stream().filter(this::isReachable).toList(), _ -> work.run());
+    }
+
     /// Whether a connection with this place leads to the tenant's database. That database may have restarted, and the
     /// tenant may have moved.
     boolean isOwn(String tenant, String place) {

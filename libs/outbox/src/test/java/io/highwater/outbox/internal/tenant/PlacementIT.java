@@ -8,12 +8,17 @@ import io.highwater.outbox.Outbox;
 import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.Schedule;
 import io.highwater.outbox.boot.JdbcOutboxAutoConfiguration;
+import io.highwater.outbox.housekeeping.CleanupJob;
+import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.scheduling.RecurringMessage;
 import io.highwater.outbox.scheduling.ScheduledMessages;
 import io.highwater.outbox.tenant.Tenants;
 import io.highwater.testing.TestDatabase;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
@@ -161,6 +166,23 @@ class PlacementIT {
                                     .list())
                             .containsExactlyInAnyOrder("outbox_late", "outbox_other");
                 });
+    }
+
+    @Test
+    void anApplicationsExpiryRunsAsEachTenantEvenIfTheyShareTheLibrariesTables() {
+        Set<String> cleaned = ConcurrentHashMap.newKeySet();
+        var expiry = new Expiry("scans", Duration.ofDays(1), Clock.systemUTC(), (_, _) -> {
+            cleaned.add(PATH.get());
+            return 0;
+        });
+
+        application
+                .withPropertyValues("highwater.schema.name=public")
+                .withBean(Tenants.class, () -> new Schemas(List.of("other", "copied")))
+                .withBean("oldScans", Expiry.class, () -> expiry)
+                .run(context -> context.getBean(CleanupJob.class).run());
+
+        assertThat(cleaned).containsExactlyInAnyOrder("other", "copied");
     }
 
     private record Schemas(List<String> all) implements Tenants {
