@@ -105,6 +105,9 @@ class OperatingTenantsIT {
                         .anyMatch(letter -> letter.startsWith("missing") && letter.contains("the record has no tenant"))
                         .anyMatch(letter -> letter.startsWith("unknown") && letter.contains("'nowhere' is not among")));
         assertThat(world.notes()).noneMatch(note -> note.contains("nowhere"));
+        assertThat(post("/actuator/erasure", Map.of("keys", "missing", "tenant", "west"))
+                        .toString())
+                .contains("dead letters in visits-dlt, of other groups or without a tenant");
     }
 
     @Test

@@ -65,31 +65,35 @@ public record DeadLetterEraser(
     private void erase(String topic, Set<String> keys, DeadLetterClients clients, Admin admin, Findings findings) {
         var tenant = tenants.tenancy().current().get();
         var groups = listeners.groups();
-        Predicate<DeadLetter> hasKey = letter ->
-                belongsTo(keys, letter) && tenants.tenantOf(letter.original()).equals(tenant);
-        Predicate<DeadLetter> isOwn = letter -> letter.group().isEmpty() || groups.contains(letter.group());
-        var found = count(clients.scan(), topic, hasKey.and(isOwn));
-        if (found > 0) {
-            new DeadLetterPurge(clients.scan(), admin, clients.producer(), clock).run(topic, hasKey.and(isOwn));
+        Predicate<DeadLetter> isOwn = letter -> belongsTo(keys, letter)
+                && tenants.tenantOf(letter.original()).equals(tenant)
+                && (letter.group().isEmpty() || groups.contains(letter.group()));
+        // One without a tenant may be anybody's, so it is reported and not deleted.
+        Predicate<DeadLetter> mayBeTenants =
+                letter -> belongsTo(keys, letter) && List.of(tenant, "").contains(tenants.tenantOf(letter.original()));
+        var before = count(clients.scan(), topic, mayBeTenants, isOwn);
+        var after = before;
+        if (before.own() > 0) {
+            new DeadLetterPurge(clients.scan(), admin, clients.producer(), clock).run(topic, isOwn);
             findings.remains(
                     "the brokers' files of deleted dead letters",
                     clock.instant().plus(ON_DISK),
                     "time");
+            after = count(clients.scan(), topic, mayBeTenants, isOwn); // Another purge may have copied one meanwhile.
         }
-        // Another purge may have copied one meanwhile.
-        var left = found == 0 ? 0 : count(clients.scan(), topic, hasKey.and(isOwn));
-        findings.erased("dead letters", Math.max(0, found - left));
-        if (left > 0) {
-            findings.postponed("%s dead letters in %s".formatted(left, topic), "a repetition");
+        findings.erased("dead letters", Math.max(0, before.own() - after.own()));
+        if (after.own() > 0) {
+            findings.postponed("%s dead letters in %s".formatted(after.own(), topic), "a repetition");
         }
-        var others = count(clients.scan(), topic, hasKey.and(isOwn.negate()));
-        if (others > 0) {
+        if (after.others() > 0) {
             findings.remains(
-                    "%s dead letters of other groups in %s".formatted(others, topic),
+                    "%s dead letters in %s, of other groups or without a tenant".formatted(after.others(), topic),
                     null,
                     "an erasure in their applications, or a discard");
         }
     }
+
+    private record Count(int own, int others) {}
 
     private static boolean belongsTo(Set<String> keys, DeadLetter letter) {
         return keys.contains(letter.key())
@@ -98,17 +102,18 @@ public record DeadLetterEraser(
                         .anyMatch(keys::contains);
     }
 
-    private static int count(Scan scan, String topic, Predicate<DeadLetter> counts) {
-        var ids = new HashSet<DeadLetterId>();
+    private static Count count(Scan scan, String topic, Predicate<DeadLetter> counts, Predicate<DeadLetter> isOwn) {
+        var own = new HashSet<DeadLetterId>();
+        var others = new HashSet<DeadLetterId>();
         var isComplete = DeadLetterTopics.visit(scan, topic, letter -> {
             if (counts.test(letter)) {
-                ids.add(letter.id());
+                (isOwn.test(letter) ? own : others).add(letter.id());
             }
         });
         if (!isComplete) {
             throw new TimeoutException(topic + " could not be read in time");
         }
-        return ids.size();
+        return new Count(own.size(), others.size());
     }
 
     /// A broker deletes a whole segment, once its last record has expired.
