@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Gatherers;
 import tools.jackson.databind.JsonNode;
 
 /// Erases keys in all services. It asks each one first, because only a saga's own service knows whether it has ended.
@@ -21,6 +22,9 @@ import tools.jackson.databind.JsonNode;
 public record EraseTool(SequencedMap<String, ActuatorClient> services, String tenant, PrintStream out) {
     /// An erasure reads the dead letter topics, and searches tables that have no index for it.
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
+    /// The limit of a service, which the given keys can exceed together with the ids of their sagas.
+    private static final int KEYS_PER_REQUEST = 1_000;
 
     /// @param keys the given keys, and the ids of their sagas
     /// @param services those with such sagas come last, so that a repetition after a failure still learns the ids
@@ -49,11 +53,16 @@ public record EraseTool(SequencedMap<String, ActuatorClient> services, String te
     public boolean erase(Plan plan) throws InterruptedException {
         var isComplete = true;
         var remaining = new LinkedHashSet<String>();
+        var portions = plan.keys().stream()
+                .gather(Gatherers.windowFixed(KEYS_PER_REQUEST))
+                .toList();
         for (var service : plan.services()) {
-            var report = post(Objects.requireNonNull(services.get(service)), plan.keys(), false, "report");
-            out.printf("%s has erased %s%n", service, describeErased(report.path("erased")));
-            report.path("remaining").forEach(remainder -> remaining.add(describeRemainder(remainder)));
-            isComplete &= report.path("isComplete").asBoolean();
+            for (var keys : portions) {
+                var report = post(Objects.requireNonNull(services.get(service)), keys, false, "report");
+                out.printf("%s has erased %s%n", service, describeErased(report.path("erased")));
+                report.path("remaining").forEach(remainder -> remaining.add(describeRemainder(remainder)));
+                isComplete &= report.path("isComplete").asBoolean();
+            }
         }
         out.println("what may remain, and what removes it:");
         remaining.stream().sorted().forEach(line -> out.println("  " + line));
