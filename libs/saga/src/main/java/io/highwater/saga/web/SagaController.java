@@ -114,7 +114,8 @@ class SagaController {
                 olderThan.map(this::ago),
                 cursor,
                 limit + 1);
-        var scope = scopeOf(tenant);
+        // Without tenants, the business key may have that name.
+        var scope = scopeOf(tenancy.hasTenants() ? tenant : null);
         var found = scope.tenants().stream()
                 .flatMap(each -> scope.query(each, () -> views.find(filter)).orElse(List.of()).stream()
                         .map(saga -> SagaPage.SagaSummary.of(saga, each, businessKeyName)))
