@@ -7,6 +7,7 @@ import io.highwater.saga.engine.Step;
 import io.highwater.saga.engine.Timing;
 import java.time.Duration;
 import java.util.Map;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -14,10 +15,10 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class VisitSaga {
     @Bean
-    SagaDefinition<Visit> visit(Notes notes) {
+    SagaDefinition<Visit> visit(Notes notes, @Value("${retry-after}") Duration retryAfter) {
         var reserve = Exchange.<Visit>ask(
                 "room_commands", ask -> new Visit.ReserveRoom(ask.sagaId(), ask.data()), Visit.RoomReserved.class);
-        var soon = new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(10), 100);
+        var soon = new RetryPolicy(retryAfter, retryAfter.multipliedBy(10), 100);
         return SagaDefinition.of("visit", 1, Visit.class)
                 .startedBy(
                         "visits", Visit.Booked.class, booked -> booked.visit().id(), Visit.Booked::visit)

@@ -27,8 +27,9 @@ class ErasingIT {
 
     @Test
     void theAddressIsInNoTableAndNoDeadLetterAndARepeatedMessageHasNoEffect() {
-        try (var world = new World(Layout.SHARED, "erased", Integer.MAX_VALUE);
-                var application = Instance.start(world.arguments(), "highwater.listener.attempts=1")) {
+        try (var world = new World(Layout.SHARED, "erased", Integer.MAX_VALUE, 1);
+                var application =
+                        Instance.start(world.arguments(), "highwater.listener.attempts=1", "retry-after=1h")) {
             var clinics = application.getBean(Clinics.class);
             Supplier<ErasureReport> erase = () -> {
                 var report = new AtomicReference<ErasureReport>();
@@ -94,7 +95,7 @@ class ErasingIT {
             repeat(world, "room_commands", Map.of("ce_id", "one that the inbox has forgotten"));
             repeat(world, "saga_replies", Map.of());
             repeat(world, "visits", Map.of());
-            // The repetition is the first that the read model takes, and the others are ahead of this visit's messages.
+            // With one partition, the repetitions are ahead of this visit's messages. The read model's is its first.
             Instance.book(application, "north", "last", Duration.ofDays(1));
             await().atMost(World.TIMEOUT)
                     .until(() -> world.notes().containsAll(World.expected("north", "last", List.of("invoiced"))));

@@ -63,12 +63,16 @@ final class World implements AutoCloseable {
     private final Set<String> urls = new LinkedHashSet<>();
 
     World(Layout layout, String name, int failingOneIn) {
+        this(layout, name, failingOneIn, 2);
+    }
+
+    World(Layout layout, String name, int failingOneIn, int partitions) {
         this.layout = layout;
         this.name = name;
         this.failingOneIn = failingOneIn;
         TestDatabase.create(name);
         Stream.of("visits", "visit_reminders", "room_commands", "saga_replies")
-                .forEach(topic -> broker.createTopic(topic, 2));
+                .forEach(topic -> broker.createTopic(topic, partitions));
         Instance.CLINICS.forEach(this::create);
     }
 
