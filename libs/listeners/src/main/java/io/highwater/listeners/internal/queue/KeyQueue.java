@@ -341,11 +341,9 @@ public final class KeyQueue {
         var isAlone = outages.isEmpty();
         if (failure.isOutage()) {
             outages.put(head, failure);
-            if (turn.isTrial()
-                    && failure.kind()
-                            != RecordFailure.Kind
-                                    .TENANT_OUTAGE) { // The record returns to its place, so the trial has not changed
-                // the order.
+            // The record returns to its place, so the trial has not changed the order. In a tenant's outage it must
+            // wait instead, because only its own retry ends the hold on that tenant.
+            if (turn.isTrial() && failure.kind() != RecordFailure.Kind.TENANT_OUTAGE) {
                 head.trials++;
                 return Verdict.UNCOUNTED;
             }

@@ -71,8 +71,8 @@ public final class DeadLetterCleanup implements Cleanup {
         this.autoCommit = autoCommit;
     }
 
-    /// Whether the current tenant's inbox may delete old rows. It may not until a run has renewed those
-    /// of the dead letters.
+    /// Whether the current tenant's inbox may delete old rows. It may not until a run has renewed those of the dead
+    /// letters.
     public boolean mayForgetIds() {
         return mayForgetIds
                 && Collections.disjoint(

@@ -2,6 +2,7 @@ package io.highwater.outbox.internal.endpoint;
 
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.erasure.ErasureRefusedException;
+import io.highwater.outbox.internal.outage.Failure;
 import io.highwater.outbox.scheduling.ScheduleRefusedException;
 import io.highwater.outbox.schema.SetupException;
 import java.util.function.Supplier;
@@ -9,7 +10,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.TransactionException;
 import org.springframework.util.MimeType;
@@ -28,12 +28,7 @@ public record Problem(int status, String detail) implements OperationResponseBod
         } catch (ScheduleRefusedException | ErasureRefusedException | SetupException e) {
             body = new Problem(409, String.valueOf(e.getMessage()));
         } catch (DataAccessException | TransactionException e) {
-            // PostgreSQL quotes the row in later lines.
-            var reason = String.valueOf(
-                            NestedExceptionUtils.getMostSpecificCause(e).getMessage())
-                    .lines()
-                    .findFirst()
-                    .orElse("");
+            var reason = Failure.reasonOf(e);
             LOG.warn("an operator's request has failed: {}", LogText.of(reason));
             body = new Problem(503, reason);
         }

@@ -4,8 +4,10 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.RecoverableDataAccessException;
 import org.springframework.dao.TransientDataAccessException;
@@ -55,6 +57,14 @@ public enum Failure {
             }
         }
         return DEFECT;
+    }
+
+    /// Returns only the first line of the root cause, because PostgreSQL quotes the row in later lines.
+    public static String reasonOf(Throwable thrown) {
+        var cause = NestedExceptionUtils.getMostSpecificCause(thrown);
+        return Optional.ofNullable(cause.getMessage())
+                .flatMap(message -> message.lines().findFirst())
+                .orElseGet(cause::toString);
     }
 
     private static boolean isInfrastructure(Throwable cause) {

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -198,7 +197,7 @@ final class DueMessagePoller implements SmartLifecycle {
             found.outages.up();
             return moved.contains(true);
         } catch (RuntimeException | Error e) {
-            found.outages.down(reasonOf(e));
+            found.outages.down(Failure.reasonOf(e));
             return false;
         }
     }
@@ -247,7 +246,7 @@ final class DueMessagePoller implements SmartLifecycle {
                 movers.forEach(mover -> mover.moveOne(rowId));
             } catch (DataAccessException e) {
                 requireFaultOfMessage(e);
-                errors.add(reasonOf(e));
+                errors.add(Failure.reasonOf(e));
                 due.postpone(rowId, errors.getLast());
             }
         }
@@ -268,14 +267,6 @@ final class DueMessagePoller implements SmartLifecycle {
             throw failure;
         }
         single.moveBatch(0);
-    }
-
-    /// Returns only the first line of the error, because PostgreSQL quotes the row in later lines.
-    private static String reasonOf(Throwable thrown) {
-        var cause = NestedExceptionUtils.getMostSpecificCause(thrown);
-        return Optional.ofNullable(cause.getMessage())
-                .flatMap(message -> message.lines().findFirst())
-                .orElseGet(cause::toString);
     }
 
     @Override

@@ -176,7 +176,7 @@ public final class Schemas {
             }
             throw new SetupException(
                     "The database refused %s (%s): fix the cause, or apply the script as the database's owner and set highwater.schema.mode=validate."
-                            .formatted(script, firstLineOf(e)),
+                            .formatted(script, Failure.reasonOf(e)),
                     e);
         }
         LOG.atInfo().addKeyValue("script", script).log("migrated the tables of the {} with {}", schema.name(), script);
@@ -199,12 +199,5 @@ public final class Schemas {
     private static String repeatable(String script) {
         return script.replace("CREATE FUNCTION saga_log_", "CREATE OR REPLACE FUNCTION saga_log_")
                 .replaceAll("CREATE PUBLICATION outbox FOR TABLE outbox_event .*", "");
-    }
-
-    private static String firstLineOf(Throwable thrown) {
-        return String.valueOf(NestedExceptionUtils.getMostSpecificCause(thrown).getMessage())
-                .lines()
-                .findFirst()
-                .orElse("");
     }
 }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.util.ConcurrentLruCache;
 
 /// The names of the libraries' tables in this application. Statements and scripts use the default names, so that they
 /// can also be run by hand, and [#in] rewrites them.
@@ -16,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// With tenants, a table whose keys they could share has a column `tenant`. A statement mentions it in comments, such
 /// as `/*[AND tenant = :tenant]*/`, which [#sql] turns into SQL, or removes.
 ///
-/// Thread-safety: immutable.
+/// Thread-safety: any thread.
 public final class Tables {
     private static final List<String> DEFAULT_NAMES = List.of(
             "outbox_event",
@@ -57,6 +58,7 @@ public final class Tables {
     private final Map<String, String> names = new HashMap<>();
     private final boolean isDefault;
     private final CurrentTenant tenant;
+    private final ConcurrentLruCache<String, String> statements = new ConcurrentLruCache<>(256, this::rewrite);
 
     /// @param chosen the custom names, keyed by default name; an empty value is ignored
     Tables(String schema, String prefix, Map<String, String> chosen, CurrentTenant tenant) {
@@ -104,11 +106,15 @@ public final class Tables {
 
     /// Begins a statement on the current tenant's rows. If it mentions `:tenant`, all its parameters must be named.
     public JdbcClient.StatementSpec sql(JdbcClient jdbc, String sql) {
-        if (!tenant.hasTenants()) {
-            return jdbc.sql(in(TENANT_PART.matcher(sql).replaceAll("")));
-        }
-        var statement = jdbc.sql(in(sql.replace("/*[", "").replace("]*/", "")));
-        return sql.contains(":tenant") ? statement.param("tenant", tenant.get()) : statement;
+        var statement = jdbc.sql(statements.get(sql));
+        return tenant.hasTenants() && sql.contains(":tenant") ? statement.param("tenant", tenant.get()) : statement;
+    }
+
+    private String rewrite(String sql) {
+        return in(
+                tenant.hasTenants()
+                        ? sql.replace("/*[", "").replace("]*/", "")
+                        : TENANT_PART.matcher(sql).replaceAll(""));
     }
 
     private String renamed(MatchResult mention) {

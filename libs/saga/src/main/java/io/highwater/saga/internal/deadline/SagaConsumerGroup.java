@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/// Measures the lag of the sagas' consumer group, for the tenants of one database. The lag is 0 if
-/// the sagas read no topic.
+/// Measures the lag of the sagas' consumer group, for the tenants of one database. The lag is 0 if the sagas read no
+/// topic.
 public record SagaConsumerGroup(
         String name, Set<String> topics, Subscriptions subscriptions, GroupProgress progress, TenantDatabase database)
         implements DeadlineWatermark.Group {
