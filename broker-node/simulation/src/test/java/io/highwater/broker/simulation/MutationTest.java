@@ -57,7 +57,7 @@ class MutationTest {
                         LOG + "journal/Replay.java",
                         "segment.write(entry.bytes(), entry.position());",
                         "",
-                        10),
+                        42),
                 new Mutation(
                         "Jepsen on Redpanda: duplicates, because two producers have the same id",
                         CORE + "controller/image/MetadataDelta.java",
@@ -117,7 +117,7 @@ class MutationTest {
                         maintenance.deleteLater(log.truncateTo(highWatermark(), shard.nowMs()));
                         change(new FollowerRole(this, epochs, leaderId, new PartitionFollower(leaderEpoch, highWatermark())));\
                         """,
-                        38),
+                        46),
                 new Mutation(
                         "a coordinator gives up when a read fails once",
                         RUNTIME + "coordinator/CoordinatorLoader.java",
@@ -181,7 +181,7 @@ class MutationTest {
                         CORE + "group/state/Offsets.java",
                         "if (commits)",
                         "if (true)",
-                        1));
+                        3));
     }
 
     static Stream<Mutation> mutationsOfShareGroups() {
@@ -191,7 +191,7 @@ class MutationTest {
                         RUNTIME + "share/SharePartitionLeader.java",
                         "givenUp.subList(0, count).forEach",
                         "givenUp.forEach",
-                        218),
+                        288),
                 new Mutation(
                         "only the start offset of a share partition is stored",
                         CORE + "share/InFlightWindow.java",
@@ -225,7 +225,7 @@ class MutationTest {
                         CORE + "tier/TierLeader.java",
                         "known.leaderEpoch() > leaderEpoch",
                         "false",
-                        427),
+                        791),
                 new Mutation(
                         "KAFKA-15351: after a restart the log starts where its disk does",
                         LOG + "PartitionLog.java",
@@ -241,7 +241,7 @@ class MutationTest {
                         RUNTIME + "tier/RemoteLogTask.java",
                         "own.isEmpty() || remote.has(segment, own.get())",
                         "true",
-                        128),
+                        388),
                 new Mutation(
                         "a topic that the metadata lacks counts as deleted",
                         RUNTIME + "tier/TopicFolders.java",
@@ -256,7 +256,7 @@ class MutationTest {
                         partition.lastKnownElr().forEach(last -> change.bestLog(last, true));
                         logs.best(image, topic.id(), partition).filter(_ -> partition.lastKnownElr().isEmpty())\
                         """,
-                        141),
+                        258),
                 new Mutation(
                         "the election does not wait for all logs",
                         CORE + "controller/partition/PartitionChange.java",
