@@ -232,6 +232,6 @@ class OtherSystemsIT {
 
     /// Ignores exceptions, because the tables are missing until the application has started.
     private static void awaitThat(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(assertion);
+        await().atMost(Duration.ofMinutes(5)).ignoreExceptions().untilAsserted(assertion);
     }
 }

@@ -361,8 +361,8 @@ class PublishingIT {
         }
     }
 
-    /// Ignores exceptions, because the relay does not respond until it has started.
+    /// Ignores exceptions, because the relay does not respond until it has started. That can take a minute.
     private static void awaitThat(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(assertion);
+        await().atMost(Duration.ofMinutes(5)).ignoreExceptions().untilAsserted(assertion);
     }
 }

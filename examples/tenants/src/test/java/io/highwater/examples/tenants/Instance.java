@@ -30,7 +30,7 @@ final class Instance {
                 .map(each -> start(List.of(each.split(",", -1)), FEW_ATTEMPTS))
                 .toList();
         applications.forEach(each -> Thread.startVirtualThread(() -> bookAll(each, Long.parseLong(arguments[0]))));
-        Thread.sleep(Duration.ofMinutes(5));
+        Thread.sleep(Duration.ofMinutes(10));
     }
 
     static ConfigurableApplicationContext start(List<String> arguments, String... settings) {

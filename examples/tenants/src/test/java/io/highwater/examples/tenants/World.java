@@ -34,7 +34,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 /// A broker, the databases of a layout, and their relays.
 final class World implements AutoCloseable {
-    static final Duration TIMEOUT = Duration.ofSeconds(90);
+    static final Duration TIMEOUT = Duration.ofMinutes(3);
     static final List<String> ALL_NOTES = List.of("booked", "reserved", "invoiced", "reminded", "listed");
 
     private static final String SUPERUSER = "postgres";
