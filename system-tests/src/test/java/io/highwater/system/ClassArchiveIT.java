@@ -25,7 +25,14 @@ class ClassArchiveIT {
     private final Platform platform = Platform.running().secured();
 
     @ParameterizedTest
-    @ValueSource(strings = {ShopServices.ORDER, ShopServices.NOTIFICATION, ShopServices.DEAD_LETTER_WORKER})
+    @ValueSource(
+            strings = {
+                ShopServices.ORDER,
+                ShopServices.INVENTORY,
+                ShopServices.PAYMENT,
+                ShopServices.NOTIFICATION,
+                ShopServices.DEAD_LETTER_WORKER
+            })
     void afterARestartTheServicesWithJpaShareOneArchive(String service) throws IOException {
         platform.awaitClassArchive();
         // In the full tier, ChaosIT has restarted the service already.

@@ -50,6 +50,7 @@ class InstancesIT {
 
             new Insights(platform).assertAgreeWithTheOrderDatabase();
             await().atMost(TIMEOUT)
+                    .pollInterval(Duration.ofSeconds(2))
                     .untilAsserted(() ->
                             assertThat(run("status")).contains("outbox-relay-2").doesNotContain("payment-service-3"));
         }
@@ -90,7 +91,7 @@ class InstancesIT {
         platform.ask(Ports.CONSOLE, "POST", "/relay/sources/orders/pause?reason=test");
         awaitOnMap(">paused<");
         platform.ask(Ports.CONSOLE, "POST", "/relay/sources/orders/resume?reason=test");
-        await().atMost(TIMEOUT).untilAsserted(() -> run("status"));
+        platform.awaitHealth();
     }
 
     private void awaitOnMap(String text) {

@@ -101,10 +101,11 @@ public record Program(Path jar, String mainClass, List<Path> libraries, List<Pat
         return library.replaceFirst("-\\d+\\..*", "");
     }
 
-    /// Returns the libraries of its [ClassArchive]. The ledgers are left out, so that services without them share it.
+    /// Returns the libraries of its [ClassArchive]. Small ones that only some services have are left out, so that the
+    /// others share it.
     List<Path> archivedLibraries() {
         return libraries.stream()
-                .filter(library -> !withoutVersion(nameOf(library)).equals("ledgers"))
+                .filter(library -> !withoutVersion(nameOf(library)).matches("ledgers|resilience4j-.*"))
                 .toList();
     }
 
