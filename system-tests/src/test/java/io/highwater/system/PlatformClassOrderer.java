@@ -19,10 +19,11 @@ final class PlatformClassOrderer implements ClassOrderer {
             // These need the secured platform.
             HostileRequestsIT.class,
             ConsoleIT.class,
-            CheckoutBudgetIT.class,
             ChaosIT.class,
             ClassArchiveIT.class,
             BrokenLinksIT.class,
+            // Earlier, cold JVMs would fall behind its orders, and ChaosIT would end the JVMs that it has warmed up.
+            CheckoutBudgetIT.class,
             BackupIT.class,
             AccessIT.class,
             // These replace the shared platform with their own.

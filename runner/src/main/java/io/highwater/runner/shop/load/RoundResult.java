@@ -38,7 +38,9 @@ record RoundResult(
     /// How long to wait for an order to finish. On a slow machine or after a kill, the last is behind most others.
     private static final Duration TIMEOUT = Duration.ofMinutes(6);
 
-    private static final long POLL_MS = 250;
+    /// Rare, because each poll is a transaction that counts as part of the orders' work.
+    private static final long POLL_MS = 1_000;
+
     private static final String SHIPPED = "OrderShipped";
     private static final String REJECTED = "OrderRejected";
 
