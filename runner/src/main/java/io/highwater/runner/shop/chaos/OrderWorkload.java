@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -30,10 +31,15 @@ public final class OrderWorkload {
     /// Order quantities cycle from 1 to this value.
     private static final int MOST_PIECES = 3;
 
+    /// Hundreds of orders wait for a service that is down. All at once, they would time out in the queue for its
+    /// connections, and on a slow machine keep it busy with their retries for minutes.
+    private static final int MOST_REQUESTS_AT_ONCE = 32;
+
     private final ShopClient shop;
     private final List<String> names;
     private final Queue<Placed> placed = new ConcurrentLinkedQueue<>();
     private final Retry retry = new Retry(TIMEOUT);
+    private final Semaphore requests = new Semaphore(MOST_REQUESTS_AT_ONCE, true);
 
     /// @param run an id that makes the customer names unique to this run
     public OrderWorkload(ShopClient shop, String run) {
@@ -116,7 +122,14 @@ public final class OrderWorkload {
 
     private void place(String user, String sku, int quantity) throws InterruptedException {
         var key = UUID.randomUUID();
-        var orderId = retry.ask(() -> shop.placeOrder(user, sku, quantity, key));
+        var orderId = retry.ask(() -> {
+            requests.acquire();
+            try {
+                return shop.placeOrder(user, sku, quantity, key);
+            } finally {
+                requests.release();
+            }
+        });
         placed.add(new Placed(orderId, user, sku, quantity, end(user, sku)));
     }
 
