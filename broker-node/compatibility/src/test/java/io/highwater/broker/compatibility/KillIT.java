@@ -39,6 +39,13 @@ class KillIT {
     private static final int PARTITIONS = 3;
     private static final String TOPIC = "killed";
 
+    /// The producer fills its buffer at once, and a round takes only a few batches from it. A record therefore waits
+    /// through many starts of the broker, however long they take on a busy machine.
+    private static final int NO_TIMEOUT_MS = Integer.MAX_VALUE;
+
+    /// How long the buffer may take to empty after the last start. What is left then counts as refused.
+    private static final Duration DRAIN = Duration.ofMinutes(2);
+
     @TempDir
     Path directory;
 
@@ -53,15 +60,18 @@ class KillIT {
                 var producer = producer(broker)) {
             var running = new AtomicBoolean(true);
             Thread load = Thread.ofPlatform().start(() -> produce(producer, running));
-            for (int round = 0; round < ROUNDS; round++) {
-                awaitAcknowledged(acknowledged.size() + 200 + random.nextInt(2_000));
-                broker.kill();
-                broker.restart();
+            try {
+                for (int round = 0; round < ROUNDS; round++) {
+                    awaitAcknowledged(acknowledged.size() + 200 + random.nextInt(2_000));
+                    broker.kill();
+                    broker.restart();
+                }
+                awaitAcknowledged(acknowledged.size() + 200);
+                running.set(false);
+                assertThat(load.join(DRAIN)).as("the load has ended").isTrue();
+            } finally {
+                producer.close(DRAIN);
             }
-            awaitAcknowledged(acknowledged.size() + 200);
-            running.set(false);
-            load.join();
-            producer.flush();
 
             Map<Integer, List<Long>> stored = readAll(broker);
 
@@ -87,9 +97,9 @@ class KillIT {
                         ProducerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG,
                         100,
                         ProducerConfig.MAX_BLOCK_MS_CONFIG,
-                        120_000,
+                        NO_TIMEOUT_MS,
                         ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
-                        120_000),
+                        NO_TIMEOUT_MS),
                 new StringSerializer(),
                 new LongSerializer());
     }
