@@ -1,12 +1,11 @@
-# The messages between the services. AsyncApiTest compares this file with the contracts, EventsIT with a running platform.
-asyncapi: 3.0.0
+asyncapi: 3.1.0
 info:
   title: Highwater
-  version: 1.0.0
-  description: >-
-    Events, commands and replies of the platform, as CloudEvents 1.0 in binary mode: the value is the payload as JSON,
-    everything else is in headers. Delivered at least once, in commit order for each key. A message that is sent again
-    has the same ce_id.
+  version: 2.0.0
+  description: 'Events, commands and replies of the platform, as CloudEvents 1.0 in
+    binary mode: the value is the payload as JSON, everything else is in headers.
+    Delivered at least once, in commit order for each key. A message that is sent
+    again has the same ce_id.'
 defaultContentType: application/json
 servers:
   local:
@@ -16,7 +15,8 @@ servers:
 channels:
   orders_events:
     address: orders_events
-    description: Changes of orders. The events of one user, and so of one order, stay in order.
+    description: Changes of orders. The events of one user, and so of one order, stay
+      in order.
     x-key: userId
     messages:
       OrderPlaced.v1:
@@ -76,7 +76,8 @@ channels:
         $ref: '#/components/messages/RefundPayment.v1'
   saga_replies:
     address: saga_replies
-    description: Replies of the participants; the header ce_causationid contains the id of the command.
+    description: Replies of the participants; the header ce_causationid contains the
+      id of the command.
     x-key: sagaId
     messages:
       StockReserved.v1:
@@ -238,285 +239,828 @@ components:
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/OrderPlaced.v1.json
+        description: An order was accepted and is `PENDING` until its saga ends.
+        type: object
+        properties:
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          lines:
+            type: array
+            items:
+              type: object
+              properties:
+                sku:
+                  description: the item's stock keeping unit
+                  type: string
+                quantity:
+                  description: pieces, at least 1
+                  type: integer
+                  format: int32
+                unitPriceCents:
+                  description: price of one piece in whole cents
+                  type: integer
+                  format: int64
+              required:
+              - sku
+              - quantity
+              - unitPriceCents
+          totalCents:
+            type: integer
+            format: int64
+          placedAt:
+            type: string
+            format: date-time
+        required:
+        - orderId
+        - userId
+        - lines
+        - totalCents
+        - placedAt
     OrderConfirmed.v1:
       name: OrderConfirmed.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/OrderConfirmed.v1.json
+        description: 'Stock is reserved and the payment captured: the order will be
+          shipped.'
+        type: object
+        properties:
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          totalCents:
+            type: integer
+            format: int64
+          confirmedAt:
+            type: string
+            format: date-time
+        required:
+        - orderId
+        - userId
+        - totalCents
+        - confirmedAt
     OrderShipped.v1:
       name: OrderShipped.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/OrderShipped.v1.json
+        description: The order left the warehouse; only a return can follow.
+        type: object
+        properties:
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          trackingNumber:
+            type: string
+          shippedAt:
+            type: string
+            format: date-time
+        required:
+        - orderId
+        - userId
+        - trackingNumber
+        - shippedAt
     OrderRejected.v1:
       name: OrderRejected.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/OrderRejected.v1.json
+        description: The order was refused, and everything done for it taken back;
+          final. `reason` is `OUT_OF_STOCK`, `CREDIT_EXCEEDED` or another upper-case
+          code; `detail` is for people.
+        type: object
+        properties:
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          reason:
+            type: string
+          detail:
+            type: string
+          rejectedAt:
+            type: string
+            format: date-time
+        required:
+        - orderId
+        - userId
+        - reason
+        - detail
+        - rejectedAt
     CancellationRequested.v1:
       name: CancellationRequested.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/CancellationRequested.v1.json
+        description: The customer or an operator wants to cancel a pending order.
+          Whether that comes in time, its saga decides.
+        type: object
+        properties:
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          reason:
+            type: string
+          requestedAt:
+            type: string
+            format: date-time
+          operator:
+            type:
+            - string
+            - 'null'
+          note:
+            type:
+            - string
+            - 'null'
+        required:
+        - orderId
+        - userId
+        - reason
+        - requestedAt
     ReturnRequested.v1:
       name: ReturnRequested.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/ReturnRequested.v1.json
+        description: The customer sends a shipped order back. reason is in the customer's
+          own words and may be empty.
+        type: object
+        properties:
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          reason:
+            type: string
+          requestedAt:
+            type: string
+            format: date-time
+        required:
+        - orderId
+        - userId
+        - reason
+        - requestedAt
     OrderReturned.v1:
       name: OrderReturned.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/OrderReturned.v1.json
+        description: The goods are back on the shelf and the money is paid back; final.
+        type: object
+        properties:
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          refundedCents:
+            type: integer
+            format: int64
+          returnedAt:
+            type: string
+            format: date-time
+        required:
+        - orderId
+        - userId
+        - refundedCents
+        - returnedAt
     ReturnRejected.v1:
       name: ReturnRejected.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/ReturnRejected.v1.json
+        description: The order stays with its customer, and nothing was paid back;
+          final. reason is an upper-case code, detail is for people.
+        type: object
+        properties:
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          reason:
+            type: string
+          detail:
+            type: string
+          rejectedAt:
+            type: string
+            format: date-time
+        required:
+        - orderId
+        - userId
+        - reason
+        - detail
+        - rejectedAt
     ReviewRequested.v1:
       name: ReviewRequested.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/ReviewRequested.v1.json
+        description: The customer has had the order for a while, and has not asked
+          to return it.
+        type: object
+        properties:
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          shippedAt:
+            type: string
+            format: date-time
+        required:
+        - orderId
+        - userId
+        - shippedAt
     ConfirmOrder.v1:
       name: ConfirmOrder.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/ConfirmOrder.v1.json
+        description: Confirm a pending order; answered by OrderConfirmed.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     ShipOrder.v1:
       name: ShipOrder.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/ShipOrder.v1.json
+        description: Ship a confirmed order; answered by OrderShipped.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     RejectOrder.v1:
       name: RejectOrder.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/RejectOrder.v1.json
+        description: Reject a pending order; answered by OrderRejected.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          reason:
+            type: string
+          detail:
+            type: string
+        required:
+        - sagaId
+        - orderId
+        - reason
+        - detail
     CompleteReturn.v1:
       name: CompleteReturn.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/CompleteReturn.v1.json
+        description: The return of an order is done; answered by OrderReturned.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     RejectReturn.v1:
       name: RejectReturn.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/RejectReturn.v1.json
+        description: The return of an order is refused; answered by ReturnRejected.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          reason:
+            type: string
+          detail:
+            type: string
+        required:
+        - sagaId
+        - orderId
+        - reason
+        - detail
     ReserveStock.v1:
       name: ReserveStock.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/ReserveStock.v1.json
+        description: 'Set stock aside for an order: all lines or none. Answered by
+          StockReserved or StockRejected.'
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          lines:
+            type: array
+            items:
+              type: object
+              properties:
+                sku:
+                  type: string
+                quantity:
+                  type: integer
+                  format: int32
+              required:
+              - sku
+              - quantity
+        required:
+        - sagaId
+        - orderId
+        - lines
     ReleaseStock.v1:
       name: ReleaseStock.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/ReleaseStock.v1.json
+        description: Compensation of ReserveStock; also blocks a reservation that
+          has not arrived yet. Answered by StockReleased.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     ReturnStock.v1:
       name: ReturnStock.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/ReturnStock.v1.json
+        description: Put the pieces of a shipped order back on the shelf; answered
+          by StockReturned.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     AuthorizePayment.v1:
       name: AuthorizePayment.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/AuthorizePayment.v1.json
+        description: Hold an amount of the customer's credit. Answered by PaymentAuthorized
+          or PaymentDeclined.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          amountCents:
+            type: integer
+            format: int64
+        required:
+        - sagaId
+        - orderId
+        - userId
+        - amountCents
     CapturePayment.v1:
       name: CapturePayment.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/CapturePayment.v1.json
+        description: 'Take the held amount: the pivot of the order saga. Answered
+          by PaymentCaptured or PaymentDeclined.'
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     VoidPayment.v1:
       name: VoidPayment.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/VoidPayment.v1.json
+        description: Compensation of AuthorizePayment; also blocks an authorisation
+          that has not arrived yet. Answered by PaymentVoided.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     RefundPayment.v1:
       name: RefundPayment.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/RefundPayment.v1.json
+        description: 'Pay back what was captured: the pivot of the return saga. Answered
+          by PaymentRefunded or RefundDeclined.'
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     StockReserved.v1:
       name: StockReserved.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/StockReserved.v1.json
+        description: All lines are set aside.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     StockRejected.v1:
       name: StockRejected.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/StockRejected.v1.json
+        description: Nothing was set aside, because this item ran short or is unknown.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          sku:
+            type: string
+          requested:
+            type: integer
+            format: int32
+          available:
+            type: integer
+            format: int32
+        required:
+        - sagaId
+        - orderId
+        - sku
+        - requested
+        - available
     StockReleased.v1:
       name: StockReleased.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/StockReleased.v1.json
+        description: Nothing is set aside for the order any more.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     StockReturned.v1:
       name: StockReturned.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/StockReturned.v1.json
+        description: The pieces of the order can be sold again.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     PaymentAuthorized.v1:
       name: PaymentAuthorized.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/PaymentAuthorized.v1.json
+        description: The amount is held.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          amountCents:
+            type: integer
+            format: int64
+        required:
+        - sagaId
+        - orderId
+        - amountCents
     PaymentDeclined.v1:
       name: PaymentDeclined.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/PaymentDeclined.v1.json
+        description: Nothing is held or taken. `reason` is `CREDIT_EXCEEDED` or another
+          upper-case code.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          reason:
+            type: string
+          detail:
+            type: string
+        required:
+        - sagaId
+        - orderId
+        - reason
+        - detail
     PaymentCaptured.v1:
       name: PaymentCaptured.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/PaymentCaptured.v1.json
+        description: The amount is paid.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          amountCents:
+            type: integer
+            format: int64
+        required:
+        - sagaId
+        - orderId
+        - amountCents
     PaymentVoided.v1:
       name: PaymentVoided.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/PaymentVoided.v1.json
+        description: Nothing is held for the order any more.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+        required:
+        - sagaId
+        - orderId
     PaymentRefunded.v1:
       name: PaymentRefunded.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/PaymentRefunded.v1.json
+        description: The amount is paid back.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          amountCents:
+            type: integer
+            format: int64
+        required:
+        - sagaId
+        - orderId
+        - amountCents
     RefundDeclined.v1:
       name: RefundDeclined.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/RefundDeclined.v1.json
+        description: Nothing was paid back. reason is NOT_CAPTURED or another upper-case
+          code.
+        type: object
+        properties:
+          sagaId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          reason:
+            type: string
+          detail:
+            type: string
+        required:
+        - sagaId
+        - orderId
+        - reason
+        - detail
     StockChanged.v1:
       name: StockChanged.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/StockChanged.v1.json
+        description: 'The stock of an item changed; announced on INVENTORY_EVENTS.
+          Free to sell: `onHand - reserved`.'
+        type: object
+        properties:
+          sku:
+            type: string
+          onHand:
+            type: integer
+            format: int32
+          reserved:
+            type: integer
+            format: int32
+        required:
+        - sku
+        - onHand
+        - reserved
     CreditChanged.v1:
       name: CreditChanged.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/CreditChanged.v1.json
+        description: 'A customer''s credit changed; announced on PAYMENT_EVENTS. Free
+          to spend: `limitCents - authorizedCents - capturedCents`.'
+        type: object
+        properties:
+          userId:
+            type: string
+          limitCents:
+            type: integer
+            format: int64
+          authorizedCents:
+            type: integer
+            format: int64
+          capturedCents:
+            type: integer
+            format: int64
+        required:
+        - userId
+        - limitCents
+        - authorizedCents
+        - capturedCents
     DeliveryFailed.v1:
       name: DeliveryFailed.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/DeliveryFailed.v1.json
+        description: A delivery failed and is to be tried again, on NOTIFICATIONS_DLQ.
+        type: object
+        properties:
+          deliveryId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          channel:
+            type: string
+          attempt:
+            description: how often it was tried, at least 1
+            type: integer
+            format: int32
+          cause:
+            description: why the last attempt failed, for people
+            type: string
+          notBefore:
+            description: earliest time of the next attempt
+            type: string
+            format: date-time
+        required:
+        - deliveryId
+        - orderId
+        - userId
+        - channel
+        - attempt
+        - cause
+        - notBefore
     DeliveryParked.v1:
       name: DeliveryParked.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:
-        schemaFormat: application/schema+json;version=draft-2020-12
-        schema:
-          $ref: ../libs/event-contracts/src/main/resources/schemas/DeliveryParked.v1.json
+        description: A delivery was given up, on NOTIFICATIONS_PARKED.
+        type: object
+        properties:
+          deliveryId:
+            type: string
+            format: uuid
+          orderId:
+            type: string
+            format: uuid
+          userId:
+            type: string
+          channel:
+            type: string
+          history:
+            description: each attempt's cause, oldest first
+            type: array
+            items:
+              type: string
+          parkedAt:
+            type: string
+            format: date-time
+        required:
+        - deliveryId
+        - orderId
+        - userId
+        - channel
+        - history
+        - parkedAt
   schemas:
     Envelope:
       type: object
-      required: [ce_specversion, ce_id, ce_type, ce_source, ce_subject, ce_time, content-type]
+      required:
+      - ce_specversion
+      - ce_id
+      - ce_type
+      - ce_source
+      - ce_subject
+      - ce_time
+      - content-type
       properties:
         ce_specversion:
           const: '1.0'

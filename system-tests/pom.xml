@@ -26,6 +26,16 @@
       <artifactId>platform-commons</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>highwater-test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>highwater-outbox</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Their tests have time limits, and would starve beside a platform that starts. -->
     <dependency>
       <groupId>io.highwater</groupId>

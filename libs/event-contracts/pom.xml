@@ -23,10 +23,5 @@
       <!-- Only the package io.highwater.ledger needs this dependency. -->
       <optional>true</optional>
     </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -23,7 +22,6 @@ final class DescribedEvents {
     private static final Path ROOT = Path.of(System.getProperty("repository.root"));
 
     private final JsonNode api;
-    private final Map<String, JsonNode> schemas = new HashMap<>();
 
     private DescribedEvents() throws IOException {
         Object yaml = new Yaml().load(Files.readString(ROOT.resolve("docs/asyncapi.yaml")));
@@ -53,7 +51,7 @@ final class DescribedEvents {
         assertThat(payload.path(channel.get("x-key").asString()).asString())
                 .as(what + " has its key")
                 .isEqualTo(new String(message.key(), UTF_8));
-        checkShape(schemas.computeIfAbsent(type, DescribedEvents::schema), payload, what);
+        checkShape(api.at("/components/messages").get(type).get("payload"), payload, what);
         return type;
     }
 
@@ -89,16 +87,6 @@ final class DescribedEvents {
             case "uuid" -> assertThat(UUID.fromString(text)).hasToString(text);
             case "date-time" -> assertThat(Instant.parse(text)).isNotNull();
             default -> assertThat(format).isEmpty();
-        }
-    }
-
-    private static JsonNode schema(String type) {
-        try {
-            var file = ROOT.resolve("libs/event-contracts/src/main/resources/schemas")
-                    .resolve(type + ".json");
-            return JSON.readTree(Files.readString(file));
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
         }
     }
 }

@@ -190,6 +190,7 @@ final class BeanIntrospection {
                 property.getName(),
                 aliases,
                 isPrimitive,
+                isNullable,
                 isOmitted
                         || isNullable
                         || (!isPrimitive && !aliases.isEmpty())

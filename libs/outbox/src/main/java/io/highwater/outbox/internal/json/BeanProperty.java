@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A JSON property that Jackson reads into an object.
 ///
+/// @param isNullable whether the property is declared to take null
 /// @param isOptional whether a message may lack the property, even if nothing supplies a default
 /// @param isOmittedIfUnset whether the mapper leaves out the property's null or zero
 /// @param values the accessors of whatever may hold the property's value
@@ -14,6 +15,7 @@ public record BeanProperty(
         String name,
         List<String> aliases,
         boolean isPrimitive,
+        boolean isNullable,
         boolean isOptional,
         boolean isOmittedIfUnset,
         List<Function<Object, @Nullable Object>> values) {

@@ -177,6 +177,11 @@ public final class StrictJson {
         return path + (e instanceof RefusedValueException ? " " : ": ") + problem;
     }
 
+    /// Returns the properties that are read into the class.
+    public List<BeanProperty> propertiesOf(Class<?> type) {
+        return beanClass(type).properties();
+    }
+
     BeanClass beanClass(Class<?> type) {
         return beanClasses.computeIfAbsent(type, key -> BeanIntrospection.of(key, mapper));
     }
