@@ -31,8 +31,7 @@ install_libraries() { # [--if-outdated]
   else
     # The programs too, which saves the first start a second build.
     local programs=runner,broker-node/server,runner/application-host,outbox-relay,console
-    # The build writes over the jar. A running broker keeps the old file, and one that restarts meanwhile finds the copy.
-    [ ! -f "$broker_jar" ] || { cp -p "$broker_jar" "$broker_jar.$$" && mv "$broker_jar.$$" "$broker_jar"; }
+    spare_running_broker
     run_maven "$home" 'the libraries' -Punchecked -Dmaven.javadoc.skip -pl "$libraries,$programs" -am install
     printf '%s,\n' "$programs" >"$stamp"
   fi
@@ -59,15 +58,14 @@ link_script() {
   fi
 }
 
-# Prints a jar of the project that is missing, or a source that has changed. A folder tells of a deleted file.
+# Prints a jar of the project that is missing, or a source that has changed.
 what_to_build_in_project() {
   local service
   grep -qsxF "$home" "$project_stamp" || { printf '%s\n' "$project_stamp"; return; }
   for service in $(service_modules "$project"); do
     [ -f "$project/$service/target/$service.jar" ] || printf '%s\n' "$service"
   done
-  (cd "$project" && find . \( -path ./data -o -path ./.git -o -name target ! -path '*/src/*' \) -prune -o \
-    \( -name pom.xml -o -path '*/src/main/*' \) -newer "$project_stamp" -print -quit)
+  source_newer_than "$project_stamp" "$project"
   $archive || source_newer_than "$project_stamp"
 }
 
@@ -80,4 +78,19 @@ build_project() {
   rm -rf "$project_stamp" "$project"/*/target/classes
   run_maven "$project" "$project" -Dmaven.test.skip package
   mv "$project_stamp.next" "$project_stamp"
+}
+
+rebuild_in_project() { # MODULE
+  if ! grep -qsxF "$home" "$project_stamp" || { ! $archive && [ -n "$(source_newer_than "$project_stamp")" ]; }; then
+    install_libraries --if-outdated
+  fi
+  # Such a short build ends before the optimizing compiler pays off.
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" rebuild "$project" "$1" -Dmaven.test.skip
+}
+
+# Writes the messages of a new service into the project's AsyncAPI document.
+accept_contracts() {
+  [ -f "$project/contracts/asyncapi.yaml" ] || return 0
+  (install_libraries --if-outdated && run_maven "$project" contracts/asyncapi.yaml -pl contracts -Dcontracts.accept test) ||
+    printf "highwater: the service is added, but its messages are not in asyncapi.yaml before 'mvn test -Dcontracts.accept'\n" >&2
 }

@@ -16,7 +16,7 @@ tests:
           - exp_labels: {severity: critical, job: broker, service: broker-2, instance: "broker-2:9404"}
             exp_annotations:
               summary: broker-2 does not answer; the others go on without it, but not without another one
-              look: docker compose ps; docker compose logs broker-2
+              look: the log of broker-2
 
   - name: no bundled broker, because Apache Kafka replaces it
     interval: 15s
@@ -105,7 +105,7 @@ tests:
           - exp_labels: {severity: warning, service: order-service}
             exp_annotations:
               summary: order-service fails 10% of its requests
-              look: docker compose logs order-service
+              look: the log of order-service
 
   - name: an order that does not end
     interval: 15s
@@ -115,14 +115,14 @@ tests:
       - series: 'saga_oldest_age_seconds{state="NEEDS_OPERATOR"}'
         values: 0+1000x40
     alert_rule_test:
-      - {alertname: OrdersStuck, eval_time: 2m, exp_alerts: []}
-      - alertname: OrdersStuck
+      - {alertname: SagaStuck, eval_time: 2m, exp_alerts: []}
+      - alertname: SagaStuck
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: an order has been under way for 3m 0s
-              look: "GET /sagas?state=RUNNING of the saga-orchestrator: its timeline says what it waits for"
+              summary: a saga has been under way for 3m 0s
+              look: "the console's page Sagas: its timeline says what it waits for"
 
   - name: a consumer that falls behind
     interval: 15s
@@ -139,7 +139,7 @@ tests:
           - exp_labels: {severity: warning, service: saga-orchestrator, topic: saga_replies}
             exp_annotations:
               summary: saga-orchestrator has 2000 records of saga_replies before it
-              look: docker compose logs saga-orchestrator
+              look: the log of saga-orchestrator
 
   - name: the first record that a service cannot handle, whose counter begins with it
     interval: 15s
@@ -487,5 +487,5 @@ tests:
           - exp_labels: {severity: warning, service: payment-service}
             exp_annotations:
               summary: payment-service fails 100% of its requests
-              look: docker compose logs payment-service
+              look: the log of payment-service
       - {alertname: OrdersRefused, eval_time: 6m, exp_alerts: []}

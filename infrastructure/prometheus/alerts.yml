@@ -11,7 +11,7 @@ groups:
         labels: {severity: critical, link: service, job: services}
         annotations:
           summary: "{{ $labels.service }} does not answer"
-          look: "docker compose ps; docker compose logs {{ $labels.service }}"
+          look: "the log of {{ $labels.service }}"
 
       - alert: InstanceDown
         expr: up{job="services"} == 0 and on (service) up{job="services"} == 1
@@ -19,7 +19,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.service }} at {{ $labels.instance }} does not answer; its other instances go on"
-          look: "docker compose ps; docker compose logs {{ $labels.service }}"
+          look: "the log of {{ $labels.service }}"
 
       # A stopped container loses its name and disappears from the targets. So a broker that was up within the last hour
       # counts too.
@@ -31,7 +31,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.service }} does not answer; the others go on without it, but not without another one"
-          look: "docker compose ps; docker compose logs {{ $labels.service }}"
+          look: "the log of {{ $labels.service }}"
 
       # Measured by the relay, which asks every database every few seconds.
       - alert: DatabaseUnavailable
@@ -58,7 +58,7 @@ groups:
           summary: "{{ $labels.service }}: {{ $value }} threads wait for a database connection"
           look: "slow statements in PostgreSQL, spring.datasource.hikari.maximum-pool-size"
 
-      # Refused orders are no errors, and have their own alert.
+      # Requests that admission control refuses are no errors, and have their own alert.
       - alert: ServerErrors
         expr: >-
           (sum by (service) (rate(http_server_requests_seconds_count{status=~"5..", uri!~"/actuator.*"}[2m]))
@@ -70,51 +70,26 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.service }} fails {{ $value | humanizePercentage }} of its requests"
-          look: "docker compose logs {{ $labels.service }}"
+          look: "the log of {{ $labels.service }}"
 
-  - name: orders
+  - name: sagas
     rules:
-      - alert: OrdersStuck
+      - alert: SagaStuck
         expr: >-
           max(saga_oldest_age_seconds{state=~"RUNNING|COMPENSATING"}) > 120
           unless on () ALERTS{alertstate="firing", link=~"service|database|relay|broker|consumer"}
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "an order has been under way for {{ $value | humanizeDuration }}"
-          look: "GET /sagas?state=RUNNING of the saga-orchestrator: its timeline says what it waits for"
-
-      # Also while a link is down, because customers notice it.
-      - alert: OrdersRefused
-        expr: sum by (service) (rate(order_admission_refused_total[1m])) > 0
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "admission control refuses {{ $value | humanize }} orders a second"
-          look: "docs/operations.md, Orders are refused"
+          summary: "a saga has been under way for {{ $value | humanizeDuration }}"
+          look: "the console's page Sagas: its timeline says what it waits for"
 
       - alert: SagaNeedsOperator
         expr: max without (instance) (saga_active{state="NEEDS_OPERATOR"}) > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} orders wait for a person to decide"
-          look: "GET /sagas?state=NEEDS_OPERATOR of the saga-orchestrator"
-
-      - alert: NotificationsParked
-        expr: max(notification_dlq_depth{status="PARKED"}) > 0
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $value }} notifications were given up"
-          look: "GET /dlq?status=PARKED of the notification-service"
-
-      # The circuit itself is open for seconds at a time, between its trials.
-      - alert: ProviderCut
-        expr: max by (channel) (notification_provider_failing) == 1
-        for: 1m
-        labels: {severity: warning, link: provider, name: "{{ $labels.channel | toLower }}"}
-        annotations:
-          summary: "the provider of {{ $labels.channel }} fails so often that its circuit opens; messages wait"
-          look: "the provider; GET /notifications?status=RETRYING of the notification-service"
+          summary: "{{ $value }} sagas wait for a person to decide"
+          look: "the console's page Attention"
 
   - name: messages
     rules:
@@ -233,7 +208,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.service }} has {{ $value }} records of {{ $labels.topic }} before it"
-          look: "docker compose logs {{ $labels.service }}"
+          look: "the log of {{ $labels.service }}"
 
       - alert: ConsumerPaused
         expr: max by (service) (highwater_consumer_paused) == 1 unless on () ALERTS{alertstate="firing", link=~"database|broker"}
@@ -324,7 +299,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $value }} partitions are offline because their disk failed"
-          look: "docker compose logs {{ $labels.service }}"
+          look: "the log of {{ $labels.service }}"
 
       - alert: BrokerDiskLow
         expr: highwater_log_directory_free_bytes < 0.1 * highwater_log_directory_capacity_bytes or highwater_log_directory_free_bytes < 2 * highwater_log_directory_reserve_bytes
@@ -400,3 +375,31 @@ groups:
         annotations:
           summary: "one flush in a hundred takes longer than {{ $value | humanizeDuration }}"
           look: "what else writes to this disk"
+
+  # The sample application. './highwater new deployment' gives a project only what is above this line.
+  - name: orders
+    rules:
+      # Also while a link is down, because customers notice it.
+      - alert: OrdersRefused
+        expr: sum by (service) (rate(order_admission_refused_total[1m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "admission control refuses {{ $value | humanize }} orders a second"
+          look: "docs/operations.md, Orders are refused"
+
+      - alert: NotificationsParked
+        expr: max(notification_dlq_depth{status="PARKED"}) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} notifications were given up"
+          look: "GET /dlq?status=PARKED of the notification-service"
+
+      # The circuit itself is open for seconds at a time, between its trials.
+      - alert: ProviderCut
+        expr: max by (channel) (notification_provider_failing) == 1
+        for: 1m
+        labels: {severity: warning, link: provider, name: "{{ $labels.channel | toLower }}"}
+        annotations:
+          summary: "the provider of {{ $labels.channel }} fails so often that its circuit opens; messages wait"
+          look: "the provider; GET /notifications?status=RETRYING of the notification-service"

@@ -14,5 +14,11 @@
       <groupId>io.highwater</groupId>
       <artifactId>message-type</artifactId>
     </dependency>
+    <!-- ContractsTest describes the messages as the outbox writes them. -->
+    <dependency>
+      <groupId>io.highwater</groupId>
+      <artifactId>highwater-outbox</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

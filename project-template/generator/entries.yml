@@ -14,6 +14,13 @@ services.yml:
       writes: [venue_events, saga_replies]
       page: /bookings
 
+contracts/src/test/java/com/example/myproject/contracts/ContractsTest.java:
+- before: '^ *\.(?:services|assertCompatibleWith)\('
+  text: |2
+                    .topic(VenueMessages.COMMANDS, VenueMessages.Book.class, VenueMessages.Cancel.class)
+                    .topic(VenueMessages.REPLIES, VenueMessages.Reply.class)
+                    .topic(VenueMessages.EVENTS, VenueMessages.BookingChanged.class)
+
 pom.xml:
 - before: '^ *</modules>'
   text: |2
@@ -27,6 +34,7 @@ docker-compose.yml:
   text: |2+
       venue:
         <<: *service
+        image: my-project/venue
         build: {context: ., args: {SERVICE: venue}}
         ports: ["127.0.0.1:${HIGHWATER_PORT_VENUE:-8051}:8080"]
 

@@ -49,14 +49,25 @@
         <include>infrastructure/project.sh</include>
         <include>infrastructure/docker</include>
         <include>infrastructure/docker/broker.properties</include>
+        <include>infrastructure/docker/highwater</include>
         <include>infrastructure/docker/is-healthy</include>
         <include>infrastructure/docker/start</include>
+        <include>infrastructure/generated.txt</include>
+        <include>infrastructure/grafana/</include>
         <include>infrastructure/java/</include>
+        <include>infrastructure/kubernetes/</include>
         <include>infrastructure/postgres</include>
         <include>infrastructure/postgres/init.sql</include>
         <include>infrastructure/postgres/postgresql.conf</include>
+        <include>infrastructure/prometheus</include>
+        <include>infrastructure/prometheus/alerts.yml</include>
+        <include>infrastructure/prometheus/kustomization.yaml</include>
         <include>infrastructure/redis/</include>
       </includes>
+      <excludes>
+        <exclude>infrastructure/kubernetes/README.md</exclude>
+        <exclude>infrastructure/kubernetes/try-kubernetes</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

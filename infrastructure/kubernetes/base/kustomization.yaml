@@ -1,7 +1,8 @@
-# The secured platform with its own brokers and PostgreSQL. Manual: ../README.md
+# The secured platform with its own brokers and PostgreSQL. './highwater new deployment' writes this folder from
+# services.yml, so your changes belong in ../overlays.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-namespace: highwater
+namespace: "highwater"
 resources:
   - namespace.yaml
   - runner.yaml
@@ -20,8 +21,11 @@ configMapGenerator:
       - HIGHWATER_REDIS_PORT=6379
       - HIGHWATER_COMPILER=quick
       - HIGHWATER_LOG_FORMAT=short
+  # For the runner, the relay and the console.
+  - name: service-list
+    files: [services.yml]
 labels:
-  - pairs: {app.kubernetes.io/part-of: highwater}
+  - pairs: {app.kubernetes.io/part-of: "highwater"}
     includeTemplates: true
 patches:
   - path: confined.yaml

@@ -1,5 +1,5 @@
-# Makes the Secrets and the users at each start. Then it waits for commands:
-#   kubectl -n highwater exec deploy/runner -- highwater demo
+# Makes the Secrets, the users and the databases at each start. Then it waits for commands:
+#   kubectl -n highwater exec deploy/runner -- highwater token
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -22,6 +22,8 @@ spec:
           image: highwater/runner
           imagePullPolicy: Never
           command: [highwater, secure-kubernetes]
+          env:
+            - {name: HIGHWATER_SERVICES_FILE, value: /list/services.yml}
           resources:
             requests: {cpu: 10m, memory: 64Mi}
             limits: {memory: 384Mi}
@@ -32,6 +34,7 @@ spec:
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
             - {name: secrets, mountPath: /secrets}
+            - {name: list, mountPath: /list, readOnly: true}
             - {name: tmp, mountPath: /tmp}
             - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
       containers:
@@ -43,12 +46,15 @@ spec:
             - configMapRef: {name: settings}
           env:
             - {name: HIGHWATER_KAFKA_PROPERTIES_FILE, value: /secrets/admin.properties}
+            - {name: HIGHWATER_SERVICES_FILE, value: /list/services.yml}
           resources:
             requests: {cpu: 10m, memory: 64Mi}
             limits: {memory: 384Mi}
           volumeMounts:
             - {name: secrets, mountPath: /secrets, readOnly: true}
+            - {name: list, mountPath: /list, readOnly: true}
       volumes:
+        - {name: list, configMap: {name: service-list}}
         - {name: secrets, emptyDir: {medium: Memory}}
         - {name: tmp, emptyDir: {}}
         # By hand, so that only the init container has the token.
@@ -76,15 +82,15 @@ rules:
       - broker
       - postgres
       - redis
-      - console
       - order-service
       - inventory-service
       - payment-service
       - saga-orchestrator
       - notification-service
-      - notification-dead-letter-worker
       - outbox-relay
       - order-insights
+      - notification-dead-letter-worker
+      - console
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

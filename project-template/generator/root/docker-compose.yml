@@ -22,6 +22,7 @@ x-platform-environment: &platform-environment
   <<: *environment
   HIGHWATER_SERVICES_FILE: /services.yml
   HIGHWATER_CONSOLE_MEETINGS: http://meetings:8080
+  HIGHWATER_CONSOLE_VENUE: http://venue:8080
   HIGHWATER_CONSOLE_OUTBOX_RELAY: http://outbox-relay:8080
 
 x-service: &service
@@ -40,8 +41,15 @@ x-service: &service
 services:
   meetings:
     <<: *service
+    image: my-project/meetings
     build: {context: ., args: {SERVICE: meetings}}
     ports: ["127.0.0.1:${HIGHWATER_PORT_MEETINGS:-8050}:8080"]
+
+  venue:
+    <<: *service
+    image: my-project/venue
+    build: {context: ., args: {SERVICE: venue}}
+    ports: ["127.0.0.1:${HIGHWATER_PORT_VENUE:-8051}:8080"]
 
   outbox-relay:
     <<: *service

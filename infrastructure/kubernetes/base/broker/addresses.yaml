@@ -14,7 +14,7 @@ metadata: {name: broker-1}
 spec:
   publishNotReadyAddresses: true
   selector: {statefulset.kubernetes.io/pod-name: broker-1}
-  ports: [{name: kafka, port: 9092}]
+  ports: [{name: kafka, port: 9092}, {name: http, port: 9404}]
 ---
 apiVersion: v1
 kind: Service
@@ -22,7 +22,7 @@ metadata: {name: broker-2}
 spec:
   publishNotReadyAddresses: true
   selector: {statefulset.kubernetes.io/pod-name: broker-2}
-  ports: [{name: kafka, port: 9092}]
+  ports: [{name: kafka, port: 9092}, {name: http, port: 9404}]
 ---
 apiVersion: v1
 kind: Service
@@ -30,4 +30,4 @@ metadata: {name: broker-3}
 spec:
   publishNotReadyAddresses: true
   selector: {statefulset.kubernetes.io/pod-name: broker-3}
-  ports: [{name: kafka, port: 9092}]
+  ports: [{name: kafka, port: 9092}, {name: http, port: 9404}]

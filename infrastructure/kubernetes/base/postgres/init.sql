@@ -1,20 +1,20 @@
--- Run once as superuser on an empty server. Creates a database and an owner for each service, and the relay's role.
+-- For a server of your own: run it once as superuser. Creates a database and an owner for each service, and the relay's role.
 -- No role can log in before it is given a password.
 CREATE ROLE relay LOGIN REPLICATION;
 -- PostgreSQL would log ten lines for each new stream. The relay gets the errors of its sessions, and logs them itself.
 ALTER ROLE relay SET log_min_messages = fatal;
 
-CREATE ROLE orders LOGIN;
-CREATE DATABASE orders OWNER orders;
+CREATE ROLE "orders" LOGIN;
+CREATE DATABASE "orders" OWNER "orders";
 
-CREATE ROLE inventory LOGIN;
-CREATE DATABASE inventory OWNER inventory;
+CREATE ROLE "inventory" LOGIN;
+CREATE DATABASE "inventory" OWNER "inventory";
 
-CREATE ROLE payments LOGIN;
-CREATE DATABASE payments OWNER payments;
+CREATE ROLE "payments" LOGIN;
+CREATE DATABASE "payments" OWNER "payments";
 
-CREATE ROLE sagas LOGIN;
-CREATE DATABASE sagas OWNER sagas;
+CREATE ROLE "sagas" LOGIN;
+CREATE DATABASE "sagas" OWNER "sagas";
 
-CREATE ROLE notifications LOGIN;
-CREATE DATABASE notifications OWNER notifications;
+CREATE ROLE "notifications" LOGIN;
+CREATE DATABASE "notifications" OWNER "notifications";

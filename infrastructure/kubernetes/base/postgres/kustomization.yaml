@@ -3,7 +3,7 @@ kind: Kustomization
 resources: [postgres.yaml]
 configMapGenerator:
   - name: postgres-settings
-    files: [postgresql.conf, init.sql]
+    files: [postgresql.conf]
 labels:
   - pairs: {app.kubernetes.io/component: postgres}
     includeTemplates: true

@@ -1,4 +1,4 @@
-# One server without a standby. For more, run PostgreSQL with an operator, and use the overlay `external`.
+# One server without a standby. For more, run PostgreSQL with an operator, and use the component `external-postgres`.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: postgres}
@@ -32,11 +32,11 @@ spec:
                 secretKeyRef: {name: postgres, key: password}
           ports:
             - {name: postgres, containerPort: 5432}
-          # The server listens only on its socket while it creates the databases. The query asks for the last of them.
+          # The server listens only on its socket while it sets itself up. The runner then creates the databases.
           # There is no liveness probe: a restart does not shorten a recovery.
           readinessProbe:
             exec:
-              command: [sh, -c, "pg_isready -h 127.0.0.1 && psql -U postgres -d notifications -qtc 'SELECT 1'"]
+              command: [pg_isready, -h, 127.0.0.1]
             periodSeconds: 5
             timeoutSeconds: 10
             failureThreshold: 6
@@ -47,7 +47,6 @@ spec:
             - {name: data, mountPath: /var/lib/postgresql}
             - {name: socket, mountPath: /var/run/postgresql}
             - {name: settings, mountPath: /etc/postgresql/postgresql.conf, subPath: postgresql.conf, readOnly: true}
-            - {name: settings, mountPath: /docker-entrypoint-initdb.d/init.sql, subPath: init.sql, readOnly: true}
       volumes:
         - {name: tmp, emptyDir: {}}
         - {name: socket, emptyDir: {}}

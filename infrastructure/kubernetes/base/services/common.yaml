@@ -14,6 +14,8 @@ spec:
           imagePullPolicy: Never
           envFrom:
             - configMapRef: {name: settings}
+          env:
+            - {name: SPRING_CONFIG_ADDITIONALLOCATION, value: "file:/secrets/service/"}
           ports:
             - {name: http, containerPort: 8080}
           # Ten minutes, for all JVMs starting together on two cores.
@@ -35,9 +37,6 @@ spec:
           lifecycle:
             preStop:
               sleep: {seconds: 5}
-          # No limit for the processor: a start takes many times what a running service does.
-          resources:
-            limits: {memory: 512Mi}
           volumeMounts:
             - {name: secrets, mountPath: /secrets/service, readOnly: true}
       volumes:

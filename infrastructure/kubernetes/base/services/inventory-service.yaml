@@ -11,10 +11,14 @@ spec:
       containers:
         - name: main
           image: highwater/inventory-service
+          args: []
           env:
-            - {name: HIGHWATER_HEAP, value: 96m}
+            - {name: HIGHWATER_HEAP, value: "96m"}
+          # No limit for the processor: a start takes many times what a running service does.
           resources:
-            requests: {cpu: 40m, memory: 288Mi}
+            requests: {cpu: 50m, memory: 256Mi}
+            limits: {memory: 512Mi}
+          volumeMounts: []
       volumes:
         - {name: secrets, secret: {secretName: inventory-service}}
 ---
@@ -22,6 +26,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: inventory-service}
 spec:
+  sessionAffinity: None
   selector: {app.kubernetes.io/name: inventory-service}
   ports: [{name: http, port: 8080}]
 ---

@@ -8,9 +8,9 @@ resources:
   - payment-service.yaml
   - saga-orchestrator.yaml
   - notification-service.yaml
-  - notification-dead-letter-worker.yaml
   - outbox-relay.yaml
   - order-insights.yaml
+  - notification-dead-letter-worker.yaml
   - console.yaml
 labels:
   - pairs: {app.kubernetes.io/component: service}

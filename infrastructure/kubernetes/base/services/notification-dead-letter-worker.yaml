@@ -11,11 +11,14 @@ spec:
       containers:
         - name: main
           image: highwater/notification-service
+          args: ["--highwater.notification.mode=dead-letter-worker"]
           env:
-            - {name: HIGHWATER_HEAP, value: 112m}
-            - {name: HIGHWATER_NOTIFICATION_MODE, value: dead-letter-worker}
+            - {name: HIGHWATER_HEAP, value: "112m"}
+          # No limit for the processor: a start takes many times what a running service does.
           resources:
-            requests: {cpu: 30m, memory: 320Mi}
+            requests: {cpu: 50m, memory: 272Mi}
+            limits: {memory: 512Mi}
+          volumeMounts: []
       volumes:
         - {name: secrets, secret: {secretName: notification-dead-letter-worker}}
 ---
@@ -23,6 +26,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: notification-dead-letter-worker}
 spec:
+  sessionAffinity: None
   selector: {app.kubernetes.io/name: notification-dead-letter-worker}
   ports: [{name: http, port: 8080}]
 ---

@@ -11,10 +11,14 @@ spec:
       containers:
         - name: main
           image: highwater/notification-service
+          args: []
           env:
-            - {name: HIGHWATER_HEAP, value: 128m}
+            - {name: HIGHWATER_HEAP, value: "128m"}
+          # No limit for the processor: a start takes many times what a running service does.
           resources:
-            requests: {cpu: 80m, memory: 320Mi}
+            requests: {cpu: 50m, memory: 288Mi}
+            limits: {memory: 512Mi}
+          volumeMounts: []
       volumes:
         - {name: secrets, secret: {secretName: notification-service}}
 ---
@@ -22,6 +26,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: notification-service}
 spec:
+  sessionAffinity: None
   selector: {app.kubernetes.io/name: notification-service}
   ports: [{name: http, port: 8080}]
 ---

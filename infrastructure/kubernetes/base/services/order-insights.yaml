@@ -1,4 +1,3 @@
-# Each instance has half of the state, and a standby replica of the other half.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: order-insights}
@@ -14,17 +13,17 @@ spec:
       containers:
         - name: main
           image: highwater/order-insights
+          args: []
           env:
-            - {name: HIGHWATER_HEAP, value: 128m}
-            - {name: HIGHWATER_DATA, value: /data}
+            - {name: HIGHWATER_HEAP, value: "128m"}
+            - {name: HIGHWATER_DATA, value: "/data"}
             - {name: HIGHWATER_INSIGHTS_STATE_DIRECTORY, value: /data}
-            - name: HIGHWATER_INSIGHTS_ADVERTISED_HOST
-              valueFrom:
-                fieldRef: {fieldPath: status.podIP}
+            - {name: HIGHWATER_INSIGHTS_ADVERTISED_HOST, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+          # No limit for the processor: a start takes many times what a running service does.
           resources:
-            requests: {cpu: 50m, memory: 256Mi}
-          volumeMounts:
-            - {name: data, mountPath: /data}
+            requests: {cpu: 50m, memory: 288Mi}
+            limits: {memory: 512Mi}
+          volumeMounts: [{name: data, mountPath: /data}]
       volumes:
         - {name: secrets, secret: {secretName: order-insights}}
   volumeClaimTemplates:
@@ -38,6 +37,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: order-insights}
 spec:
+  sessionAffinity: None
   selector: {app.kubernetes.io/name: order-insights}
   ports: [{name: http, port: 8080}]
 ---

@@ -11,10 +11,14 @@ spec:
       containers:
         - name: main
           image: highwater/order-service
+          args: []
           env:
-            - {name: HIGHWATER_HEAP, value: 192m}
+            - {name: HIGHWATER_HEAP, value: "192m"}
+          # No limit for the processor: a start takes many times what a running service does.
           resources:
-            requests: {cpu: 50m, memory: 288Mi}
+            requests: {cpu: 50m, memory: 352Mi}
+            limits: {memory: 512Mi}
+          volumeMounts: []
       volumes:
         - {name: secrets, secret: {secretName: order-service}}
 ---
@@ -22,6 +26,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: order-service}
 spec:
+  sessionAffinity: None
   selector: {app.kubernetes.io/name: order-service}
   ports: [{name: http, port: 8080}]
 ---

@@ -11,10 +11,14 @@ spec:
       containers:
         - name: main
           image: highwater/saga-orchestrator
+          args: []
           env:
-            - {name: HIGHWATER_HEAP, value: 112m}
+            - {name: HIGHWATER_HEAP, value: "112m"}
+          # No limit for the processor: a start takes many times what a running service does.
           resources:
-            requests: {cpu: 50m, memory: 256Mi}
+            requests: {cpu: 50m, memory: 272Mi}
+            limits: {memory: 512Mi}
+          volumeMounts: []
       volumes:
         - {name: secrets, secret: {secretName: saga-orchestrator}}
 ---
@@ -22,6 +26,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: saga-orchestrator}
 spec:
+  sessionAffinity: None
   selector: {app.kubernetes.io/name: saga-orchestrator}
   ports: [{name: http, port: 8080}]
 ---

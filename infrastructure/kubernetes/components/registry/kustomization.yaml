@@ -1,5 +1,4 @@
 # Pulls the platform's images from your registry. The overlay that uses this component names it in the ConfigMap `images`.
-# Manual: ../../README.md
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

@@ -31,18 +31,21 @@ class ArchitectureTest {
             "(?i)shop|\\borders|order(-|_|Id)|inventory|payment|orchestrator|notification|insights|alice";
 
     /// The base layer, on which every package may depend.
-    private static final DescribedPredicate<JavaClass> BASE =
-            resideInAnyPackage(ROOT + "topology").or(JavaClass.Predicates.equivalentTo(PlatformException.class));
+    private static final DescribedPredicate<JavaClass> BASE = resideInAnyPackage(ROOT + "topology")
+            .or(JavaClass.Predicates.belongToAnyOf(PlatformException.class, WrongResultException.class));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         shop.extension | shop shop.command
-        shop.command   | shop shop.chaos shop.demo shop.load shop.reconcile command directory launch secure
-        shop.chaos     | shop shop.demo shop.reconcile shop.reconcile.rules directory launch log supervision
+        shop.command   | shop shop.chaos shop.demo shop.load shop.reconcile command directory launch load secure workload
+        shop.chaos     | shop shop.demo shop.reconcile shop.reconcile.rules directory workload
         shop.reconcile | shop shop.demo shop.reconcile.rules directory
-        shop.load      | shop shop.demo directory output supervision
+        shop.load      | shop shop.demo directory load workload
         shop.demo      | shop directory
         shop.reconcile.rules | shop
+        chaos     | directory log supervision workload
+        load      | directory output supervision workload
+        workload  | directory launch
         move      | directory launch platform
         platform  | directory launch output postgres secure supervision
         supervision | directory launch output

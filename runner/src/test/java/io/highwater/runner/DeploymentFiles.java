@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceDefinition;
 import io.highwater.kafka.internal.PropertiesFile;
+import io.highwater.runner.generator.DeploymentGenerator;
 import io.highwater.runner.topology.SharedSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,8 +24,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Checks the deployment files of a checkout that duplicate information from `services.yml`.
 public record DeploymentFiles(Path checkout) {
-    private static final String KUBERNETES = "infrastructure/kubernetes/";
-
     /// Returns a parser with a raised alias limit, because each service adds aliases to a Compose file.
     public static Yaml yaml() {
         var options = new LoaderOptions();
@@ -53,6 +52,12 @@ public record DeploymentFiles(Path checkout) {
         assertThat(list("infrastructure/prometheus/prometheus.yml", "/scrape_configs/0/dns_sd_configs/0/names"))
                 .as("prometheus.yml")
                 .containsExactlyInAnyOrderElementsOf(watched);
+        new DeploymentGenerator(checkout, checkout)
+                .files()
+                .forEach((file, text) -> assertThat(file)
+                        .as("run './highwater new deployment'")
+                        .content()
+                        .isEqualToNormalizingNewlines(text));
     }
 
     private void assertBuilt(String module) throws IOException {
@@ -82,25 +87,13 @@ public record DeploymentFiles(Path checkout) {
 
     private void assertDatabase(ServiceDefinition service) throws IOException {
         assertHas("infrastructure/postgres/init.sql", "CREATE DATABASE %1$s OWNER %1$s;", service.database());
-        assertHas(KUBERNETES + "base/postgres/init.sql", "CREATE DATABASE %1$s OWNER %1$s;", service.database());
-        assertHas(
-                KUBERNETES + "overlays/external/postgres-logins.yaml",
-                "(?s)name: %s}.*key: %s}",
-                service.name(),
-                service.database());
     }
 
-    /// `ManifestsTest` compares the remaining Kubernetes settings with the Compose file.
     private void assertDeployed(ServiceDefinition service) throws IOException {
         String name = service.name();
         String address = SharedSettings.variable("HIGHWATER_CONSOLE_", name);
         assertHas("docker-compose.yml", "%s: http://%s:8080", address, name);
         assertHas("docker-compose.scale.yml", "\n  %s:", name);
-        assertHas(KUBERNETES + "base/runner.yaml", "\n      - %s\\s", name);
-        assertHas(KUBERNETES + "base/services/console.yaml", "%s, value: .http://%s-pods:8080", address, name);
-        assertHas(KUBERNETES + "base/services/" + name + ".yaml", "HIGHWATER_HEAP, value: %s", service.heap());
-        assertThat(list(KUBERNETES + "base/services/kustomization.yaml", "/resources"))
-                .contains(name + ".yaml");
     }
 
     @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are not on the class path

@@ -3,7 +3,8 @@ package io.highwater.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.runner.shop.chaos.ChaosExperiment;
+import io.highwater.runner.chaos.ChaosExperiment;
+import io.highwater.runner.shop.command.ShopWork;
 import io.highwater.runner.topology.Ports;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -33,8 +34,9 @@ class ChaosIT {
         try (var out = new PrintStream(said, true, StandardCharsets.UTF_8);
                 var rows = new NumberedRows(platform);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var chaos = threads.submit(
-                    () -> new ChaosExperiment(platform.directory(), out, SEED, ORDERS_A_SECOND, DURATION).run());
+            var orders = new ShopWork().workload(platform.directory());
+            var chaos = threads.submit(() ->
+                    new ChaosExperiment(platform.directory(), orders, out, SEED, ORDERS_A_SECOND, DURATION).run());
             var writing = threads.submit(() -> await().forever().until(() -> {
                 rows.write(3);
                 return chaos.isDone();

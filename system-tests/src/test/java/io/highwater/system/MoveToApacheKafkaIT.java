@@ -3,12 +3,14 @@ package io.highwater.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.highwater.runner.shop.chaos.InvariantChecker;
+import io.highwater.runner.directory.Retry;
 import io.highwater.runner.shop.chaos.OrderWorkload;
+import io.highwater.runner.workload.ConsumerLag;
+import io.highwater.runner.workload.SteadyRate;
 import io.highwater.testing.kafka.ApacheKafka;
 import io.highwater.testing.kafka.ApacheKafkaSettings;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +21,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(named = "system.cluster", matches = "apache-kafka", disabledReason = "needs -Pon-apache-kafka")
 @Tag("full")
 class MoveToApacheKafkaIT {
-    private static final String RUN = "move";
     private static final Duration DURATION = Duration.ofMinutes(1);
     private static final int ORDERS_A_SECOND = 3;
 
@@ -34,14 +35,12 @@ class MoveToApacheKafkaIT {
                 var platform = Platform.startOn(new BundledBrokers(), data.resolve("platform"), PORT_OFFSET);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var shop = Shop.of(platform).client();
-            var checker = new InvariantChecker(shop, Map.of("bootstrap.servers", kafka.bootstrapServers()));
-            var customers = new OrderWorkload(shop, RUN);
-            customers.moveIn(RUN);
-            checker.open();
-            var ordering = threads.submit(() -> {
-                customers.orderUntil(Instant.now().plus(DURATION), ORDERS_A_SECOND);
-                return true;
-            });
+            Map<String, Object> target = Map.of("bootstrap.servers", kafka.bootstrapServers());
+            var customers = new OrderWorkload(shop, target);
+            customers.open();
+            var retry = new Retry(Duration.ofMinutes(10));
+            var ordering = threads.submit(() -> new SteadyRate(ORDERS_A_SECOND)
+                    .run(DURATION, (number, _) -> customers.performUntilDone(number, retry)));
             await().atMost(DURATION).until(() -> customers.placed().size() > 30);
 
             Platform.Result preview =
@@ -61,11 +60,12 @@ class MoveToApacheKafkaIT {
 
             assertThat(move.exitCode()).as(move.output()).isZero();
             System.out.println(move.output());
-            assertThat(ordering.get()).isTrue();
-            assertThat(checker.check(customers.placed(), customers.names()))
+            assertThat(ordering.get()).hasSameSizeAs(customers.placed());
+            assertThat(customers.check())
                     .allSatisfy(verdict -> assertThat(verdict.complaints())
                             .as(verdict.promise())
                             .isEmpty());
+            await().atMost(Duration.ofMinutes(6)).until(() -> new ConsumerLag(target).complaints(), List::isEmpty);
             var outboxes = new Outboxes(platform);
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(

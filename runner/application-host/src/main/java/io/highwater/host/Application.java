@@ -53,7 +53,7 @@ record Application(Path jar, Path log, List<String> arguments) {
                 jar,
                 Application.class.getProtectionDomain().getCodeSource().getLocation());
         Thread.currentThread().setContextClassLoader(classes);
-        // // A FileChannel would be closed when a logging thread is interrupted.
+        // A FileChannel would be closed when a logging thread is interrupted.
         var ownLog = new ApplicationLog(new FileOutputStream(log.toFile(), true));
         LogRouter.assign(ownLog);
         LogRouter.assign(ownLog, classes);
@@ -66,9 +66,10 @@ record Application(Path jar, Path log, List<String> arguments) {
         Object instance = Modifier.isStatic(method.getModifiers()) ? null : BeanUtils.instantiateClass(main);
         Object[] parameters =
                 method.getParameterCount() == 0 ? new Object[0] : new Object[] {arguments.toArray(String[]::new)};
-        SpringApplication.withHook(new HostedRun(classes, ownLog, arguments, onReady), () -> {
-            ReflectionUtils.invokeMethod(method, instance, parameters);
-        });
+        SpringApplication.withHook(
+                new HostedRun(classes, ownLog, arguments, Path.of(name() + ".apart"), onReady), () -> {
+                    ReflectionUtils.invokeMethod(method, instance, parameters);
+                });
     }
 
     private String mainClass() throws IOException {

@@ -8,6 +8,7 @@ import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.core.NestedExceptionUtils;
 
 /// Starts the applications named in its arguments. If one fails to start, the JVM exits with code 1.
+/// An application is closed when the file `NAME.apart` appears in the working directory.
 ///
 /// ```
 /// java -cp application-host.jar:a.jar:b.jar io.highwater.host.ApplicationHost \

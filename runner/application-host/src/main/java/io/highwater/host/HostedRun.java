@@ -1,8 +1,11 @@
 package io.highwater.host;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringApplicationHook;
@@ -17,8 +20,12 @@ import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.io.DefaultResourceLoader;
 
 /// Adapts the `SpringApplication` that a `main` method runs to a shared JVM.
-record HostedRun(ClassLoader classes, ApplicationLog log, List<String> arguments, Runnable onReady)
+///
+/// @param closingFile the application is closed when this file appears, and the others run on
+record HostedRun(ClassLoader classes, ApplicationLog log, List<String> arguments, Path closingFile, Runnable onReady)
         implements SpringApplicationHook, SpringApplicationRunListener {
+    private static final Duration POLL = Duration.ofMillis(250);
+
     @Override
     public SpringApplicationRunListener getRunListener(SpringApplication application) {
         if (application.getResourceLoader() == null) {
@@ -38,6 +45,12 @@ record HostedRun(ClassLoader classes, ApplicationLog log, List<String> arguments
 
     @Override
     public void ready(ConfigurableApplicationContext context, @Nullable Duration timeTaken) {
+        Thread.ofPlatform().name("closer").daemon().start(() -> {
+            while (!Files.exists(closingFile)) {
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+            context.close();
+        });
         onReady.run();
     }
 

@@ -3,6 +3,7 @@ package io.highwater.runner.command;
 import io.highwater.catalog.ServiceCatalog;
 import io.highwater.catalog.ServiceCatalogException;
 import io.highwater.runner.PlatformException;
+import io.highwater.runner.WrongResultException;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.topology.PlatformExtension;
 import java.util.ArrayList;
@@ -97,7 +98,9 @@ public final class Commands {
 
     private static IExecutionExceptionHandler failure() {
         return (thrown, line, _) -> {
-            if (thrown instanceof PlatformException || thrown instanceof ServiceCatalogException) {
+            if (thrown instanceof PlatformException
+                    || thrown instanceof WrongResultException
+                    || thrown instanceof ServiceCatalogException) {
                 line.getErr().println("highwater: " + thrown.getMessage());
                 return line.getCommandSpec().exitCodeOnExecutionException();
             }

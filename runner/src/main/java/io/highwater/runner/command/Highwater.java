@@ -3,6 +3,7 @@ package io.highwater.runner.command;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.launch.Installation;
 import io.highwater.runner.secure.Tokens;
+import io.highwater.runner.topology.PortOptions;
 import io.highwater.runner.topology.Ports;
 import io.highwater.runner.topology.Project;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -32,7 +34,10 @@ import picocli.CommandLine.UseDefaultConverter;
             LogsCommand.class,
             TokenCommand.class,
             KillCommand.class,
+            RestartCommand.class,
             ScaleCommand.class,
+            ChaosCommand.class,
+            LoadCommand.class,
             NewCommand.class,
             InstallCommand.class,
             ImagesCommand.class,
@@ -71,8 +76,9 @@ public final class Highwater implements Callable<Integer> {
             paramLabel = "N",
             scope = ScopeType.INHERIT,
             converter = WholeNumber.PortOffset.class,
-            description = "Added to every port. The data directory remembers the ports for later commands.")
-    private int portOffset;
+            description =
+                    "Added to every port. The data directory remembers it, and each --port, for later commands and starts.")
+    private @Nullable Integer portOffset;
 
     @Option(
             names = "--port",
@@ -113,25 +119,21 @@ public final class Highwater implements Callable<Integer> {
         return Installation.find(directory());
     }
 
-    /// Returns the ports that the command line specifies for a platform with this number of brokers.
-    Ports givenPorts(int brokers) {
-        return Ports.of(portOffset, ports, brokers);
+    /// Returns the port options of the command line. Unless it has an offset, those of the last start fill in.
+    PortOptions portOptions() {
+        return portOffset == null ? directory().portOptions().with(ports) : new PortOptions(portOffset, ports);
     }
 
     /// Returns the ports stored in the data directory, or those of the command line if no platform has run there.
     public Ports ports() {
         return directory().isNew()
-                ? givenPorts(Ports.defaultBrokers())
+                ? portOptions().ports(Ports.defaultBrokers())
                 : directory().ports();
     }
 
     /// Returns the ports given with `--port`, by process name.
     Map<String, Integer> namedPorts() {
         return ports;
-    }
-
-    int portOffset() {
-        return portOffset;
     }
 
     public String url() {

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "images",
-        header = "Builds the Docker images that a project needs: broker, relay and console.",
+        header = "Builds the Docker images that a project needs: broker, relay, console and runner.",
         description = {"", "Their tag is the version of this Highwater. They are not published.", ""})
 final class ImagesCommand extends PlatformCommand {
     @Override

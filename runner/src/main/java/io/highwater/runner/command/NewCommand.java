@@ -4,6 +4,6 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "new",
-        header = "'new project NAME' writes a repository of your own, and 'new service NAME' adds a service.",
-        subcommands = {NewProjectCommand.class, NewServiceCommand.class})
+        header = "Writes a 'project NAME' of your own, a 'service NAME' in it, or its 'deployment' for Kubernetes.",
+        subcommands = {NewProjectCommand.class, NewServiceCommand.class, NewDeploymentCommand.class})
 final class NewCommand {}

@@ -2,6 +2,7 @@ package io.highwater.runner.command;
 
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.generator.AddedService;
+import io.highwater.runner.generator.DeploymentGenerator;
 import io.highwater.runner.generator.ProjectGenerator;
 import io.highwater.runner.generator.ServiceGenerator;
 import io.highwater.runner.generator.ServiceName;
@@ -76,6 +77,7 @@ final class NewServiceCommand extends PlatformCommand {
         added.byHand()
                 .forEach(text -> System.out.println(
                         "\nfound no insertion point for the following text, so add it yourself to " + text));
+        updateDeployment();
         System.out.printf("""
 
             stop the platform if it runs, and try:
@@ -83,6 +85,18 @@ final class NewServiceCommand extends PlatformCommand {
               ./highwater logs %s
               curl localhost:%s/bookings
             """, compose, name, added.port());
+    }
+
+    private void updateDeployment() {
+        DeploymentGenerator deployment = NewDeploymentCommand.generator(highwater());
+        try {
+            if (deployment.hasWritten()) {
+                NewDeploymentCommand.write(deployment);
+                System.out.println("updated infrastructure/kubernetes");
+            }
+        } catch (PlatformException e) {
+            System.out.println("\ninfrastructure/kubernetes lacks the service, because " + e.getMessage());
+        }
     }
 
     private static void writeProject(ServiceGenerator generator, Path project) throws IOException {

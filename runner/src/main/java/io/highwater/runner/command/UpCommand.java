@@ -4,6 +4,7 @@ import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.launch.TieredHistory;
 import io.highwater.runner.platform.Platform;
+import io.highwater.runner.topology.PortOptions;
 import io.highwater.runner.topology.Ports;
 import io.highwater.runner.topology.ProcessLayout;
 import java.util.HashMap;
@@ -90,6 +91,10 @@ final class UpCommand extends PlatformCommand {
                     + " environment; HIGHWATER_KAFKA_* is the login there: see docs/running-on-kafka.md.")
     private String bootstrapServers = "";
 
+    /// Set by `up --detach` for the runner that it starts, whose ports are not the user's options.
+    @Option(names = "--in-background", hidden = true)
+    private boolean inBackground;
+
     @Mixin
     private ClassArchiveOption classArchives = new ClassArchiveOption();
 
@@ -100,11 +105,15 @@ final class UpCommand extends PlatformCommand {
     public Integer call() throws InterruptedException {
         var layout = new ProcessLayout(light, without, scale);
         RunDirectory directory = highwater().directory();
-        Ports ports = highwater()
-                .givenPorts(brokers(directory))
+        PortOptions portOptions = highwater().portOptions();
+        Ports ports = portOptions
+                .ports(brokers(directory))
                 .withBootstrapServers(KafkaClusterOptions.of(bootstrapServers, directory));
         var installation = highwater().installation().withClassArchives(classArchives.areWritten());
         // If a platform is already running, the start is rejected below and must change nothing.
+        if (!inBackground && directory.runner().isEmpty()) {
+            remember(portOptions, directory);
+        }
         if (tiered && directory.runner().isEmpty()) {
             new TieredHistory(directory).switchOn(ports);
         }
@@ -113,10 +122,17 @@ final class UpCommand extends PlatformCommand {
             directory.secrets().secure();
         }
         var platform = new Platform(
-                installation, directory, connect ? ports.withConnect(highwater().portOffset()) : ports, layout);
+                installation, directory, connect ? ports.withConnect(portOptions.offset()) : ports, layout);
         return detach
                 ? platform.startDetached(healthTimeout.duration())
                 : platform.runInForeground(healthTimeout.duration(), verbose);
+    }
+
+    private static void remember(PortOptions options, RunDirectory directory) {
+        if (!options.equals(PortOptions.NONE) && options.equals(directory.portOptions())) {
+            System.out.printf("%s as last time; --port-offset 0 returns to the usual ports%n", options);
+        }
+        directory.writePortOptions(options);
     }
 
     /// Returns the number of brokers. An existing cluster keeps its size, because its brokers store the membership.

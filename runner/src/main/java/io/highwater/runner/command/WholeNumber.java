@@ -52,7 +52,7 @@ public abstract class WholeNumber implements ITypeConverter<Integer> {
     }
 
     /// A rate per second.
-    public static final class Rate extends WholeNumber {
+    static final class Rate extends WholeNumber {
         Rate() {
             super(1, 10_000);
         }
@@ -65,7 +65,7 @@ public abstract class WholeNumber implements ITypeConverter<Integer> {
         }
     }
 
-    public static final class Seed extends WholeNumber {
+    static final class Seed extends WholeNumber {
         Seed() {
             super(0, Integer.MAX_VALUE);
         }

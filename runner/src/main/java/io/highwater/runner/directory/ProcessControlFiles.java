@@ -9,12 +9,12 @@ import java.util.Optional;
 
 /// The files in `run/` through which the console monitors processes and keeps them stopped. `NAME.probe` lists a
 /// process's health check addresses, one per line. While `NAME.hold` exists, the process is not restarted; the file may
-/// describe when the hold ends.
+/// describe when the hold ends. `NAME.apart` makes the shared JVM close that application.
 public record ProcessControlFiles(RunDirectory directory) {
-    /// Deletes all probe and hold files: a new run starts all its processes, which may differ from the last run's.
+    /// Deletes all these files: a new run starts all its processes, which may differ from the last run's.
     public void clear() {
         Path folder = directory.folder("run");
-        try (var files = Files.newDirectoryStream(folder, "*.{probe,hold}")) {
+        try (var files = Files.newDirectoryStream(folder, "*.{probe,hold,apart}")) {
             for (Path file : files) {
                 Files.delete(file);
             }
@@ -24,12 +24,7 @@ public record ProcessControlFiles(RunDirectory directory) {
     }
 
     public void offer(String process, List<String> addresses) {
-        Path file = file(process + ".probe");
-        try {
-            Files.write(file, addresses);
-        } catch (IOException e) {
-            throw unwritable(file, e);
-        }
+        write(file(process + ".probe"), String.join("\n", addresses) + "\n");
     }
 
     /// Returns whether the runner supervises the process and has not stopped it permanently.
@@ -46,12 +41,11 @@ public record ProcessControlFiles(RunDirectory directory) {
     ///
     /// @param until completes the log message "it stays down until"
     public void hold(String process, String until) {
-        Path file = file(process + ".hold");
-        try {
-            Files.writeString(file, until);
-        } catch (IOException e) {
-            throw unwritable(file, e);
-        }
+        write(file(process + ".hold"), until);
+    }
+
+    public void setApart(String application) {
+        write(file(application + ".apart"), "");
     }
 
     public void release(String process) {
@@ -70,6 +64,14 @@ public record ProcessControlFiles(RunDirectory directory) {
 
     private Path file(String name) {
         return directory.folder("run").resolve(name);
+    }
+
+    private static void write(Path file, String text) {
+        try {
+            Files.writeString(file, text);
+        } catch (IOException e) {
+            throw unwritable(file, e);
+        }
     }
 
     private static void delete(Path file) {

@@ -17,7 +17,7 @@ public final class ProcessExit {
 
     private ProcessExit() {}
 
-    static boolean hasEnded(ProcessHandle process) {
+    public static boolean hasEnded(ProcessHandle process) {
         return isZombie(process) || !process.isAlive();
     }
 

@@ -5,6 +5,7 @@ import io.highwater.kafka.internal.AccessSettings;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.secure.Secrets;
 import io.highwater.runner.topology.Instance;
+import io.highwater.runner.topology.PortOptions;
 import io.highwater.runner.topology.Ports;
 import io.highwater.runner.topology.ProcessLayout;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -31,6 +33,9 @@ import java.util.stream.StreamSupport;
 public record RunDirectory(Path root) {
     private static final String RUNNER = "runner";
     private static final String BOOTSTRAP_SERVERS = "bootstrap.servers";
+    private static final String PORT_OPTIONS = "port-options.properties";
+    private static final String OFFSET = "port.offset";
+    private static final String APART = "light.apart";
 
     public Path folder(String name) {
         Path folder = root.resolve(name);
@@ -201,10 +206,26 @@ public record RunDirectory(Path root) {
         return Ports.remembered(given).withBootstrapServers(Objects.toString(bootstrapServers, ""));
     }
 
+    public void writePortOptions(PortOptions options) {
+        var properties = new Properties();
+        options.named().forEach((name, port) -> properties.setProperty(name, String.valueOf(port)));
+        properties.setProperty(OFFSET, String.valueOf(options.offset()));
+        write(properties, folder("run").resolve(PORT_OPTIONS), "What the last start was told about ports");
+    }
+
+    public PortOptions portOptions() {
+        var numbers = new HashMap<String, Integer>();
+        read(root.resolve("run").resolve(PORT_OPTIONS))
+                .ifPresent(stored ->
+                        stored.forEach((name, port) -> numbers.put(name.toString(), Integer.valueOf(port.toString()))));
+        return new PortOptions(Objects.requireNonNullElse(numbers.remove(OFFSET), 0), numbers);
+    }
+
     public void writeLayout(ProcessLayout layout) {
         var properties = new Properties();
         properties.setProperty("light", String.valueOf(layout.light()));
         properties.setProperty("without", String.join(",", layout.without()));
+        properties.setProperty(APART, String.join(",", layout.apart()));
         layout.scale().forEach((service, count) -> properties.setProperty(service, String.valueOf(count)));
         write(properties, layoutFile(), "How the platform runs, or ran last, in this directory");
     }
@@ -212,16 +233,20 @@ public record RunDirectory(Path root) {
     /// Returns the process layout of the current or last run.
     public ProcessLayout layout() {
         var properties = read(layoutFile()).orElseGet(Properties::new);
-        String without = properties.getProperty("without", "");
         return new ProcessLayout(
                 Boolean.parseBoolean(properties.getProperty("light")),
-                Stream.of(without.split(","))
-                        .filter(ProcessLayout.applications()::contains)
-                        .collect(Collectors.toSet()),
+                applicationsIn(properties.getProperty("without", "")),
                 Instance.scalableServices().stream()
                         .filter(properties::containsKey)
                         .collect(Collectors.toMap(
-                                service -> service, service -> Integer.valueOf(properties.getProperty(service)))));
+                                service -> service, service -> Integer.valueOf(properties.getProperty(service)))),
+                applicationsIn(properties.getProperty(APART, "")));
+    }
+
+    private static Set<String> applicationsIn(String list) {
+        return Stream.of(list.split(","))
+                .filter(ProcessLayout.applications()::contains)
+                .collect(Collectors.toSet());
     }
 
     /// Returns the raw properties behind [#layout] and [#ports], which are much cheaper to poll for changes.

@@ -32,6 +32,10 @@ final class FileChanges {
         contents.putAll(files);
     }
 
+    void replace(Path file, String content) {
+        contents.put(file, content);
+    }
+
     /// Adds insertions by file path, skipping files that do not exist.
     void insert(Map<String, List<Insertion>> insertions) throws IOException {
         for (var entries : insertions.entrySet()) {

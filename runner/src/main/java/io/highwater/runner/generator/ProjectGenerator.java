@@ -37,8 +37,10 @@ public record ProjectGenerator(Path installation, Path folder) {
                 template(base, base.text(), name + "-parent", "0.0.1-SNAPSHOT").replacing(Map.of("my-project", name));
         var changes = new FileChanges(folder);
         changes.create(template.withDependencies().copyContent(folder, "generator/root"));
-        changes.create(code(template, "contracts/pom.xml", "contracts/src", "meetings/pom.xml", "meetings/src"));
-        addParticipant(changes, template, base, PARTICIPANT, PARTICIPANT_PORT);
+        changes.create(code(template, ServiceCatalog.FILE, "contracts/asyncapi.yaml"));
+        for (String module : List.of(CONTRACTS, "meetings", PARTICIPANT.text())) {
+            changes.create(code(template, module + "/pom.xml", module + "/src"));
+        }
         changes.write();
     }
 
@@ -52,24 +54,23 @@ public record ProjectGenerator(Path installation, Path folder) {
         int port = existing.freePort(PARTICIPANT_PORT);
         JavaPackage base = basePackage();
         Template template = template(
-                base, inherited(project, "groupId"), project.pomValue("artifactId"), inherited(project, "version"));
-        var changes = new FileChanges(folder);
-        addParticipant(changes, template, base, name, port);
-        changes.write();
-        return new AddedService(port, changes.edited(), changes.byHand());
-    }
-
-    private void addParticipant(FileChanges changes, Template project, JavaPackage base, ServiceName name, int port)
-            throws IOException {
-        Template template = project.replacing(name.inPlaceOf(PARTICIPANT))
+                        base,
+                        inherited(project, "groupId"),
+                        project.pomValue("artifactId"),
+                        inherited(project, "version"))
+                .replacing(Map.of("my-project", project.name()))
+                .replacing(name.inPlaceOf(PARTICIPANT))
                 .replacing(base.child(name.javaPackage()).inPlaceOf(PACKAGE + ".venue"))
                 .replacing(Map.of(String.valueOf(PARTICIPANT_PORT), String.valueOf(port)));
+        var changes = new FileChanges(folder);
         changes.create(code(
                 template,
                 "venue/pom.xml",
                 "venue/src",
                 "contracts/src/main/java/com/example/myproject/contracts/VenueMessages.java"));
         changes.insert(template.insertions());
+        changes.write();
+        return new AddedService(port, changes.edited(), changes.byHand());
     }
 
     /// Copies template code without the `package-info.java` files, which only serve Highwater's null checks.

@@ -67,12 +67,17 @@ record Template(Path folder, Map<String, String> words) {
         return new Template(folder.resolve(part), words).copy(target, "");
     }
 
+    /// Returns the renamed content of one file.
+    String text(String file) throws IOException {
+        return renamed(read(file));
+    }
+
     /// Returns the snippets that a service adds to existing files, keyed by file path.
     Map<String, List<Insertion>> insertions() throws IOException {
         Map<String, List<Map<String, Object>>> entries = new Yaml().load(read("generator/entries.yml"));
         var insertions = new LinkedHashMap<String, List<Insertion>>();
         entries.forEach((file, texts) -> insertions.put(
-                file,
+                renamed(file),
                 texts.stream()
                         .map(entry -> new Insertion(
                                 entry.getOrDefault("before", "\\z").toString(),

@@ -1,4 +1,4 @@
-/// Implements `new service` and `new project`, which copy and rename `service-template` and `project-template`.
+/// Implements `new service`, `new project` and `new deployment`, which copy and fill in their templates.
 @NullMarked
 package io.highwater.runner.generator;
 

@@ -50,7 +50,8 @@ public final class Applications {
         for (String name : ProcessLayout.applications()) {
             if (layout.isLeftOut(name)) {
                 processes.add(leftOut(alone(name)));
-            } else if (!layout.light() && !layout.instancesOf(name).isEmpty()) {
+            } else if (!layout.hosted().contains(name)
+                    && !layout.instancesOf(name).isEmpty()) {
                 processes.add(alone(name));
             }
             layout.instancesOf(name).stream().skip(1).map(this::alone).forEach(processes::add);
@@ -140,7 +141,8 @@ public final class Applications {
         return new ProcessSpec(
                 ProcessLayout.HOST,
                 Kind.SERVICE,
-                () -> hostCommand(names),
+                // An application may have left since the first start.
+                () -> hostCommand(installation.directory().layout().hosted()),
                 environment,
                 HealthCheck.ofAll(hosted),
                 "one JVM for the next %s".formatted(names.size()),

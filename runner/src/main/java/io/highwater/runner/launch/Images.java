@@ -14,7 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Builds the images for a project's Compose file from the installation's `Dockerfile`. A folder of built programs
+/// Builds the images for a project's Compose file and manifests from the installation's
+/// `Dockerfile`. A folder of built programs
 /// replaces the Maven stages: an archive has no sources, and a checkout need not compile twice.
 public record Images(Installation installation) {
     /// @param report receives one line per image
@@ -32,6 +33,7 @@ public record Images(Installation installation) {
                     "--target=service",
                     "--build-arg=SERVICE=" + ServiceCatalog.RELAY);
             build(stage, ServiceCatalog.CONSOLE, report, "--target=console");
+            build(stage, "runner", report, "--target=runner");
             delete(stage);
         } catch (IOException e) {
             throw new PlatformException("cannot write %s: %s".formatted(stage, e), e);
@@ -45,6 +47,14 @@ public record Images(Installation installation) {
         Files.createDirectories(layers.resolve("shared"));
         copy(ServiceCatalog.RELAY, layers.resolve(ServiceCatalog.RELAY), "application/service.jar", "dependencies/lib");
         copy(ServiceCatalog.CONSOLE, layers.resolve(ServiceCatalog.CONSOLE), "console.jar", "lib");
+        Program runner = new Programs(installation.unpacked()).of(installation.runnerJar());
+        copy(runner.jar(), layers.resolve("runner/runner.jar"));
+        for (Path library : runner.libraries()) {
+            // PostgreSQL and Redis have containers of their own.
+            if (!String.valueOf(library.getFileName()).matches("embedded-(postgres-binaries|redis)-.*")) {
+                copy(library, layers.resolve("runner/lib").resolve(library.getFileName()));
+            }
+        }
         // The container's user does not own the files, and the umask may have made them unreadable to others.
         try (var files = Files.walk(stage)) {
             for (Path file : files.toList()) {

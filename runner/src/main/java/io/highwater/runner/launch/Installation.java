@@ -5,6 +5,7 @@ import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.topology.Ports;
 import io.highwater.runner.topology.Project;
+import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,20 @@ public record Installation(Path root, RunDirectory directory, boolean classArchi
         javaOptions("broker");
         javaOptions("service");
         javaOptions(Ports.CONSOLE);
+    }
+
+    /// Lets the start script build a service's module, if its sources have changed.
+    ///
+    /// @throws PlatformException if the build fails; the last jar is then still in place
+    public void build(String module) throws InterruptedException {
+        var script = new ProcessBuilder("bash", root.resolve("highwater").toString(), "build-service", module);
+        try {
+            if (script.directory(workspace().toFile()).inheritIO().start().waitFor() != 0) {
+                throw new PlatformException("nothing was restarted");
+            }
+        } catch (IOException e) {
+            throw new PlatformException("cannot build %s: %s".formatted(module, e.getMessage()), e);
+        }
     }
 
     public Path java() {

@@ -64,6 +64,8 @@ record DetachedRunner(Installation installation, RunDirectory directory, Ports p
                 "-jar",
                 installation.runnerJar().toString(),
                 "up",
+                "--in-background",
+                "--port-offset=0",
                 "--data",
                 directory.root().toString(),
                 "--health-timeout",

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Changes a service's instance count in a running platform. The runner then starts or stops the instances.
 ///
@@ -49,21 +50,27 @@ public record Scaling(RunDirectory directory, Duration timeout, PrintStream out)
         }
     }
 
-    /// Stores the new layout and returns the previous one. A file lock serializes concurrent commands.
     private ProcessLayout request(String service, int count, Map<String, Integer> given) {
-        Path lock = directory.folder("run").resolve("scale.lock");
-        try (var file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                var _ = file.lock()) {
-            ProcessLayout before = directory.layout();
+        return change(directory, before -> {
             ProcessLayout after = before.scaled(service, count);
-            requireStarted();
+            requireStarted(directory);
             var moved = new MovedRelay(directory);
             moved.noteHealthy(before);
             moved.refuseStandbys(after);
             var added = new ArrayList<>(after.instancesOf(service));
             added.removeAll(before.instancesOf(service));
             directory.writePorts(freePorts(added, given));
-            directory.writeLayout(after);
+            return after;
+        });
+    }
+
+    /// Stores a changed layout and returns the previous one. A file lock serializes concurrent commands.
+    static ProcessLayout change(RunDirectory directory, UnaryOperator<ProcessLayout> change) {
+        Path lock = directory.folder("run").resolve("scale.lock");
+        try (var file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                var _ = file.lock()) {
+            ProcessLayout before = directory.layout();
+            directory.writeLayout(change.apply(before));
             return before;
         } catch (IOException e) {
             throw new PlatformException("cannot use " + lock + ": " + e, e);
@@ -81,7 +88,7 @@ public record Scaling(RunDirectory directory, Duration timeout, PrintStream out)
         return ports;
     }
 
-    private void requireStarted() {
+    static void requireStarted(RunDirectory directory) {
         if (directory.runner().isEmpty()) {
             throw new PlatformException(
                     "no platform runs in %s; './highwater up' starts it".formatted(directory.root()));
@@ -95,7 +102,7 @@ public record Scaling(RunDirectory directory, Duration timeout, PrintStream out)
     private void await(Instance instance, HealthCheck wanted) throws InterruptedException {
         long begin = System.nanoTime();
         for (String complaint = wanted.complaint(); !complaint.isEmpty(); complaint = wanted.complaint()) {
-            requireStarted();
+            requireStarted(directory);
             if (System.nanoTime() - begin > timeout.toNanos()) {
                 throw new PlatformException("%s %s. The runner keeps trying; see './highwater logs %s'"
                         .formatted(instance.name(), complaint, instance.name()));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Properties;
 
 /// Creates the database and role of each service that was added to the catalog after the server was set up.
+/// An empty server also gets the relay's role.
 public final class ServiceDatabases {
     private ServiceDatabases() {}
 
@@ -27,9 +28,13 @@ public final class ServiceDatabases {
     /// A new role cannot log in until it is given a password.
     public static List<String> createMissing(Connection superuser) throws SQLException {
         var missing = new ArrayList<>(ServiceCatalog.current().databases());
-        missing.removeAll(names(superuser, "SELECT rolname FROM pg_roles"));
+        List<String> roles = names(superuser, "SELECT rolname FROM pg_roles");
+        missing.removeAll(roles);
         List<String> existing = names(superuser, "SELECT datname FROM pg_database");
         try (var statement = superuser.createStatement()) {
+            if (!roles.contains("relay")) {
+                statement.execute("CREATE ROLE relay LOGIN REPLICATION; ALTER ROLE relay SET log_min_messages = fatal");
+            }
             for (String database : missing) {
                 String name = statement.enquoteIdentifier(database, true);
                 if (!existing.contains(database)) {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Stores a [Secrets] folder in Kubernetes. The Secret `keys` holds the files that cannot be regenerated. Each process
@@ -17,11 +18,18 @@ public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
     private static final List<String> KEPT =
             List.of(Secrets.PASSWORDS, Tokens.KEY, Certificates.STORE, Certificates.AUTHORITY, Certificates.BROKER);
 
+    /// A server that the platform brings along, unless the user has one.
+    public enum Server {
+        KAFKA,
+        POSTGRES
+    }
+
     /// Populates the folder and the Secrets. Repeated calls change no key and no password.
     ///
-    /// @param isBundled whether the brokers and PostgreSQL are the platform's own
+    /// @param external the servers that are the user's own
     /// @throws PlatformException if the platform's keys are lost, or Kubernetes rejects a request
-    public void ensure(boolean isBundled) throws InterruptedException {
+    public void ensure(Set<Server> external) throws InterruptedException {
+        boolean hasBrokers = !external.contains(Server.KAFKA);
         Map<String, byte[]> kept = api.read(KEYS);
         restore(kept);
         secrets.secure();
@@ -29,13 +37,15 @@ public record KubernetesSecrets(Secrets secrets, KubernetesApi api) {
         if (hasStartedBefore()) {
             refuseNewKeys(kept);
         }
-        new ProcessSettings(secrets, isBundled ? List.of("CONTAINERS") : List.of()).write(true);
+        new ProcessSettings(secrets, hasBrokers ? List.of("CONTAINERS") : List.of()).write(true);
 
         // The keys are stored first, so that no process starts with a password that could be lost.
         publish(KEYS, KEPT);
         publish(Ports.REDIS, List.of(ProcessSettings.REDIS));
-        if (isBundled) {
+        if (hasBrokers) {
             publish("broker", List.of(ProcessSettings.BROKER, Certificates.BROKER));
+        }
+        if (!external.contains(Server.POSTGRES)) {
             api.write(
                     Ports.POSTGRES,
                     Map.of("password", secrets.password("postgres.postgres").getBytes(UTF_8)));

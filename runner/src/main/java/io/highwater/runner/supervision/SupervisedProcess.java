@@ -28,7 +28,7 @@ final class SupervisedProcess {
     /// The uptime after which a process counts as recovered, and its back-off is reset.
     private static final Duration STEADY = Duration.ofSeconds(30);
 
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(45);
+    static final Duration STOP_TIMEOUT = Duration.ofSeconds(45);
 
     private static final String KILLED = "was killed by signal ";
 

@@ -4,6 +4,7 @@ import io.highwater.runner.directory.ProcessControlFiles;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.launch.ProcessSpec;
 import io.highwater.runner.output.LogAggregator;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,7 +30,7 @@ public final class Supervisor {
     }
 
     /// Stops the processes that are not in `wanted`, and starts the new ones. The others keep their configuration.
-    public void changeTo(List<ProcessSpec> wanted) {
+    public void changeTo(List<ProcessSpec> wanted) throws InterruptedException {
         var names = wanted.stream().map(ProcessSpec::name).toList();
         var surplus = processes.stream()
                 .filter(process -> !names.contains(process.name()))
@@ -40,11 +41,25 @@ public final class Supervisor {
         processes.removeAll(surplus);
 
         for (ProcessSpec spec : wanted) {
-            if (processes.stream().noneMatch(process -> process.name().equals(spec.name()))) {
+            if (processes.stream().anyMatch(process -> process.name().equals(spec.name()))) {
+                new ProcessControlFiles(directory).offer(spec.name(), spec.probes(directory.ports()));
+            } else {
+                takeFromHost(spec.name());
                 logAggregator.say("starting " + spec.name());
                 var added = new SupervisedProcess(spec, directory, logAggregator);
                 processes.add(added);
                 added.start();
+            }
+        }
+    }
+
+    /// If the shared JVM has run the application, asks it to close that, and waits until the port is free.
+    private void takeFromHost(String application) throws InterruptedException {
+        if (directory.layout().apart().contains(application)) {
+            new ProcessControlFiles(directory).setApart(application);
+            var giveUpAt = Instant.now().plus(SupervisedProcess.STOP_TIMEOUT);
+            while (directory.ports().isInUse(application) && Instant.now().isBefore(giveUpAt)) {
+                Thread.sleep(50);
             }
         }
     }

@@ -23,6 +23,15 @@ public interface PlatformExtension {
     /// Returns additional environment variables for an instance's process.
     Map<String, String> environment(Instance instance, Path dataDirectory);
 
+    /// The volume `/data` of a service on Kubernetes.
+    ///
+    /// @param size in Kubernetes' notation, such as `5Gi`
+    /// @param variables the entries of the container's `env` that make the service use it, in YAML
+    record Storage(String size, List<String> variables) {}
+
+    /// Returns the service's volume, if it keeps state in files.
+    Optional<Storage> storage(String service);
+
     /// Returns the databases in `init.sql` that no service in the catalog needs. They are not created.
     List<String> unusedDatabases();
 

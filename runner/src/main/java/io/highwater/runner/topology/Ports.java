@@ -115,6 +115,10 @@ public record Ports(Map<String, Integer> byName, String bootstrapServers) {
         return of(0, ports, brokers);
     }
 
+    static boolean isKnown(String name) {
+        return isBroker(name) || usual(1).containsKey(Instance.named(name).service());
+    }
+
     /// Returns whether the name is that of a broker or of its HTTP port.
     public static boolean isBroker(String name) {
         return name.matches(BROKER + "(-\\d+)?(-http)?");

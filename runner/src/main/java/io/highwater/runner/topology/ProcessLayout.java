@@ -5,6 +5,7 @@ import io.highwater.catalog.ServiceDefinition;
 import io.highwater.runner.PlatformException;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +17,8 @@ import java.util.stream.Collectors;
 /// @param without the applications that the user starts, such as in an IDE
 /// @param scale the instance count by service; one by default. `light` and `without` apply only to the first instance;
 ///     the others are always separate processes
-public record ProcessLayout(boolean light, Set<String> without, Map<String, Integer> scale) {
+/// @param apart the applications that have left [#HOST] for a process of their own
+public record ProcessLayout(boolean light, Set<String> without, Map<String, Integer> scale, Set<String> apart) {
     /// The name of the process that the applications share.
     public static final String HOST = "applications";
 
@@ -26,6 +28,7 @@ public record ProcessLayout(boolean light, Set<String> without, Map<String, Inte
     /// @throws PlatformException if `without` names anything but an application, or `scale` is invalid
     public ProcessLayout {
         without = Set.copyOf(without);
+        apart = Set.copyOf(apart);
         for (String name : without) {
             if (!applications().contains(name)) {
                 throw new PlatformException(
@@ -46,12 +49,16 @@ public record ProcessLayout(boolean light, Set<String> without, Map<String, Inte
                 throw new PlatformException(
                         "%s was left out by --without; scale it to 1, and stop that instance yourself".formatted(name));
             }
-            if (count.getValue() == 0 && light) {
+            if (count.getValue() == 0 && light && !apart.contains(name)) {
                 throw new PlatformException(
                         "%1$s shares a JVM and cannot stop alone; use './highwater up --light --without %1$s'"
                                 .formatted(name));
             }
         }
+    }
+
+    public ProcessLayout(boolean light, Set<String> without, Map<String, Integer> scale) {
+        this(light, without, scale, Set.of());
     }
 
     /// Creates a layout with one instance per service.
@@ -76,7 +83,14 @@ public record ProcessLayout(boolean light, Set<String> without, Map<String, Inte
     public ProcessLayout scaled(String service, int count) {
         var counts = new HashMap<>(scale);
         counts.put(service, count);
-        return new ProcessLayout(light, without, counts);
+        return new ProcessLayout(light, without, counts, apart);
+    }
+
+    /// Returns a copy in which the application has its own process.
+    public ProcessLayout withApart(String application) {
+        var all = new HashSet<>(apart);
+        all.add(application);
+        return new ProcessLayout(light, without, scale, all);
     }
 
     /// Returns all instances of a service, including one that is hosted or started by the user.
@@ -102,7 +116,7 @@ public record ProcessLayout(boolean light, Set<String> without, Map<String, Inte
     public List<String> hosted() {
         // The console starts first: the others wait for a database that only the console may be able to start.
         return applications().stream()
-                .filter(name -> light && !isLeftOut(name))
+                .filter(name -> light && !isLeftOut(name) && !apart.contains(name))
                 .sorted(Comparator.comparing(name -> !name.equals(Ports.CONSOLE)))
                 .toList();
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -30,6 +31,14 @@ public record Project(Path root) {
         return Optional.ofNullable(System.getenv(VARIABLE))
                 .filter(folder -> !folder.isBlank())
                 .map(folder -> new Project(Path.of(folder).toAbsolutePath()));
+    }
+
+    /// Returns the name of the project's images and its Kubernetes namespace, from the artifact id of its root POM.
+    public String name() {
+        return pomValue("artifactId")
+                .replaceFirst("-parent$", "")
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]+", "-");
     }
 
     public boolean hasModule(String name) {

@@ -31,6 +31,7 @@ class CommandsTest {
             "load --rate 10 --seconds 60 --audit --url http://{service}:8080",
             "chaos --seconds 600 --rate 3 --seed 7",
             "kill postgres redis",
+            "restart order-service --health-timeout 480",
             "broker add --throttle 5 --health-timeout 480",
             "dead-letters orders_events --group billing --grep text --bootstrap-servers kafka:9092",
             "redrive orders_events --group billing --grep text --overtaken --dry-run --plan 1-2 --rate 5 --reason text --bootstrap-servers kafka:9092",

@@ -43,7 +43,9 @@ class ServiceGeneratorTest {
                         "service-template/pom.xml",
                         "service-template/src",
                         "service-template/generator",
-                        "infrastructure/kubernetes/base/services")
+                        "infrastructure/generated.txt",
+                        "infrastructure/grafana",
+                        "infrastructure/kubernetes")
                 .map(SOURCES::resolve)
                 .forEach(parts::add);
         for (Path part : parts) {
@@ -60,6 +62,7 @@ class ServiceGeneratorTest {
         assertThat(generator(NAME).addModule().byHand()).isEmpty();
         assertThat(generator("trial-courier8050").addModule().byHand()).isEmpty();
 
+        new DeploymentGenerator(checkout, checkout).write();
         new DeploymentFiles(checkout).assertInStep();
         var catalog = ServiceCatalog.read(checkout.resolve("services.yml"));
         assertThat(catalog.databases()).endsWith("trial_cards", "trial_courier8050");
@@ -107,7 +110,7 @@ class ServiceGeneratorTest {
         notification     | notification-service in the log
         order-insights-x | the consumer groups of order-insights
         infrastructure   | is taken by
-        common           | common.yaml
+        common           | the platform
         zipkin           | docker-compose.yml
         applications     | the platform
         hosts            | the console

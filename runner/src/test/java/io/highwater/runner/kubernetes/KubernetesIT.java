@@ -4,10 +4,15 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.runner.PlatformException;
+import io.highwater.runner.generator.DeploymentGenerator;
+import io.highwater.runner.generator.ProjectGenerator;
 import io.highwater.runner.secure.KubernetesApi;
 import io.highwater.runner.secure.KubernetesSecrets;
+import io.highwater.runner.secure.KubernetesSecrets.Server;
 import io.highwater.runner.secure.Secrets;
+import io.highwater.runner.topology.Versions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +66,37 @@ class KubernetesIT {
     @CsvSource({"base, twice, 13", "overlays/external, twice-external, 11"})
     void aSecondApplyChangesNothingAndEveryPodIsRestricted(String platform, String namespace, int workloadCount)
             throws Exception {
+        assertStableAndRestricted(platform, namespace, workloadCount);
+    }
+
+    @Test
+    void aProjectWithItsOwnDatabaseAndMonitoringPassesTheSameChecks() throws Exception {
+        Path checkout = Path.of("..").toRealPath();
+        Path project = folder.resolve("clinic");
+        new ProjectGenerator(checkout, project).write("clinic", null);
+        new DeploymentGenerator(checkout, project).write();
+        Path overlay = project.resolve("infrastructure/kubernetes/overlays/bundled");
+        Files.writeString(overlay.resolve("kustomization.yaml"), """
+            resources: [../../base, ../../monitoring]
+            components: [../../components/external-postgres]
+            """);
+
+        assertStableAndRestricted(overlay.toString(), "clinic", 8);
+
+        assertThat(pods("clinic").values().stream().flatMap(pod -> pod.findValuesAsString("image").stream()))
+                .contains("clinic/venue", "highwater/broker:" + Versions.HIGHWATER)
+                .doesNotContain("highwater/runner");
+        ServiceCatalog.use(project.resolve(ServiceCatalog.FILE));
+        try {
+            secure("clinic", Server.POSTGRES);
+        } finally {
+            ServiceCatalog.use(checkout.resolve(ServiceCatalog.FILE));
+        }
+        assertThat(missingSecrets("clinic"))
+                .containsExactly("postgres-logins/meetings", "postgres-logins/relay", "postgres-logins/venue");
+    }
+
+    private void assertStableAndRestricted(String platform, String namespace, int workloadCount) throws Exception {
         apply(platform, namespace, "");
         var first = server.list(namespace, ALL_KINDS);
 
@@ -111,7 +147,7 @@ class KubernetesIT {
     void theRunnerWritesEverySecretThatAPodNeeds() throws Exception {
         apply("base", "written", "");
 
-        secure("written", true);
+        secure("written");
 
         assertThat(missingSecrets("written")).isEmpty();
         assertThat(settings("written", "order-service"))
@@ -122,7 +158,7 @@ class KubernetesIT {
     void withExternalServersOnlyTheirLoginsAreLeftToTheUser() throws Exception {
         apply("overlays/external", "logins", "");
 
-        secure("logins", false);
+        secure("logins", Server.KAFKA, Server.POSTGRES);
 
         assertThat(missingSecrets("logins"))
                 .containsExactly(
@@ -139,12 +175,12 @@ class KubernetesIT {
     @Test
     void aDeletedSecretComesBackAsItWas() throws Exception {
         apply("base", "deleted", "");
-        secure("deleted", true);
+        secure("deleted");
         var settings = settings("deleted", "order-service");
         var certificate = secrets("deleted").get("broker").path("broker.pem");
         server.kubectl("--namespace", "deleted", "delete", "secret", "order-service", "broker");
 
-        secure("deleted", true);
+        secure("deleted");
 
         assertThat(settings("deleted", "order-service")).isEqualTo(settings);
         assertThat(secrets("deleted").get("broker").path("broker.pem")).isEqualTo(certificate);
@@ -153,11 +189,11 @@ class KubernetesIT {
     @Test
     void lostKeysAreNamedAndNotReplaced() throws Exception {
         apply("base", "lost", "");
-        secure("lost", true);
+        secure("lost");
         server.kubectl("--namespace", "lost", "delete", "secret", "keys");
         var before = secrets("lost");
 
-        assertThatThrownBy(() -> secure("lost", true))
+        assertThatThrownBy(() -> secure("lost"))
                 .isInstanceOf(PlatformException.class)
                 .hasMessageContaining("the Secret 'keys'");
         assertThat(secrets("lost")).isEqualTo(before);
@@ -166,7 +202,7 @@ class KubernetesIT {
     @Test
     void aLostAuthorityIsNamedAndNotReplaced() throws Exception {
         apply("base", "partial", "");
-        secure("partial", true);
+        secure("partial");
         server.kubectl(
                 "--namespace=partial",
                 "patch",
@@ -176,14 +212,14 @@ class KubernetesIT {
                 "data: {authority.p12: null, broker.pem: null}");
         var before = secrets("partial");
 
-        assertThatThrownBy(() -> secure("partial", true)).hasMessageContaining("lacks authority.p12");
+        assertThatThrownBy(() -> secure("partial")).hasMessageContaining("lacks authority.p12");
         assertThat(secrets("partial")).isEqualTo(before);
     }
 
     @Test
     void anAuthorityOfTheUsersOwnIsNotReplacedWhenItsCertificateIsLost() throws Exception {
         apply("base", "own", "");
-        secure("own", true);
+        secure("own");
         server.kubectl(
                 "--namespace=own",
                 "patch",
@@ -193,20 +229,20 @@ class KubernetesIT {
                 "stringData: {authority.pem: another authority}\ndata: {broker.pem: null}");
         var before = secrets("own");
 
-        assertThatThrownBy(() -> secure("own", true)).hasMessageContaining("lacks broker.pem");
+        assertThatThrownBy(() -> secure("own")).hasMessageContaining("lacks broker.pem");
         assertThat(secrets("own")).isEqualTo(before);
     }
 
     @Test
     void keysThatAreRestoredInAnotherNamespaceGetACertificateForIt() throws Exception {
         apply("base", "former", "");
-        secure("former", true);
+        secure("former");
         apply("base", "later", "");
         create(
                 "later",
                 List.of(object("Secret", "keys", "data", secrets("former").get("keys"))));
 
-        secure("later", true);
+        secure("later");
 
         assertThat(settings("later", "order-service")).isEqualTo(settings("former", "order-service"));
         assertThat(hostsOfTheBrokers("later")).contains("*.later.svc");
@@ -218,7 +254,7 @@ class KubernetesIT {
         server.kubectl("--namespace", "forbidden", "create", "serviceaccount", "stranger");
         var api = new KubernetesApi(server.address(), server.accountFolder("forbidden", "stranger"));
 
-        assertThatThrownBy(() -> new KubernetesSecrets(new Secrets(folder), api).ensure(true))
+        assertThatThrownBy(() -> new KubernetesSecrets(new Secrets(folder), api).ensure(Set.of()))
                 .isInstanceOf(PlatformException.class)
                 .hasMessageContaining("403 for the Secret 'keys'");
     }
@@ -250,9 +286,9 @@ class KubernetesIT {
     }
 
     /// Creates the Secrets as a new runner pod does: with its service account and an empty folder.
-    private void secure(String namespace, boolean isBundled) throws Exception {
+    private void secure(String namespace, Server... external) throws Exception {
         var api = new KubernetesApi(server.address(), server.accountFolder(namespace, "runner"));
-        new KubernetesSecrets(new Secrets(Files.createTempDirectory(folder, "secrets")), api).ensure(isBundled);
+        new KubernetesSecrets(new Secrets(Files.createTempDirectory(folder, "secrets")), api).ensure(Set.of(external));
     }
 
     /// Returns each workload's pod spec, as its controller would create it.

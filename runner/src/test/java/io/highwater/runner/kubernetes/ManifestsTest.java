@@ -2,6 +2,7 @@ package io.highwater.runner.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.highwater.catalog.ServiceCatalog;
 import io.highwater.kafka.internal.PropertiesFile;
 import io.highwater.runner.DeploymentFiles;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -59,6 +61,11 @@ class ManifestsTest {
             told.put(parts[0], parts[1]);
         }
         told.putAll(environment(container("services/" + service + ".yaml")));
+        told.remove(ServiceCatalog.FILE_VARIABLE);
+        container("services/" + service + ".yaml").path("args").forEach(argument -> {
+            var parts = argument.asString().substring("--".length()).split("=", 2);
+            told.put(parts[0].replace('.', '_').toUpperCase(Locale.ROOT), parts[1]);
+        });
         // Compose has one host name for all instances of a service.
         told.replaceAll((_, value) ->
                 value.replace("-pods:", ":").replace("broker-1:9092,broker-2:9092,broker-3:9092", "broker:9092"));
@@ -77,7 +84,7 @@ class ManifestsTest {
     void aServiceHasTheSameImageAndLimit(String service) {
         assertThat(container("services/" + service + ".yaml").path("image"))
                 .isEqualTo(COMPOSE.path(service).path("image"));
-        assertThat(limit(container("services/common.yaml")))
+        assertThat(limit(container("services/" + service + ".yaml")))
                 .isEqualTo(COMPOSE.path(service).path("mem_limit").asString());
     }
 
@@ -127,13 +134,13 @@ class ManifestsTest {
     @Test
     void theDatabasesLackOnlyTheWellKnownPasswords() {
         assertThat(statements(BASE.resolve("postgres/init.sql")))
-                .containsExactlyElementsOf(statements(INFRASTRUCTURE.resolve("postgres/init.sql"))
+                .containsExactlyInAnyOrderElementsOf(statements(INFRASTRUCTURE.resolve("postgres/init.sql"))
                         .map(statement -> statement.replaceAll(" PASSWORD '\\w+'", ""))
                         .toList());
     }
 
     private static Stream<String> statements(Path script) {
-        return read(script).lines().filter(line -> !line.startsWith("--"));
+        return read(script).lines().filter(line -> !line.startsWith("--")).map(line -> line.replace("\"", ""));
     }
 
     /// Returns a container's literal variables, without those that Kubernetes fills in.

@@ -1,9 +1,12 @@
 package io.highwater.runner.shop.chaos;
 
+import io.highwater.contracts.Topics;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.shop.chaos.OrderWorkload.Placed;
 import io.highwater.runner.shop.demo.ShopClient;
 import io.highwater.runner.shop.reconcile.Comparison;
+import io.highwater.runner.workload.TopicReader;
+import io.highwater.runner.workload.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,7 +21,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /// Checks the platform's guarantees against the outcome of a set of orders.
-public final class InvariantChecker {
+final class InvariantChecker {
     private static final Duration TIMEOUT = Duration.ofMinutes(6);
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Set<String> FINAL_STATES = Set.of("SHIPPED", "REJECTED");
@@ -27,10 +30,9 @@ public final class InvariantChecker {
     private static final String GIVEN_UP = "REJECTED TIMED_OUT";
 
     private static final Set<String> SKUS = Set.of("book", "lamp", "unicorn");
-    private static final int SHOWN = 5;
 
     private final ShopClient shop;
-    private final TopicReader topics;
+    private final Map<String, Object> cluster;
     private final Comparison comparison;
     private final Map<String, Long> onHandBefore = new TreeMap<>();
     private final Map<String, JsonNode> ended = new LinkedHashMap<>();
@@ -38,16 +40,16 @@ public final class InvariantChecker {
     private final Map<String, Deadlines> deadlines = new LinkedHashMap<>();
 
     /// @param cluster the Kafka client properties
-    public InvariantChecker(ShopClient shop, Map<String, Object> cluster) {
+    InvariantChecker(ShopClient shop, Map<String, Object> cluster) {
         this.shop = shop;
-        this.topics = new TopicReader(cluster);
+        this.cluster = cluster;
         this.comparison = new Comparison(shop.addresses(), cluster, _ -> {});
     }
 
     /// Waits for earlier orders to finish, and records the initial stock. Call it before placing the first order.
-    public void open() throws InterruptedException {
+    void open() throws InterruptedException {
         var calm =
-                eventually("earlier orders end", () -> shop.hasMovingSagas() ? List.of("sagas still run") : behind());
+                eventually("earlier orders end", () -> shop.hasMovingSagas() ? List.of("sagas still run") : List.of());
         if (!calm.complaints().isEmpty()) {
             throw new PlatformException(
                     "the platform is busy with other orders: " + String.join(", ", calm.complaints()));
@@ -57,18 +59,14 @@ public final class InvariantChecker {
         }
     }
 
-    /// @param complaints the violations found; empty if the invariant holds
-    public record Verdict(String promise, List<String> complaints) {}
-
     /// Checks each invariant, retrying until it holds or times out.
-    public List<Verdict> check(List<Placed> orders, List<String> users) throws InterruptedException {
+    List<Verdict> check(List<Placed> orders, List<String> users) throws InterruptedException {
         return List.of(
                 eventually("every accepted order came to a clean end", () -> unfinished(orders)),
                 eventually("everybody was told of everything, once", () -> untold(orders)),
                 eventually("stock and credit balance", () -> unbalanced(orders, users)),
                 eventually("each customer heard in the order in which it happened", () -> disordered(users)),
-                eventually("no deadline of a saga fired twice", () -> repeatedDeadlines(orders)),
-                eventually("every consumer has caught up with its backlog", this::behind));
+                eventually("no deadline of a saga fired twice", () -> repeatedDeadlines(orders)));
     }
 
     /// Returns the order count per outcome, such as `{REJECTED CREDIT_EXCEEDED=5, SHIPPED=90}`.
@@ -129,7 +127,7 @@ public final class InvariantChecker {
                 complaints.add("order %s should be %s but is %s".formatted(id, placed.end(), end(order)));
             }
         }
-        return shortened(complaints);
+        return complaints;
     }
 
     private List<String> untold(List<Placed> orders) throws InterruptedException {
@@ -145,7 +143,7 @@ public final class InvariantChecker {
                 }
             }
         }
-        return shortened(complaints);
+        return complaints;
     }
 
     /// Returns whether each event of the order was sent exactly once on every channel used for the order.
@@ -203,7 +201,7 @@ public final class InvariantChecker {
                 complaints.add("%s of %s should have left the shelf but %s have".formatted(ordered, sku, left));
             }
         }
-        return shortened(complaints);
+        return complaints;
     }
 
     private long onHand(String sku) throws InterruptedException {
@@ -217,7 +215,9 @@ public final class InvariantChecker {
 
     private List<String> disordered(List<String> users) {
         var complaints = new ArrayList<String>();
-        topics.ordersEvents(users).forEach((user, events) -> {
+        var logged = eventIds(users);
+        users.forEach(user -> {
+            var events = logged.getOrDefault(user, List.of());
             var byChannel = deliveries.values().stream()
                     .flatMap(List::stream)
                     .filter(delivery -> delivery.path("userId").asString().equals(user))
@@ -236,7 +236,7 @@ public final class InvariantChecker {
                 }
             });
         });
-        return shortened(complaints);
+        return complaints;
     }
 
     private List<String> repeatedDeadlines(List<Placed> orders) throws InterruptedException {
@@ -248,21 +248,17 @@ public final class InvariantChecker {
             ofOrder.repeated()
                     .forEach(step -> complaints.add("a deadline of %s fired twice for order %s".formatted(step, id)));
         }
-        return shortened(complaints);
+        return complaints;
     }
 
-    private List<String> behind() throws InterruptedException {
-        return topics.backlogs().entrySet().stream()
-                .map(group -> "%s has a lag of %s records".formatted(group.getKey(), group.getValue()))
-                .toList();
-    }
-
-    private static List<String> shortened(List<String> complaints) {
-        if (complaints.size() <= SHOWN) {
-            return complaints;
-        }
-        var shown = new ArrayList<>(complaints.subList(0, SHOWN));
-        shown.add("and %s more".formatted(complaints.size() - SHOWN));
-        return shown;
+    /// Returns the ids of each user's order events in log order.
+    private Map<String, List<String>> eventIds(List<String> users) {
+        var ids = new LinkedHashMap<String, List<String>>();
+        new TopicReader(cluster, Set.of(Topics.ORDERS_EVENTS)).read(message -> {
+            if (users.contains(message.key())) {
+                ids.computeIfAbsent(message.key(), _ -> new ArrayList<>()).add(TopicReader.header(message, "ce_id"));
+            }
+        });
+        return ids;
     }
 }

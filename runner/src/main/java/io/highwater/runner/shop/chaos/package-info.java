@@ -1,5 +1,4 @@
-/// The chaos test: places orders at a steady rate while processes are killed, restarted and paused at random, and then
-/// verifies that every order was processed correctly.
+/// The shop's workload for the chaos test: orders, and the check that each was processed correctly.
 @NullMarked
 package io.highwater.runner.shop.chaos;
 

@@ -18,7 +18,15 @@ final class ServicesUrlOption {
             description =
                     "A platform that another machine or docker compose runs: the address of its order-service, or a"
                             + " pattern such as http://{service}:8080.")
-    private String url = "";
+    private String url;
+
+    ServicesUrlOption() {
+        this("");
+    }
+
+    ServicesUrlOption(String url) {
+        this.url = url;
+    }
 
     boolean isGiven(Highwater highwater) {
         return !url(highwater).isEmpty();

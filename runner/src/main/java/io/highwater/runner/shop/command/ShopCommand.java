@@ -6,19 +6,20 @@ import java.util.List;
 
 /// A command that calls services of the shop.
 public abstract class ShopCommand extends PlatformCommand {
-    public static final List<Class<?>> ALL = List.of(
-            DemoCommand.class, LoadCommand.class, ChaosCommand.class, ReconcileCommand.class, RebuildCommand.class);
+    public static final List<Class<?>> ALL = List.of(DemoCommand.class, ReconcileCommand.class, RebuildCommand.class);
+
+    /// The services involved in processing an order.
+    static final List<String> SERVICES = List.of(
+            ShopServices.ORDER,
+            ShopServices.INVENTORY,
+            ShopServices.PAYMENT,
+            ShopServices.SAGA,
+            ShopServices.NOTIFICATION);
 
     ShopCommand() {}
 
-    /// Returns the services involved in processing an order.
     @Override
     protected List<String> requiredServices() {
-        return List.of(
-                ShopServices.ORDER,
-                ShopServices.INVENTORY,
-                ShopServices.PAYMENT,
-                ShopServices.SAGA,
-                ShopServices.NOTIFICATION);
+        return SERVICES;
     }
 }

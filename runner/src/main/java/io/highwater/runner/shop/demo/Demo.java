@@ -1,5 +1,6 @@
 package io.highwater.runner.shop.demo;
 
+import io.highwater.runner.WrongResultException;
 import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.directory.Retry;
 import java.io.PrintStream;
@@ -41,7 +42,7 @@ public final class Demo {
             try {
                 follow(scenario);
                 out.println("     as announced");
-            } catch (DemoException e) {
+            } catch (WrongResultException e) {
                 failures++;
                 out.println("     NOT as announced: " + e.getMessage());
             }
@@ -94,7 +95,7 @@ public final class Demo {
             }
             Thread.sleep(POLL_MS);
         }
-        throw new DemoException("after %s s it is still %s".formatted(TIMEOUT.toSeconds(), last));
+        throw new WrongResultException("after %s s it is still %s".formatted(TIMEOUT.toSeconds(), last));
     }
 
     private void followSaga(DemoScenario scenario, String orderId, Stopwatch watch) throws InterruptedException {
@@ -107,14 +108,14 @@ public final class Demo {
             }
             Thread.sleep(POLL_MS);
         }
-        throw new DemoException("its saga should pass %s but is %s".formatted(scenario.sagaPasses(), saga));
+        throw new WrongResultException("its saga should pass %s but is %s".formatted(scenario.sagaPasses(), saga));
     }
 
     private void awaitStock(DemoScenario scenario, int availableBefore) throws InterruptedException {
         int available =
                 retry.ask(() -> shop.stock(scenario.sku())).path("available").asInt();
         if (available < availableBefore) {
-            throw new DemoException("%s of %s are available but %s were before: the stock was not released"
+            throw new WrongResultException("%s of %s are available but %s were before: the stock was not released"
                     .formatted(available, scenario.sku(), availableBefore));
         }
         out.printf("              stock: %s of %s available, as before%n", available, scenario.sku());
@@ -131,7 +132,7 @@ public final class Demo {
             }
             Thread.sleep(POLL_MS);
         }
-        throw new DemoException(
+        throw new WrongResultException(
                 deliveries.isEmpty()
                         ? "it has no notifications; if %s was erased or has no channels, set the preferences again"
                                 .formatted(scenario.userId())
@@ -167,7 +168,7 @@ public final class Demo {
 
     private static void expect(String what, String expected, String actual) {
         if (!expected.equals(actual)) {
-            throw new DemoException("%s should be %s but is %s".formatted(what, expected, actual));
+            throw new WrongResultException("%s should be %s but is %s".formatted(what, expected, actual));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.highwater.runner.shop.demo;
 
 import io.highwater.runner.PlatformException;
+import io.highwater.runner.WrongResultException;
 import io.highwater.runner.directory.Addresses;
 import io.highwater.runner.shop.ShopServices;
 import java.io.IOException;
@@ -180,7 +181,7 @@ public final class ShopClient {
                 throw new PlatformException("%s is still running an earlier attempt".formatted(built.uri()));
             }
             if (!List.of(expected).contains(response.statusCode())) {
-                throw new DemoException("%s %s answered %s: %s"
+                throw new WrongResultException("%s %s answered %s: %s"
                         .formatted(built.method(), built.uri(), response.statusCode(), response.body()));
             }
             return json.readTree(response.body());

@@ -34,6 +34,14 @@ public final class ShopExtension implements PlatformExtension {
     }
 
     @Override
+    public Optional<Storage> storage(String service) {
+        var variables = List.of(
+                "{name: HIGHWATER_INSIGHTS_STATE_DIRECTORY, value: /data}",
+                "{name: HIGHWATER_INSIGHTS_ADVERTISED_HOST, valueFrom: {fieldRef: {fieldPath: status.podIP}}}");
+        return service.equals(ShopServices.INSIGHTS) ? Optional.of(new Storage("5Gi", variables)) : Optional.empty();
+    }
+
+    @Override
     public List<String> unusedDatabases() {
         return Stream.of("orders", "inventory", "payments", "sagas", "notifications")
                 .filter(database -> !ServiceCatalog.current().databases().contains(database))

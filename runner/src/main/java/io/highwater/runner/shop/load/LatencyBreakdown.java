@@ -1,6 +1,6 @@
 package io.highwater.runner.shop.load;
 
-import io.highwater.runner.shop.demo.DemoException;
+import io.highwater.runner.WrongResultException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -41,8 +41,8 @@ record LatencyBreakdown(Map<String, Duration> stages) {
         return deliveries.stream()
                 .filter(delivery -> delivery.path("type").asString("").startsWith(event))
                 .min((one, other) -> time(one, "sentAt").compareTo(time(other, "sentAt")))
-                .orElseThrow(
-                        () -> new DemoException("no notification was sent for %s: %s".formatted(event, deliveries)));
+                .orElseThrow(() ->
+                        new WrongResultException("no notification was sent for %s: %s".formatted(event, deliveries)));
     }
 
     static Instant time(JsonNode node, String field) {
@@ -54,7 +54,7 @@ record LatencyBreakdown(Map<String, Duration> stages) {
                 .filter(step -> step.path("status").asString().equals("SHIPPED"))
                 .map(step -> time(step, "at"))
                 .findFirst()
-                .orElseThrow(() -> new DemoException("an order was not shipped: " + order));
+                .orElseThrow(() -> new WrongResultException("an order was not shipped: " + order));
     }
 
     private static Map<String, Duration> between(Instant begin, Map<String, Instant> ends) {

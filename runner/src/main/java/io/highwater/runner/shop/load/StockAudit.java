@@ -1,7 +1,7 @@
 package io.highwater.runner.shop.load;
 
+import io.highwater.runner.WrongResultException;
 import io.highwater.runner.directory.Retry;
-import io.highwater.runner.shop.demo.DemoException;
 import io.highwater.runner.shop.demo.ShopClient;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -36,7 +36,7 @@ final class StockAudit {
             left = left();
         }
         if (!left.equals(ordered)) {
-            throw new DemoException("ordered %s but %s left the shelves".formatted(ordered, left));
+            throw new WrongResultException("ordered %s but %s left the shelves".formatted(ordered, left));
         }
         out.printf("every order was carried out exactly once: %s ordered, as many left the shelves%n", ordered);
     }

@@ -1,4 +1,4 @@
-/// The load test: places orders at a steady rate, and measures each until it has finished.
+/// The shop's rounds for the load test, which follow each order until it has finished.
 @NullMarked
 package io.highwater.runner.shop.load;
 

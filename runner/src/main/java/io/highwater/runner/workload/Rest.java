@@ -1,0 +1,94 @@
+package io.highwater.runner.workload;
+
+import io.highwater.runner.PlatformException;
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.launch.Applications;
+import io.highwater.runner.launch.ExternalApplication;
+import io.highwater.runner.launch.HealthCheck;
+import io.highwater.runner.topology.Instance;
+import io.highwater.runner.topology.Ports;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Waits until a local platform has nothing left to do: every service is healthy, no saga is under way, the relay has
+/// sent what it has read, and every consumer has caught up. A saga that waits by design does not count.
+public record Rest(RunDirectory directory) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(6);
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    /// A message can pass unseen from one link to the next between two readings, but hardly three times in a row.
+    private static final int READINGS = 3;
+
+    /// Matches the gauges that are above zero while work is under way.
+    private static final Pattern BUSY = Pattern.compile(
+            "(?m)^(?:saga_active\\{.*state=\"(?:RUNNING|COMPENSATING)\".*}|highwater_relay_lag_seconds\\{.*}) (?!0\\.0$).*");
+
+    /// @throws PlatformException if no platform runs, a service is missing, or the platform stays busy
+    public void require() throws InterruptedException {
+        if (directory.runner().isEmpty()) {
+            throw new PlatformException(
+                    "no platform runs in %s; './highwater up --detach' starts one".formatted(directory.root()));
+        }
+        ExternalApplication.requireJoined(directory, Set.of(Ports.CONSOLE));
+        List<String> busy = await().complaints();
+        if (!busy.isEmpty()) {
+            throw new PlatformException("the platform is busy with other work: " + String.join(", ", busy));
+        }
+    }
+
+    /// Waits for up to six minutes. The complaints name what is still waited for then.
+    public Verdict await() throws InterruptedException {
+        var giveUpAt = Instant.now().plus(TIMEOUT);
+        List<String> busy = List.of();
+        try (var http = HttpClient.newHttpClient()) {
+            for (int calm = 0;
+                    calm < READINGS && (busy.isEmpty() || Instant.now().isBefore(giveUpAt)); ) {
+                Thread.sleep(PAUSE);
+                if (directory.runner().isEmpty()) {
+                    throw new PlatformException("the platform has stopped");
+                }
+                busy = busyServices(http);
+                if (busy.isEmpty()) {
+                    busy = new ConsumerLag(directory.kafkaClient(directory.ports())).complaints();
+                }
+                calm = busy.isEmpty() ? calm + 1 : 0;
+            }
+        }
+        return new Verdict("every service recovered, and every saga and consumer came to rest", busy);
+    }
+
+    private List<String> busyServices(HttpClient http) throws InterruptedException {
+        var busy = new ArrayList<String>();
+        for (String service : Instance.scalableServices()) {
+            for (Instance instance : directory.layout().instancesOf(service)) {
+                int port = directory.ports().of(instance.name());
+                String sick = HealthCheck.http(port, Applications.HEALTH).complaint();
+                (sick.isEmpty() ? gauges(http, port) : List.of(sick))
+                        .forEach(complaint -> busy.add(instance.name() + " " + complaint));
+            }
+        }
+        return busy;
+    }
+
+    private static List<String> gauges(HttpClient http, int port) throws InterruptedException {
+        var page = HttpRequest.newBuilder(URI.create("http://localhost:%s/actuator/prometheus".formatted(port)))
+                .timeout(Duration.ofSeconds(10));
+        try {
+            return BUSY.matcher(http.send(page.build(), BodyHandlers.ofString()).body())
+                    .results()
+                    .map(gauge -> "has " + gauge.group())
+                    .toList();
+        } catch (IOException _) {
+            return List.of("does not answer for its metrics");
+        }
+    }
+}
