@@ -54,8 +54,8 @@ class WithoutTheShopIT {
                     .containsPattern(
                             "(?m)^highwater: 'demo' needs order-service, .* which services.yml does not list$");
             assertThat(platform.runner(TIMEOUT, "help").output())
-                    .contains("redrive")
-                    .doesNotContain("chaos");
+                    .contains("redrive", "chaos")
+                    .doesNotContain("reconcile");
             sendUnreadableCommand(platform);
             try (var browser = new ConsoleBrowser(platform)) {
                 useTheConsole(platform, browser);

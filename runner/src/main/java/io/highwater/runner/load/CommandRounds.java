@@ -31,6 +31,7 @@ public final class CommandRounds implements Rounds {
     private final Rest rest;
     private final Retry retry = new Retry(Duration.ofMinutes(5));
     private int offered;
+    private Instant lastLag = Instant.EPOCH;
 
     private record Span(Instant from, Instant to) {
         Span with(Span other) {
@@ -73,8 +74,10 @@ public final class CommandRounds implements Rounds {
             times.put("from its first message to its last", lengths(chains.values()));
         }
         Instant limit = commands.getLast().from().plus(Round.USUAL);
-        long late = Math.max(endingAfter(limit, commands), endingAfter(limit, chains.values()));
-        Span whole = chains.values().stream().reduce(offering, Span::with);
+        // A chain's last message may still wait for a consumer that answers nothing, such as a read model.
+        long unconsumed = rate * limit.until(lastLag).toMillis() / 1_000;
+        long late = Collections.max(List.of(endingAfter(limit, commands), endingAfter(limit, chains.values()), unconsumed));
+        Span whole = chains.values().stream().reduce(offering.with(new Span(offering.from(), lastLag)), Span::with);
         int throughput = Round.throughput(commands.size(), offering.from(), whole.to());
         return new Round(rate, commands.size(), 0, 0, late, throughput, times, before, after);
     }
@@ -88,7 +91,7 @@ public final class CommandRounds implements Rounds {
     }
 
     private void awaitRest(Consumer<ConsumerRecord<String, String>> observer) throws InterruptedException {
-        List<String> busy = rest.await().complaints();
+        List<String> busy = rest.await(time -> lastLag = time).complaints();
         if (!busy.isEmpty()) {
             throw new PlatformException("the platform does not come to rest: " + String.join(", ", busy));
         }

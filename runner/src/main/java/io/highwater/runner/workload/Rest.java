@@ -17,6 +17,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import java.util.regex.Pattern;
 
 /// Waits until a local platform has nothing left to do: every service is healthy, no saga is under way, the relay has
@@ -47,6 +49,11 @@ public record Rest(RunDirectory directory) {
 
     /// Waits for up to six minutes. The complaints name what is still waited for then.
     public Verdict await() throws InterruptedException {
+        return await(_ -> {});
+    }
+
+    /// @param onLag gets each time at which a consumer was still behind
+    public Verdict await(Consumer<Instant> onLag) throws InterruptedException {
         var giveUpAt = Instant.now().plus(TIMEOUT);
         List<String> busy = List.of();
         try (var http = HttpClient.newHttpClient()) {
@@ -56,10 +63,12 @@ public record Rest(RunDirectory directory) {
                 if (directory.runner().isEmpty()) {
                     throw new PlatformException("the platform has stopped");
                 }
-                busy = busyServices(http);
-                if (busy.isEmpty()) {
-                    busy = new ConsumerLag(directory.kafkaClient(directory.ports())).complaints();
+                var now = Instant.now();
+                List<String> lag = new ConsumerLag(directory.kafkaClient(directory.ports())).complaints();
+                if (!lag.isEmpty()) {
+                    onLag.accept(now);
                 }
+                busy = Stream.concat(busyServices(http).stream(), lag.stream()).toList();
                 calm = busy.isEmpty() ? calm + 1 : 0;
             }
         }
