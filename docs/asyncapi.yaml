@@ -235,7 +235,6 @@ operations:
 components:
   messages:
     OrderPlaced.v1:
-      name: OrderPlaced.v1
       headers:
         $ref: '#/components/schemas/Envelope'
       payload:

@@ -81,9 +81,6 @@ build_project() {
 }
 
 rebuild_in_project() { # MODULE
-  if ! grep -qsxF "$home" "$project_stamp" || { ! $archive && [ -n "$(source_newer_than "$project_stamp")" ]; }; then
-    install_libraries --if-outdated
-  fi
   # Such a short build ends before the optimizing compiler pays off.
   MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" rebuild "$project" "$1" -Dmaven.test.skip
 }
@@ -91,6 +88,6 @@ rebuild_in_project() { # MODULE
 # Writes the messages of a new service into the project's AsyncAPI document.
 accept_contracts() {
   [ -f "$project/contracts/asyncapi.yaml" ] || return 0
-  (install_libraries --if-outdated && run_maven "$project" contracts/asyncapi.yaml -pl contracts -Dcontracts.accept test) ||
+  (run_maven "$project" contracts/asyncapi.yaml -pl contracts -Dcontracts.accept test) ||
     printf "highwater: the service is added, but its messages are not in asyncapi.yaml before 'mvn test -Dcontracts.accept'\n" >&2
 }

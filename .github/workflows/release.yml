@@ -85,6 +85,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: bash .ci/maven >>"$GITHUB_PATH"
       - run: ./highwater package
       - run: bash build/release/try-archives

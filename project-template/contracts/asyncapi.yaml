@@ -1,5 +1,5 @@
 # The messages as their readers know them. A test compares the classes with this file, and with -Dcontracts.accept
-# writes a compatible change into it. Descriptions and whatever else you add are kept, but comments are not.
+# writes a compatible change into it. Descriptions, examples and servers that you add are kept, but comments are not.
 asyncapi: 3.1.0
 info: {title: my-project, version: 1.0.0}
 defaultContentType: application/json

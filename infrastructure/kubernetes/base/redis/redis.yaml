@@ -1,4 +1,4 @@
-# A cache: notifications go on without it.
+# A cache: it keeps nothing over a restart.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: redis}

@@ -27,13 +27,12 @@ awk '
   }
   FILENAME == "before" { added[$1] -= $2 }
   FILENAME == "after" { added[$1] += $2 }
-  FILENAME == "receipts" { seats[$1] = $2 }
-  $3 == "MeetingChanged.v1" { match($4, /[A-Z_][A-Z_]+/); state = substr($4, RSTART, RLENGTH); events[$2, state]++; due[state]++ }
+  FILENAME == "receipts" { seats[$1] = $2; requests++ }
+  $3 == "MeetingChanged.v1" { state = $0; sub(/.*"state":"/, "", state); sub(/".*/, "", state); events[$2, state]++; due[state]++ }
   $3 == "VenueBookingChanged.v1" { bookings[$2]++ }
   END {
     for (id in seats) {
       isConfirmed = events[id, "CONFIRMED"] > 0
-      requests++
       due["bookings"] += isConfirmed
       due["seats"] += isConfirmed * seats[id]
       expect("ends of meeting " id, 1, events[id, "CONFIRMED"] + events[id, "CALLED_OFF"])
@@ -42,6 +41,7 @@ awk '
       expect("booking events of meeting " id, isConfirmed ? 1 : bookings[id] ? 2 : 0, bookings[id])
     }
     expect("meetings that have ended", requests, due["CONFIRMED"] + due["CALLED_OFF"])
+    if (!due["CONFIRMED"]) { print "no meeting was confirmed"; failed = 1 }
     for (name in added) due[name] += 0
     for (name in due) expect("stored " name, due[name], added[name])
     exit failed

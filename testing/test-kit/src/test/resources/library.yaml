@@ -1,5 +1,5 @@
 # The messages as their readers know them. A test compares the classes with this file, and with -Dcontracts.accept
-# writes a compatible change into it. Descriptions and whatever else you add are kept, but comments are not.
+# writes a compatible change into it. Descriptions, examples and servers that you add are kept, but comments are not.
 asyncapi: 3.1.0
 info: {title: Messages, version: 1.0.0}
 defaultContentType: application/json
@@ -59,6 +59,9 @@ components:
           value: {type: number, format: decimal}
           weight: {type: number, format: double}
           closed: {type: boolean}
+          floor:
+            type: integer
+            enum: [0]
           at: {type: string, format: local-date-time}
           next: {type: string, format: dd.MM.yyyy}
           first_pages: {type: integer, format: int32}
@@ -92,7 +95,7 @@ components:
                     days: {type: integer, format: int32}
                   required: [days]
           anything: {}
-        required: [shelf, hours, copies, value, weight, closed, at, next, first_pages, fees, anything]
+        required: [shelf, hours, copies, value, weight, closed, floor, at, next, first_pages, fees, anything]
   schemas:
     Envelope:
       description: The headers of a CloudEvent 1.0 in binary mode.

@@ -141,6 +141,42 @@ class StartScriptIT {
         assertThat(up(variables)).contains("building");
     }
 
+    @Test
+    void aServiceIsBuiltOnlyAfterAChangeAndKeepsItsJarIfThatFails() throws Exception {
+        var variables = Map.of("JAVA_HOME", java("jdk", "25.0.1", "javac").toString());
+        program("bin/mvn", "echo half >visits/target/visits.jar; exit 1");
+        program("visits/src/main/java/A.java", "");
+        program("visits/target/visits.jar", "whole");
+        Path jar = home.resolve("visits/target/visits.jar");
+        Files.setLastModifiedTime(jar, FileTime.from(Instant.now().plusSeconds(60)));
+
+        assertThat(run(variables, "build-service", "visits")).isEmpty();
+
+        Files.setLastModifiedTime(jar, FileTime.from(Instant.EPOCH));
+
+        assertThat(run(variables, "build-service", "visits")).contains("the build failed");
+        assertThat(jar).content().endsWith("whole");
+        assertThat(run(variables, "build-service", "visits")).contains("the build failed");
+    }
+
+    @Test
+    void aSecondStartIsRefusedBeforeTheBuild() throws Exception {
+        var variables = Map.of("JAVA_HOME", java("jdk", "25.0.1", "javac").toString());
+        program("runner.jar", "read line");
+        Process runner = new ProcessBuilder("sh", home.resolve("runner.jar").toString()).start();
+        Path data = home.resolve("my data");
+        Files.writeString(Files.createDirectories(data.resolve("run")).resolve("runner.pid"), runner.pid() + "\n");
+        try {
+            assertThat(run(variables, "up", "--data", data.toString()))
+                    .contains("already")
+                    .doesNotContain("Maven");
+        } finally {
+            runner.destroyForcibly().waitFor();
+        }
+
+        assertThat(run(variables, "up", "--data", data.toString())).contains("Maven runs");
+    }
+
     private Path java(String name, String version, String tool) throws IOException {
         program(name + "/bin/java", "");
         program(name + "/bin/" + tool, "");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.RequestOptions;
 import io.highwater.runner.secure.Tokens;
+import io.highwater.runner.topology.ProcessLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -45,6 +46,13 @@ class WithoutTheShopIT {
             assertThat(platform.rows("postgres", "SELECT rolname FROM pg_roles WHERE rolcanlogin"))
                     .contains("meetings", "venue", "pharmacy")
                     .doesNotContain("orders", "inventory", "payments", "sagas", "notifications");
+            // With the unit that is tried first, these are two confirmed meetings.
+            assertThat(platform.runner(Duration.ofMinutes(10), "load", "--rate=1", "--seconds=1")
+                            .output())
+                    .containsPattern("(?m)^kept +the books balance$")
+                    .contains("from its first message to its last")
+                    .doesNotContainPattern(SHOP_WORDS);
+
             // Runner commands use the service list that the platform was started with.
             Files.writeString(clinic.list(), "half: {edited");
 
@@ -69,7 +77,7 @@ class WithoutTheShopIT {
                             .output())
                     .contains("meetings-counts has caught up");
             assertThat(platform.rows("meetings", "SELECT state || ' ' || meetings FROM meeting_count"))
-                    .containsExactlyInAnyOrder("ANNOUNCED 2", "CONFIRMED 1", "CALLED_OFF 1");
+                    .containsExactlyInAnyOrder("ANNOUNCED 4", "CONFIRMED 3", "CALLED_OFF 1");
             assertThat(platform.rows(
                             "meetings", "SELECT operator || ': ' || reason FROM inbox_replay WHERE generation > 0"))
                     .containsExactlyInAnyOrder("olga: a new column", "runner: once more");
@@ -83,6 +91,16 @@ class WithoutTheShopIT {
                     .containsPattern("meetings +compensating announce")
                     .doesNotContain("database \"orders\"");
             assertThat(platform.log("outbox-relay")).doesNotContain("waiting for the cluster");
+
+            var host = platform.directory().handle(ProcessLayout.HOST);
+            assertThat(platform.runner(Duration.ofMinutes(10), "restart", "venue", "--health-timeout=480")
+                            .output())
+                    .contains("venue leaves the shared JVM", "venue is healthy");
+            assertThat(platform.directory().handle(ProcessLayout.HOST))
+                    .isPresent()
+                    .isEqualTo(host);
+            assertThat(platform.ask("meetings", "GET", "/meeting-counts").statusCode())
+                    .isEqualTo(200);
         }
     }
 
@@ -96,7 +114,8 @@ class WithoutTheShopIT {
         // Chains are listed by their newest message, so the first meeting must end before the second begins.
         assertThat(page.request().post(meetings, meetingFor(8, token))).isOK();
         page.navigate("/");
-        assertThat(page.locator("#latest-sagas tr:has-text('completed')")).containsText("meetings");
+        assertThat(page.locator("#latest-sagas tr:has-text('completed'):has-text('meetings')"))
+                .hasCount(3);
         assertThat(page.request().post(meetings, meetingFor(21, token))).isOK();
         assertThat(page.request().post("http://localhost:%s/restocks/insulin".formatted(8052 + offset), operator))
                 .isOK();

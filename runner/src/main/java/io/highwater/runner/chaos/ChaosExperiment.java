@@ -31,7 +31,7 @@ public record ChaosExperiment(
 
     /// Runs the experiment, and returns 0 only if every promise was kept.
     public int run() throws InterruptedException {
-        var rest = new Rest(directory);
+        var rest = new Rest(directory, out);
         rest.require();
         // The console is spared: no promise depends on it, and users watch the experiment in it.
         var processes = directory.processes().stream()

@@ -6,6 +6,7 @@ import io.highwater.runner.load.CommandRounds;
 import io.highwater.runner.load.LoadTest;
 import io.highwater.runner.load.Rounds;
 import io.highwater.runner.workload.CommandWorkload;
+import io.highwater.runner.workload.Rest;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -55,7 +56,7 @@ final class LoadCommand extends PlatformCommand {
             throw new PlatformException("a command of your own needs a platform of './highwater up'; leave out --url");
         }
         Rounds rounds = commands.isPresent()
-                ? new CommandRounds(directory, commands.get())
+                ? new CommandRounds(new Rest(directory, System.out), commands.get())
                 : WorkOptions.builtIn(BuiltInWork::servicesOfRounds).rounds(highwater(), elsewhere, audit);
         var platform = Optional.of(directory).filter(_ -> elsewhere.isEmpty());
         return new LoadTest(rounds, platform, System.out, Duration.ofSeconds(seconds)).run(rate);

@@ -109,6 +109,10 @@ final class UpCommand extends PlatformCommand {
         Ports ports = portOptions
                 .ports(brokers(directory))
                 .withBootstrapServers(KafkaClusterOptions.of(bootstrapServers, directory));
+        if (!connect && !highwater().namedPorts().containsKey(Ports.CONNECT)) {
+            // The worker runs if it has a port, and a remembered one is no request for it.
+            ports = ports.without(Set.of(Ports.CONNECT));
+        }
         var installation = highwater().installation().withClassArchives(classArchives.areWritten());
         // If a platform is already running, the start is rejected below and must change nothing.
         if (!inBackground && directory.runner().isEmpty()) {

@@ -5,6 +5,7 @@ import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.topology.Project;
 import io.highwater.runner.workload.CommandWorkload;
+import io.highwater.runner.workload.Rest;
 import io.highwater.runner.workload.ShellCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,9 @@ final class WorkOptions {
             return Optional.empty();
         }
         return Optional.of(new CommandWorkload(
-                directory, unit.orElseThrow(WorkOptions::unnamed), books.orElseThrow(WorkOptions::unnamed)));
+                new Rest(directory, System.out),
+                unit.orElseThrow(WorkOptions::unnamed),
+                books.orElseThrow(WorkOptions::unnamed)));
     }
 
     /// @param needed returns the services that the work calls

@@ -2,7 +2,6 @@ package io.highwater.runner.load;
 
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.directory.Retry;
-import io.highwater.runner.directory.RunDirectory;
 import io.highwater.runner.workload.CommandWorkload;
 import io.highwater.runner.workload.Rest;
 import io.highwater.runner.workload.SteadyRate;
@@ -40,9 +39,9 @@ public final class CommandRounds implements Rounds {
     }
 
     /// Waits until the platform is at rest, and opens the workload.
-    public CommandRounds(RunDirectory directory, CommandWorkload workload) throws InterruptedException {
+    public CommandRounds(Rest rest, CommandWorkload workload) throws InterruptedException {
         this.workload = workload;
-        this.rest = new Rest(directory);
+        this.rest = rest;
         rest.require();
         workload.open();
         awaitRest(_ -> {});
@@ -76,7 +75,8 @@ public final class CommandRounds implements Rounds {
         Instant limit = commands.getLast().from().plus(Round.USUAL);
         // A chain's last message may still wait for a consumer that answers nothing, such as a read model.
         long unconsumed = rate * limit.until(lastLag).toMillis() / 1_000;
-        long late = Collections.max(List.of(endingAfter(limit, commands), endingAfter(limit, chains.values()), unconsumed));
+        long late =
+                Collections.max(List.of(endingAfter(limit, commands), endingAfter(limit, chains.values()), unconsumed));
         Span whole = chains.values().stream().reduce(offering.with(new Span(offering.from(), lastLag)), Span::with);
         int throughput = Round.throughput(commands.size(), offering.from(), whole.to());
         return new Round(rate, commands.size(), 0, 0, late, throughput, times, before, after);

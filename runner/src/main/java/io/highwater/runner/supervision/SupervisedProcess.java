@@ -136,7 +136,8 @@ final class SupervisedProcess {
                 continue;
             }
             Duration lived = Duration.ofNanos(System.nanoTime() - begin);
-            pause = lived.compareTo(STEADY) > 0 ? FIRST_PAUSE : pause;
+            // A process that was asked to end, as by `restart`, has not crashed.
+            pause = lived.compareTo(STEADY) > 0 || end.equals(KILLED + 15) ? FIRST_PAUSE : pause;
             restarts.incrementAndGet();
             logAggregator.warn(String.format(
                     Locale.ROOT, "%s %s; starting it again in %.1f s", spec.name(), end, pause.toMillis() / 1e3));

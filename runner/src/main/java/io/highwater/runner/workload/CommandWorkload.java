@@ -35,14 +35,16 @@ public final class CommandWorkload implements Workload {
     /// another system may follow later than the platform can see.
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
+    private final Rest rest;
     private final RunDirectory directory;
     private final ShellCommand work;
     private final ShellCommand check;
     private final Path folder;
     private final TopicReader topics;
 
-    public CommandWorkload(RunDirectory directory, ShellCommand work, ShellCommand check) {
-        this.directory = directory;
+    public CommandWorkload(Rest rest, ShellCommand work, ShellCommand check) {
+        this.rest = rest;
+        this.directory = rest.directory();
         this.work = work;
         this.check = check;
         this.folder = directory.root().resolve("experiment");
@@ -93,7 +95,7 @@ public final class CommandWorkload implements Workload {
             if (result.problem().isEmpty() || isLast) {
                 return List.of(new Verdict("the books balance", complaints(result)));
             }
-            new Rest(directory).await();
+            rest.await();
         }
     }
 

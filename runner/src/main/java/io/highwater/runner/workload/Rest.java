@@ -8,6 +8,7 @@ import io.highwater.runner.launch.HealthCheck;
 import io.highwater.runner.topology.Instance;
 import io.highwater.runner.topology.Ports;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,14 +19,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Waits until a local platform has nothing left to do: every service is healthy, no saga is under way, the relay has
 /// sent what it has read, and every consumer has caught up. A saga that waits by design does not count.
-public record Rest(RunDirectory directory) {
+///
+/// @param out is told every half minute what is waited for
+public record Rest(RunDirectory directory, PrintStream out) {
     private static final Duration TIMEOUT = Duration.ofMinutes(6);
     private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration SILENCE = Duration.ofSeconds(30);
 
     /// A message can pass unseen from one link to the next between two readings, but hardly three times in a row.
     private static final int READINGS = 3;
@@ -55,6 +59,7 @@ public record Rest(RunDirectory directory) {
     /// @param onLag gets each time at which a consumer was still behind
     public Verdict await(Consumer<Instant> onLag) throws InterruptedException {
         var giveUpAt = Instant.now().plus(TIMEOUT);
+        var reportAt = Instant.now().plus(SILENCE);
         List<String> busy = List.of();
         try (var http = HttpClient.newHttpClient()) {
             for (int calm = 0;
@@ -70,6 +75,10 @@ public record Rest(RunDirectory directory) {
                 }
                 busy = Stream.concat(busyServices(http).stream(), lag.stream()).toList();
                 calm = busy.isEmpty() ? calm + 1 : 0;
+                if (!busy.isEmpty() && now.isAfter(reportAt)) {
+                    out.println("waiting: " + String.join(", ", busy));
+                    reportAt = now.plus(SILENCE);
+                }
             }
         }
         return new Verdict("every service recovered, and every saga and consumer came to rest", busy);

@@ -3,8 +3,12 @@ package io.highwater.runner.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.highwater.runner.directory.RunDirectory;
+import io.highwater.runner.secure.KubernetesSecrets.Server;
+import io.highwater.runner.topology.PortOptions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -132,6 +137,31 @@ class CommandsTest {
         assertThat(run("help")).isEqualTo(list);
         assertThat(run("help up")).isEqualTo(run("up --help"));
         assertThat(run("help broker add")).isEqualTo(run("broker add --help"));
+    }
+
+    @Test
+    void aStartTakesThePortOptionsOfTheLastUnlessItHasAnOffset(@TempDir Path data) {
+        new RunDirectory(data).writePortOptions(new PortOptions(1_000, Map.of("redis", 1, "gone", 2)));
+
+        assertThat(portOptions(data, "--port=console=3"))
+                .isEqualTo(new PortOptions(1_000, Map.of("redis", 1, "console", 3)));
+        assertThat(portOptions(data, "--port-offset=0")).isEqualTo(PortOptions.NONE);
+    }
+
+    @Test
+    void onKubernetesEitherServerOrBothMayBeTheUsers() {
+        var both = Map.of("--external", Set.of(Server.KAFKA, Server.POSTGRES));
+
+        assertThat(options("secure-kubernetes --external")).isEqualTo(both);
+        assertThat(options("secure-kubernetes --external=KAFKA --external=POSTGRES"))
+                .isEqualTo(both);
+        assertThat(options("secure-kubernetes --external=KAFKA")).containsValue(Set.of(Server.KAFKA));
+    }
+
+    private static PortOptions portOptions(Path data, String option) {
+        CommandLine line = Commands.line();
+        line.parseArgs("up", "--data", data.toString(), option);
+        return line.<Highwater>getCommand().portOptions();
     }
 
     /// Parses a command line, and returns its option values by long name.

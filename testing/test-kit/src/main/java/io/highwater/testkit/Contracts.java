@@ -130,7 +130,7 @@ public final class Contracts {
         var payloads = new LinkedHashMap<String, ObjectNode>();
         messages.forEach((type, message) -> payloads.put(type, schemas.of(message)));
         AsyncApi current = known.with(payloads, topics);
-        return services == null ? current : current.withOperationsOf(services);
+        return (services == null ? current : current.withOperationsOf(services)).asStored();
     }
 
     private static List<String> breakingChanges(String type, AsyncApi known, AsyncApi current) {

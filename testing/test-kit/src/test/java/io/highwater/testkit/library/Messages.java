@@ -37,6 +37,7 @@ public final class Messages {
             BigDecimal value,
             double weight,
             boolean closed,
+            Floor floor,
             LocalDateTime at,
             @JsonFormat(pattern = "dd.MM.yyyy") LocalDate next,
             @JsonUnwrapped(prefix = "first_") Paper first,
@@ -47,6 +48,15 @@ public final class Messages {
     record Isbn(@JsonValue String digits) {}
 
     record Shelf(String name, List<Shelf> below) {}
+
+    enum Floor {
+        GROUND;
+
+        @JsonValue
+        long number() {
+            return 0;
+        }
+    }
 
     enum Cover {
         HARD,

@@ -178,9 +178,8 @@ final class BeanIntrospection {
         var isOmitted = asWritten
                 .filter(isPrimitive ? this::omitsZero : this::omitsNull)
                 .isPresent();
-        var isNullable = field != null
-                ? NullRule.of(field, getter).nullness() == Nullness.NULLABLE
-                : getter != null && NullRule.isNullable(getter);
+        var ofGetter = getter != null && NullRule.isNullable(getter) ? Nullness.NULLABLE : Nullness.UNSPECIFIED;
+        var nullness = field != null ? NullRule.of(field, getter).nullness() : ofGetter;
         var values = field != null || getter != null
                 ? Stream.<Function<Object, @Nullable Object>>of(owner -> BeanField.valueIn(owner, field, getter))
                 : withoutSetter.stream()
@@ -190,9 +189,9 @@ final class BeanIntrospection {
                 property.getName(),
                 aliases,
                 isPrimitive,
-                isNullable,
+                nullness,
                 isOmitted
-                        || isNullable
+                        || nullness == Nullness.NULLABLE
                         || (!isPrimitive && !aliases.isEmpty())
                         || (field != null && isOneWay(field))
                         // Kotlin itself refuses a missing argument, unless the parameter has a default.

@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.Nullness;
 
 /// A JSON property that Jackson reads into an object.
 ///
-/// @param isNullable whether the property is declared to take null
+/// @param nullness what the annotations say about null
 /// @param isOptional whether a message may lack the property, even if nothing supplies a default
 /// @param isOmittedIfUnset whether the mapper leaves out the property's null or zero
 /// @param values the accessors of whatever may hold the property's value
@@ -15,7 +16,7 @@ public record BeanProperty(
         String name,
         List<String> aliases,
         boolean isPrimitive,
-        boolean isNullable,
+        Nullness nullness,
         boolean isOptional,
         boolean isOmittedIfUnset,
         List<Function<Object, @Nullable Object>> values) {

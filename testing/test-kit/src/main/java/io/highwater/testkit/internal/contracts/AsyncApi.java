@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record AsyncApi(ObjectNode root) {
     private static final String HEADER = """
         # The messages as their readers know them. A test compares the classes with this file, and with -Dcontracts.accept
-        # writes a compatible change into it. Descriptions and whatever else you add are kept, but comments are not.
+        # writes a compatible change into it. Descriptions, examples and servers that you add are kept, but comments are not.
         """;
 
     private static final String START = """
@@ -48,7 +48,7 @@ public record AsyncApi(ObjectNode root) {
 
     /// Returns a document without messages.
     public static AsyncApi empty() {
-        return new AsyncApi(JsonMapper.shared().valueToTree(new Yaml().load(START)));
+        return parse(START);
     }
 
     /// @throws IllegalArgumentException if the file is not an AsyncAPI 3 document
@@ -69,10 +69,22 @@ public record AsyncApi(ObjectNode root) {
     }
 
     public void write(Path file) throws IOException {
+        Files.writeString(file, HEADER + text());
+    }
+
+    /// Returns the document as a file would give it back, which does not keep the classes of its numbers.
+    public AsyncApi asStored() {
+        return parse(text());
+    }
+
+    private static AsyncApi parse(String text) {
+        return new AsyncApi(JsonMapper.shared().valueToTree(new Yaml().load(text)));
+    }
+
+    private String text() {
         var options = new DumperOptions();
         options.setWidth(LINE_WIDTH);
-        Files.writeString(
-                file, HEADER + new Yaml(options).dump(JsonMapper.shared().treeToValue(root, Map.class)));
+        return new Yaml(options).dump(JsonMapper.shared().treeToValue(root, Map.class));
     }
 
     /// Returns the schema of each message by its type.

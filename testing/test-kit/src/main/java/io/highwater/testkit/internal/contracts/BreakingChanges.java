@@ -72,8 +72,11 @@ public final class BreakingChanges {
                                 .formatted(path, name));
             } else if (!takesNull(field.getValue()) && takesNull(now)) {
                 found.add(path + " may now be null, which readers do not expect. Keep it required.");
-            } else if (!isRequired(before, name) && isRequired(after, name)) {
-                found.add(path + " is now required, but stored messages may lack it. Declare it @Nullable.");
+            } else if (isRequired(before, name) && !isRequired(after, name)) {
+                found.add(path + " may now be left out, which readers refuse. Keep it required.");
+            } else if ((!isRequired(before, name) && isRequired(after, name))
+                    || (takesNull(field.getValue()) && !takesNull(now))) {
+                found.add(path + " now needs a value, which stored messages may lack. Keep it as it was.");
             } else {
                 compare(path, field.getValue(), now);
             }

@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.Nullness;
+import org.springframework.util.ClassUtils;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
@@ -163,17 +165,30 @@ public final class PayloadSchemas {
         }
         schema.withObjectProperty("properties").set(property.getName(), value);
         reading(owner, property).ifPresent(read -> {
-            if (!read.isOptional()) {
+            boolean isNullable = read.nullness() == Nullness.NULLABLE;
+            boolean refusesNull = read.nullness() == Nullness.NON_NULL && !read.isPrimitive();
+            if (refusesNull || !(isNullable || read.isOmittedIfUnset())) {
                 schema.withArrayProperty("required").add(property.getName());
-            } else if (read.isNullable() && value.has("type")) {
-                value.set("type", value.arrayNode().add(value.get("type")).add("null"));
-                if (value.has("enum")) {
-                    value.withArrayProperty("enum").addNull();
-                }
-            } else if (read.isNullable() && value.has("anyOf")) {
-                value.withArrayProperty("anyOf").addObject().put("type", "null");
+            }
+            // Without annotations any reference may be null, but only a wrapper is chosen for that.
+            if (isNullable
+                    || (!refusesNull
+                            && ClassUtils.isPrimitiveWrapper(property.getType().getRawClass()))) {
+                allowNull(value);
             }
         });
+    }
+
+    private static void allowNull(ObjectNode value) {
+        if (value.has("type")) {
+            value.set("type", value.arrayNode().add(value.get("type")).add("null"));
+        }
+        if (value.has("enum")) {
+            value.withArrayProperty("enum").addNull();
+        }
+        if (value.has("anyOf")) {
+            value.withArrayProperty("anyOf").addObject().put("type", "null");
+        }
     }
 
     /// Returns how a written property is read; empty if it is only computed.
@@ -284,6 +299,10 @@ public final class PayloadSchemas {
                 var constants = schema.putArray("enum");
                 for (Object constant : declared.getEnumConstants()) {
                     constants.add(json.mapper().<JsonNode>valueToTree(constant));
+                }
+                // Jackson reports every enum with a `@JsonValue` as a string.
+                if (constants.path(0).isNumber()) {
+                    schema.put("type", constants.path(0).isIntegralNumber() ? "integer" : "number");
                 }
             } else if (!raw.equals(String.class) && raw.getPackageName().startsWith("java.")) {
                 String words = raw.getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", "-");

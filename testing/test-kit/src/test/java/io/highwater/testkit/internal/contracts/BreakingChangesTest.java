@@ -3,6 +3,8 @@ package io.highwater.testkit.internal.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.time.Instant;
@@ -12,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +35,15 @@ class BreakingChangesTest {
 
     record Count(int value) {}
 
+    @NullUnmarked
     record Boxed(Integer value) {}
+
+    record Sparse(
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) int value) {}
+
+    @NullMarked
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Named(int value, @JsonAlias("title") String name) {}
 
     record Wide(long value) {}
 
@@ -90,7 +102,11 @@ class BreakingChangesTest {
         return Stream.of(
                 arguments(Count.class, Wide.class, "M.value was integer (int32), and is now integer (int64)"),
                 arguments(Count.class, Unsure.class, "M.value may now be null"),
-                arguments(Maybe.class, Count.class, "M.value is now required"),
+                arguments(Maybe.class, Count.class, "M.value now needs a value"),
+                arguments(Count.class, Boxed.class, "M.value may now be null"),
+                arguments(Boxed.class, Count.class, "M.value now needs a value"),
+                arguments(Count.class, Sparse.class, "M.value may now be left out"),
+                arguments(Count.class, Named.class, "M.name is new and required"),
                 arguments(Unsure.class, Other.class, "M.value is gone"),
                 arguments(Moment.class, Local.class, "is now string (local-date-time)"),
                 arguments(OfFew.class, OfMore.class, "M.value has gained the constant B"),
@@ -112,7 +128,6 @@ class BreakingChangesTest {
 
     @Test
     void whatEveryReaderCanReadIsCompatible() {
-        assertThat(changes(Count.class, Boxed.class)).isEmpty();
         assertThat(changes(Unsure.class, Maybe.class)).isEmpty();
         assertThat(changes(Count.class, Noted.class)).isEmpty();
     }
