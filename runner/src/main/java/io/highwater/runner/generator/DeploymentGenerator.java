@@ -111,36 +111,37 @@ public record DeploymentGenerator(Path installation, Path root) {
         return manifests;
     }
 
+    /// Returns the values for the templates that list the services.
     private Map<String, String> lists(List<ServiceManifest> manifests) {
         var names = manifests.stream().map(ServiceManifest::name).toList();
+        var watched = names.stream().filter(name -> !name.equals(Ports.CONSOLE)).map(name -> name + "-pods");
+        var databases = ServiceCatalog.read(list()).withoutExternal().databases().stream();
+        return Map.of(
+                "@redis@", manifests.stream().anyMatch(it -> it.service().redis()) ? "  - redis\n" : "",
+                "@images@", isProject() ? imageTags(manifests) : "",
+                "@secrets@", each(names.stream(), "      - %s\n"::formatted),
+                "@manifests@", each(names.stream(), "  - %s.yaml\n"::formatted),
+                "@databases@", each(databases, DeploymentGenerator::createDatabase),
+                "@logins@", each(manifests.stream(), ServiceManifest::loginPatch),
+                "@targets@", watched.collect(Collectors.joining(", ")));
+    }
+
+    /// A project takes Highwater's images from `./highwater images`, which tags them with the version.
+    private static String imageTags(List<ServiceManifest> manifests) {
         var images = Stream.concat(
                         Stream.of("highwater/broker", "highwater/runner"),
                         manifests.stream().map(ServiceManifest::image))
                 .filter(image -> image.startsWith("highwater/"))
                 .distinct();
-        var databases = ServiceCatalog.read(list()).withoutExternal().databases();
-        return Map.of(
-                "@redis@", manifests.stream().anyMatch(it -> it.service().redis()) ? "  - redis\n" : "",
-                "@images@",
-                        isProject()
-                                ? "images:\n"
-                                        + each(
-                                                images,
-                                                image -> "  - {name: %s, newTag: %s}\n"
-                                                        .formatted(image, Versions.HIGHWATER))
-                                : "",
-                "@secrets@", each(names.stream(), "      - %s\n"::formatted),
-                "@manifests@", each(names.stream(), "  - %s.yaml\n"::formatted),
-                "@databases@",
-                        each(
-                                databases.stream(),
-                                "\nCREATE ROLE \"%1$s\" LOGIN;\nCREATE DATABASE \"%1$s\" OWNER \"%1$s\";\n"::formatted),
-                "@logins@", each(manifests.stream(), ServiceManifest::loginPatch),
-                "@targets@",
-                        names.stream()
-                                .filter(name -> !name.equals(Ports.CONSOLE))
-                                .map(name -> name + "-pods")
-                                .collect(Collectors.joining(", ")));
+        return "images:\n" + each(images, image -> "  - {name: %s, newTag: %s}\n".formatted(image, Versions.HIGHWATER));
+    }
+
+    private static String createDatabase(String name) {
+        return """
+
+            CREATE ROLE "%1$s" LOGIN;
+            CREATE DATABASE "%1$s" OWNER "%1$s";
+            """.formatted(name);
     }
 
     /// Lists the dashboards that the user has added too.
