@@ -99,8 +99,7 @@ class WithoutTheShopIT {
             assertThat(platform.directory().handle(ProcessLayout.HOST))
                     .isPresent()
                     .isEqualTo(host);
-            assertThat(platform.ask("meetings", "GET", "/meeting-counts").statusCode())
-                    .isEqualTo(200);
+            assertThat(platform.runner(TIMEOUT, "status").output()).containsPattern("meetings +healthy");
         }
     }
 

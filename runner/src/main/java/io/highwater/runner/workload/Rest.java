@@ -16,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,6 +30,10 @@ import java.util.stream.Stream;
 public record Rest(RunDirectory directory, PrintStream out) {
     private static final Duration TIMEOUT = Duration.ofMinutes(6);
     private static final Duration PAUSE = Duration.ofMillis(500);
+
+    /// A reading takes the processor from services that are recovering, so a long wait reads less often.
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);
+
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
     /// A message can pass unseen from one link to the next between two readings, but hardly three times in a row.
@@ -60,11 +65,12 @@ public record Rest(RunDirectory directory, PrintStream out) {
     public Verdict await(Consumer<Instant> onLag) throws InterruptedException {
         var giveUpAt = Instant.now().plus(TIMEOUT);
         var reportAt = Instant.now().plus(SILENCE);
+        var pause = PAUSE;
         List<String> busy = List.of();
         try (var http = HttpClient.newHttpClient()) {
             for (int calm = 0;
                     calm < READINGS && (busy.isEmpty() || Instant.now().isBefore(giveUpAt)); ) {
-                Thread.sleep(PAUSE);
+                Thread.sleep(pause);
                 if (directory.runner().isEmpty()) {
                     throw new PlatformException("the platform has stopped");
                 }
@@ -75,6 +81,7 @@ public record Rest(RunDirectory directory, PrintStream out) {
                 }
                 busy = Stream.concat(busyServices(http).stream(), lag.stream()).toList();
                 calm = busy.isEmpty() ? calm + 1 : 0;
+                pause = busy.isEmpty() ? PAUSE : Collections.min(List.of(pause.plusMillis(200), LONGEST_PAUSE));
                 if (!busy.isEmpty() && now.isAfter(reportAt)) {
                     out.println("waiting: " + String.join(", ", busy));
                     reportAt = now.plus(SILENCE);
