@@ -26,9 +26,6 @@ import java.util.concurrent.FutureTask;
 /// @param seed determines which fault hits which process, and when
 public record ChaosExperiment(
         RunDirectory directory, Workload workload, PrintStream out, long seed, int perSecond, Duration duration) {
-    /// How long a unit of work is repeated.
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
-
     /// Runs the experiment, and returns 0 only if every promise was kept.
     public int run() throws InterruptedException {
         var rest = new Rest(directory, out);
@@ -46,7 +43,7 @@ public record ChaosExperiment(
         workload.open();
         var begin = Instant.now();
         var injector = new FaultInjector(directory, schedule(processes), text -> say(begin, text));
-        var retry = new Retry(TIMEOUT);
+        var retry = new Retry(Workload.PATIENCE);
         var work = new FutureTask<>(() -> new SteadyRate(perSecond)
                 .run(_ -> !injector.isDone(), (number, _) -> workload.performUntilDone(number, retry)));
         Thread.ofVirtual().start(work);

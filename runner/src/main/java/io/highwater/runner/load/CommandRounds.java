@@ -8,6 +8,7 @@ import io.highwater.runner.workload.SteadyRate;
 import io.highwater.runner.workload.TopicReader;
 import io.highwater.runner.workload.Verdict;
 import io.highwater.runner.workload.Wording;
+import io.highwater.runner.workload.Workload;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 public final class CommandRounds implements Rounds {
     private final CommandWorkload workload;
     private final Rest rest;
-    private final Retry retry = new Retry(Duration.ofMinutes(5));
+    private final Retry retry = new Retry(Workload.PATIENCE);
     private int offered;
     private Instant lastLag = Instant.EPOCH;
 

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -33,12 +34,15 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 public final class CommandWorkload implements Workload {
     /// How long a failed check is repeated. The gauges of the sagas are up to ten seconds old, and an effect in
     /// another system may follow later than the platform can see.
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration CHECK_PATIENCE = Duration.ofSeconds(15);
+
+    private static final Pattern SEPARATORS = Pattern.compile("[\\t\\r\\n]");
 
     private final Rest rest;
     private final RunDirectory directory;
     private final ShellCommand work;
     private final ShellCommand check;
+    private final Addresses addresses;
     private final Path folder;
     private final TopicReader topics;
 
@@ -47,6 +51,7 @@ public final class CommandWorkload implements Workload {
         this.directory = rest.directory();
         this.work = work;
         this.check = check;
+        this.addresses = Addresses.ofAnyInstanceIn(directory);
         this.folder = directory.root().resolve("experiment");
         this.topics = new TopicReader(
                 directory.kafkaClient(directory.ports()),
@@ -70,7 +75,9 @@ public final class CommandWorkload implements Workload {
         }
         topics.skip();
         // A check need not expect this call, so only the one after the work counts.
-        check.run(environment(Map.of("HIGHWATER_PHASE", "before")), folder);
+        check.run(environment(Map.of("HIGHWATER_PHASE", "before")), folder)
+                .problem()
+                .ifPresent(problem -> rest.out().println("before the work, " + problem));
         perform(-1, UUID.randomUUID());
     }
 
@@ -87,7 +94,7 @@ public final class CommandWorkload implements Workload {
 
     @Override
     public List<Verdict> check() throws InterruptedException {
-        var giveUpAt = Instant.now().plus(PATIENCE);
+        var giveUpAt = Instant.now().plus(CHECK_PATIENCE);
         while (true) {
             boolean isLast = Instant.now().isAfter(giveUpAt);
             collectMessages(_ -> {});
@@ -105,7 +112,8 @@ public final class CommandWorkload implements Workload {
             topics.read(message -> {
                 file.println(Stream.of(
                                 message.topic(), message.key(), TopicReader.header(message, "ce_type"), message.value())
-                        .map(field -> Objects.toString(field, "").replaceAll("[\\t\\r\\n]", " "))
+                        .map(field ->
+                                SEPARATORS.matcher(Objects.toString(field, "")).replaceAll(" "))
                         .collect(Collectors.joining("\t")));
                 observer.accept(message);
             });
@@ -126,7 +134,6 @@ public final class CommandWorkload implements Workload {
 
     private Map<String, String> environment(Map<String, String> own) {
         var environment = new HashMap<>(own);
-        Addresses addresses = Addresses.ofAnyInstanceIn(directory);
         ProcessLayout.applications()
                 .forEach(name -> environment.put(SharedSettings.variable("HIGHWATER_URL_", name), addresses.of(name)));
         environment.put("HIGHWATER_TOKEN", addresses.token().orElse(""));

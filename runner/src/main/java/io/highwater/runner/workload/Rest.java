@@ -108,7 +108,12 @@ public record Rest(RunDirectory directory, PrintStream out) {
         var page = HttpRequest.newBuilder(URI.create("http://localhost:%s/actuator/prometheus".formatted(port)))
                 .timeout(Duration.ofSeconds(10));
         try {
-            return BUSY.matcher(http.send(page.build(), BodyHandlers.ofString()).body())
+            var response = http.send(page.build(), BodyHandlers.ofString());
+            // A service need not show metrics, but one that fails to may hide running sagas.
+            if (response.statusCode() >= 500) {
+                return List.of("answers %s for its metrics".formatted(response.statusCode()));
+            }
+            return BUSY.matcher(response.body())
                     .results()
                     .map(gauge -> "has " + gauge.group())
                     .toList();

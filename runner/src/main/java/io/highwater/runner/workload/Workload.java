@@ -1,12 +1,16 @@
 package io.highwater.runner.workload;
 
 import io.highwater.runner.directory.Retry;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 /// Work for a platform, with the check of its books.
 
 public interface Workload {
+    /// How long a unit is repeated.
+    Duration PATIENCE = Duration.ofMinutes(10);
+
     Wording wording();
 
     /// Prepares the work and notes the opening balances. Called once, on a platform at rest.
