@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/// The files that a generator writes again and again. A list of their checksums tells its own from those that somebody
-/// has changed or added, which it neither overwrites nor deletes.
+/// The files that a generator rewrites at each run. A list of checksums shows which were edited or added by hand, and
+/// those are neither overwritten nor deleted.
 record GeneratedFiles(Path folder) {
     private static final String HEADER =
             "# The checksums of what './highwater new deployment' has written. Keep this file in git.\n";

@@ -14,9 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Builds the images for a project's Compose file and manifests from the installation's
-/// `Dockerfile`. A folder of built programs
-/// replaces the Maven stages: an archive has no sources, and a checkout need not compile twice.
+/// Builds the images for a project from the installation's `Dockerfile`. A folder of built programs replaces the Maven
+/// stages: an archive has no sources, and a checkout need not compile twice.
 public record Images(Installation installation) {
     /// @param report receives one line per image
     /// @throws PlatformException if Docker is missing or fails

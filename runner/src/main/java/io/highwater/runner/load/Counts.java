@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Reports operation counts per unit of work. Unlike timings, they are the same on any machine that
-/// sustains the rate. They
-/// include the processes' background activity.
+/// Reports operation counts per unit of work. Unlike timings, they are the same on any machine that sustains the rate.
+/// They include the processes' background activity.
 ///
 /// @param units the number of units done between the two samples
 record Counts(ResourceUsage before, ResourceUsage after, int units, Wording wording) {

@@ -25,8 +25,7 @@ public record Restart(Installation installation, Duration timeout, PrintStream o
     private static final long POLL_MS = 100;
     private static final int LINES_OF_A_FAILURE = 30;
 
-    /// @throws PlatformException if the build fails, which leaves the old instances running, or a new
-    /// one does not start
+    /// @throws PlatformException if a new instance does not start, or the build fails; the old ones then run on
     public void restart(String service) throws InterruptedException {
         RunDirectory directory = installation.directory();
         refuseUnavailable(service);

@@ -41,8 +41,7 @@ public final class TopicReader {
         withEnds((_, ends) -> positions.putAll(ends));
     }
 
-    /// Passes on the records up to the topics' present ends. Of those that the relay has sent twice, it
-    /// takes the first.
+    /// Passes on the records up to the topics' present ends. Within a call, a repeated message id is left out.
     ///
     /// @throws PlatformException if the cluster does not answer
     public void read(Consumer<ConsumerRecord<String, String>> reader) {

@@ -87,9 +87,7 @@ public final class Contracts {
     }
 
     /// @param file an AsyncAPI 3 document in YAML; the first accepted change creates it
-    /// @throws AssertionError naming each field and its remedy if a change is breaking, or the command
-    /// to accept one
-    ///     that is not
+    /// @throws AssertionError with each field and its remedy, or with the command that accepts a compatible change
     /// @throws IllegalArgumentException if the file has other content
     public void assertCompatibleWith(Path file) {
         try {
