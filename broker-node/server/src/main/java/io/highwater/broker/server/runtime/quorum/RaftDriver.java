@@ -38,7 +38,8 @@ final class RaftDriver {
     private final ArrayDeque<RaftEffect> effects = new ArrayDeque<>();
     private Shard.@Nullable Timer timer;
     private long timerAtMs = Long.MAX_VALUE;
-    private boolean isWorking;
+    // Other nodes may ask before the start. Their requests wait, so that only one vote is persisted at a time.
+    private boolean isWorking = true;
     private boolean hasResigned;
     private boolean hasEnded;
     private volatile Standing standing = Standing.NO_QUORUM;
@@ -69,7 +70,6 @@ final class RaftDriver {
     }
 
     void start() {
-        isWorking = true;
         try {
             effects.addAll(raft.start(shard.monotonicMs()));
         } catch (RuntimeException e) {
