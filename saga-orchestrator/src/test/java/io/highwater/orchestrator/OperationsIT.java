@@ -79,6 +79,58 @@ class OperationsIT {
     }
 
     @Test
+    void aSagaIsFoundByEveryIdThatTheLogShows() throws Exception {
+        var saga = service.place(order);
+
+        for (var id :
+                List.of(saga.toString(), order.toString(), order.toString().substring(30))) {
+            assertThat(found("search=" + id)).isEqualTo(saga.toString());
+        }
+        assertThat(found("search=4BF92F3577B34DA6A3CE929D0E0E4736&orderId=" + order))
+                .isEqualTo(saga.toString());
+        assertThat(found("search=" + order.toString().substring(0, 6))).isEmpty();
+        assertThat(found("search=%25")).isEmpty();
+    }
+
+    @Test
+    void aSagaListsTheActionsThatItAllows() throws Exception {
+        var saga = service.place(order);
+
+        var running = service.get("/sagas/" + saga).get("actions");
+        var suspended = service.json(service.post("/sagas/%s/suspend".formatted(saga), BECAUSE))
+                .get("actions");
+
+        assertThat(running.propertyNames()).containsExactly("retry", "compensate", "skip-step", "suspend");
+        assertThat(running.get("retry").toString()).isEqualTo("[\"reserve-stock\"]");
+        assertThat(suspended.propertyNames()).containsExactly("compensate", "skip-step", "resume");
+    }
+
+    @Test
+    void aParkedInputThatCannotBeDeliveredIsListedAndDiscarded() throws Exception {
+        var saga = service.place(order);
+        var number = service.bean(JdbcClient.class)
+                .sql("""
+            INSERT INTO saga_input (kind, saga_id, saga_type, business_key, topic, message_key, message_type, caused_by,
+                payload, parked_at)
+            VALUES ('REPLY', ?, '', '', 'saga_replies', '', 'StockReserved.v1', '', '{', now()) RETURNING n\
+            """)
+                .param(saga)
+                .query(Long.class)
+                .single();
+        var discard = "/sagas/failed-inputs/%s/discard".formatted(number);
+        assertThat(service.post(discard, BECAUSE).statusCode()).isEqualTo(404);
+
+        service.scan();
+
+        assertThat(service.text("/sagas/failed-inputs"))
+                .contains(saga.toString(), order.toString(), "StockReserved.v1");
+        assertThat(service.post(discard, BECAUSE).statusCode()).isEqualTo(204);
+        assertThat(service.post(discard, BECAUSE).statusCode()).isEqualTo(404);
+        assertThat(service.get("/sagas/failed-inputs").get("items")).isEmpty();
+        assertThat(service.text("/sagas/" + saga)).contains("discarded the parked StockReserved.v1: customer called");
+    }
+
+    @Test
     void aListGoesOnWhereTheCursorPoints() throws Exception {
         // Makes these sagas newer than those of other tests in this database, whose clocks ran ahead.
         CLOCK.advance(Duration.ofDays(1));

@@ -29,6 +29,7 @@ import io.highwater.saga.internal.deadline.DeadlineWatermark;
 import io.highwater.saga.internal.deadline.SagaConsumerGroup;
 import io.highwater.saga.internal.element.ElementStore;
 import io.highwater.saga.internal.execution.DecisionPublisher;
+import io.highwater.saga.internal.execution.FailedInputs;
 import io.highwater.saga.internal.execution.RollbackRecorder;
 import io.highwater.saga.internal.execution.SagaExecutor;
 import io.highwater.saga.internal.execution.SagaInputQueue;
@@ -232,6 +233,11 @@ public final class SagaAutoConfiguration {
             SagaDefinitionRegistry definitions,
             PayloadReader payloads) {
         return new SagaInputQueue(store, parked, executor, failures, definitions, payloads, clock);
+    }
+
+    @Bean
+    FailedInputs highwaterSagaFailedInputs(ParkedInputs parked, SagaStore store, SagaExecutor executor) {
+        return new FailedInputs(parked, store, executor, transactions);
     }
 
     @Bean

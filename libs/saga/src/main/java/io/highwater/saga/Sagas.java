@@ -26,6 +26,10 @@ import io.highwater.saga.internal.store.ParkedInput;
 import io.highwater.saga.internal.store.ParkedInput.Address;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,6 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -192,6 +197,23 @@ public final class Sagas {
                 saga -> saga.state().hasEnded()
                         ? EndedSaga.operate(saga.state(), operation, executor.now())
                         : executor.running(saga).operate(operation));
+    }
+
+    /// Returns the actions that [#operate] allows for the saga as it was read, each with the steps that an
+    /// [Operation] can name for it. The map is empty if this instance cannot run the saga.
+    public Map<Operation.Action, List<String>> actionsOf(StoredSaga saga) {
+        Function<Operation.Action, List<String>> steps;
+        try {
+            steps = saga.state().hasEnded()
+                    ? action -> EndedSaga.stepsFor(action, saga.state())
+                    : executor.running(saga)::stepsFor;
+        } catch (StrandedSagaException _) {
+            return Map.of();
+        }
+        var actions = new EnumMap<Operation.Action, List<String>>(Operation.Action.class);
+        Stream.of(Operation.Action.values()).forEach(action -> actions.put(action, steps.apply(action)));
+        actions.values().removeIf(List::isEmpty);
+        return Collections.unmodifiableMap(actions);
     }
 
     /// Returns the message classes that the saga's current and later waits accept, by message type name. The map is

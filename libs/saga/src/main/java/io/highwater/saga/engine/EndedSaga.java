@@ -35,6 +35,13 @@ public final class EndedSaga {
         return resolved.isPresent() ? resolved.get() : REFUSAL;
     }
 
+    /// Returns the steps for which [#operate] allows the action.
+    public static List<String> stepsFor(Operation.Action action, SagaState state) {
+        return action == Operation.Action.RESOLVE
+                ? state.ranAfterSkip().stream().map(SagaState.Withdrawn::step).toList()
+                : List.of();
+    }
+
     public static Moved on(SagaState state, SagaEvent event, Instant now) {
         List<TimelineEntry> noted = switch (event) {
             case SagaEvent.Replied reply -> note(now, What.ANSWER_IGNORED, reply.name() + ": " + WHY);

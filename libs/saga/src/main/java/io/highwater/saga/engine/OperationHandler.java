@@ -5,7 +5,6 @@ import io.highwater.saga.engine.SagaState.Awaiting;
 import io.highwater.saga.engine.TimelineEntry.What;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// Applies an operator's action to a saga that has not ended.
 ///
@@ -15,29 +14,26 @@ final class OperationHandler<D> {
     private final DecisionBuilder<D> decision;
     private final StepSequencer<D> sequencer;
     private final EarlyMessageHandler<D> early;
+    private final OperationRules<D> rules;
 
     OperationHandler(DecisionBuilder<D> decision) {
         this.definition = decision.definition();
         this.decision = decision;
         this.sequencer = new StepSequencer<>(decision);
         this.early = new EarlyMessageHandler<>(decision);
+        this.rules = new OperationRules<>(decision);
     }
 
     Decision operated(Operation operation) {
-        var meant = decision.awaited().stream()
-                .filter(awaited -> List.of("", awaited.step(), definition.stepName(awaited.step()))
-                        .contains(operation.step()))
-                .toList();
-        if (meant.isEmpty() && decision.ranAfterSkip(operation.step())) {
-            return new Refused(operation.step() + " was skipped, but has run after all: resolve it");
+        var refusal = rules.whyNot(operation.action(), operation.step());
+        if (refusal.isPresent()) {
+            return new Refused(refusal.get());
         }
-        if (meant.isEmpty()) {
-            return new Refused("the saga waits for %s, not for %s".formatted(awaitedSteps(), operation.step()));
-        }
+        var meant = rules.meantBy(operation.step());
         return switch (operation.action()) {
             case RETRY -> retry(meant, operation);
             case COMPENSATE -> cancel(meant.getFirst(), operation);
-            case SKIP_STEP -> skip(meant, operation);
+            case SKIP_STEP -> skip(meant.getFirst(), operation);
             case SUSPEND -> suspend(operation);
             case RESUME -> resume(operation);
             case RESOLVE -> discardEarlyMessages(meant, operation);
@@ -59,13 +55,6 @@ final class OperationHandler<D> {
     }
 
     private Decision retry(List<Awaiting> meant, Operation operation) {
-        if (decision.isSuspended()) {
-            return new Refused("the saga is suspended: resume it");
-        }
-        if (meant.stream().allMatch(this::isWaiting)) {
-            var wait = meant.getFirst();
-            return new Refused("%s waits until %s: there is nothing to repeat".formatted(wait.step(), wait.dueAt()));
-        }
         meant.forEach(awaited -> decision.note(What.OPERATOR_RETRIED, awaited.step(), operation));
         // In a saga that is not suspended, a held step is one that failed to begin, stored by an earlier release.
         proceed(meant, awaited -> awaited.isHeld() || decision.failedToBegin(awaited));
@@ -73,32 +62,13 @@ final class OperationHandler<D> {
     }
 
     private Decision cancel(Awaiting awaited, Operation operation) {
-        if (awaited.leg() != Leg.ACTION) {
-            return new Refused("the saga is compensating already");
-        }
-        if (!decision.canCompensate()) {
-            return new Refused("%s %s: from there on the saga only goes forward"
-                    .formatted(
-                            awaited.step(),
-                            definition.sendsCommand(awaited.step()) && !decision.failedToBegin(awaited)
-                                    ? "was sent"
-                                    : "follows the decision"));
-        }
         decision.setSuspended(false);
         decision.note(What.OPERATOR_COMPENSATED, awaited.step(), operation);
         sequencer.abort(awaited.step(), Failure.BY_OPERATOR);
         return decision.moved();
     }
 
-    private Decision skip(List<Awaiting> meant, Operation operation) {
-        if (meant.size() > 1) {
-            return new Refused("the saga waits for %s: name the step to skip".formatted(awaitedSteps()));
-        }
-        var awaited = meant.getFirst();
-        var whyNot = definition.whyNotSkipped(awaited.leg(), awaited.step());
-        if (!whyNot.isEmpty()) {
-            return new Refused(awaited.step() + " " + whyNot + (isWaiting(awaited) ? "" : ": retry it"));
-        }
+    private Decision skip(Awaiting awaited, Operation operation) {
         decision.note(What.OPERATOR_SKIPPED, awaited.step(), operation);
         decision.restartDeadline(decision.now());
         var hasBegun = !awaited.isHeld() && !decision.failedToBegin(awaited);
@@ -122,10 +92,6 @@ final class OperationHandler<D> {
 
     private Decision discardEarlyMessages(List<Awaiting> meant, Operation operation) {
         var stuck = early.stuckAmong(meant);
-        if (stuck.isEmpty()) {
-            return new Refused(
-                    "no skipped step has run, and no early message is unusable: there is nothing to resolve");
-        }
         stuck.forEach(wait -> decision.note(What.OPERATOR_RESOLVED, wait, operation));
         stuck.forEach(early::discardUnusable);
         early.beginAgain(stuck);
@@ -133,21 +99,15 @@ final class OperationHandler<D> {
     }
 
     private Decision suspend(Operation operation) {
-        if (decision.isSuspended()) {
-            return new Refused("the saga is suspended already");
-        }
         decision.setSuspended(true);
         decision.awaited().stream()
-                .filter(awaited -> !isWaiting(awaited))
+                .filter(awaited -> !rules.isWaiting(awaited))
                 .forEach(awaited -> decision.await(awaited.withoutTimer()));
         decision.note(What.SUSPENDED, "", operation);
         return decision.moved();
     }
 
     private Decision resume(Operation operation) {
-        if (!decision.isSuspended()) {
-            return new Refused("the saga is not suspended");
-        }
         decision.setSuspended(false);
         decision.note(What.RESUMED, "", operation);
         proceed(decision.awaited(), decision::failedToBegin);
@@ -158,7 +118,7 @@ final class OperationHandler<D> {
     private void proceed(List<Awaiting> meant, Predicate<Awaiting> failedToBegin) {
         var notBegun = meant.stream().filter(failedToBegin).toList();
         var stuck = early.stuckAmong(meant);
-        meant.stream().filter(awaited -> !isWaiting(awaited)).forEach(awaited -> {
+        meant.stream().filter(awaited -> !rules.isWaiting(awaited)).forEach(awaited -> {
             decision.restartDeadline(decision.now());
             if (!notBegun.contains(awaited) && !stuck.contains(awaited.step())) {
                 beginAgain(awaited);
@@ -176,16 +136,5 @@ final class OperationHandler<D> {
         } else {
             new StepDispatcher<>(decision).begin(awaited.leg(), awaited.step());
         }
-    }
-
-    /// Whether this is a running wait, which keeps its end time. A wait that has escalated is not running.
-    private boolean isWaiting(Awaiting awaited) {
-        return definition.waitOf(awaited.step()).isPresent()
-                && awaited.dueAt() != null
-                && !decision.failedToBegin(awaited);
-    }
-
-    private String awaitedSteps() {
-        return decision.awaited().stream().map(Awaiting::step).collect(Collectors.joining(" and "));
     }
 }

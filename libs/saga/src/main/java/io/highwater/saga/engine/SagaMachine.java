@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The state machine that moves sagas through their [SagaDefinition]. It is pure: the same saga, state, event and time
 /// give the same decision. Pass a decision's [Moved#state] and [Moved#sagaAfter] to the next call.
@@ -112,6 +113,15 @@ public final class SagaMachine<D> {
                 ? resolved.get()
                 : new OperationHandler<>(new DecisionBuilder<>(definition, copier, saga, state, now))
                         .operated(operation);
+    }
+
+    /// Returns the steps for which [#operate] allows the action: at most 20 awaited ones, the most urgent first.
+    /// Runs no function of the definition.
+    public List<String> stepsFor(Operation.Action action, Saga<D> saga, SagaState state, Instant now) {
+        var awaited =
+                new OperationRules<>(new DecisionBuilder<>(definition, copier, saga, state, now)).stepsFor(action);
+        return Stream.concat(EndedSaga.stepsFor(action, state).stream(), awaited.stream())
+                .toList();
     }
 
     /// Applies an operator's message for a [Wait]. Refuses it if it would be ignored, or its function throws.

@@ -48,7 +48,7 @@ public record TimelineEntry(Instant at, What what, String actor, String step, St
         OPERATOR_SIGNALLED,
         /// The saga's state was rebuilt from its commands and replies after a database restore.
         REBUILT,
-        /// An operator has dealt with a skipped step that ran after all, or has discarded an unusable early message.
+        /// An operator has dealt with a skipped step that ran after all, or has discarded an unusable input.
         OPERATOR_RESOLVED
     }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -36,6 +37,17 @@ public final class SagaViews {
             "saga_id = ANY (ARRAY(SELECT saga_id FROM saga_instance WHERE business_key = :key OR %s))"
                     .formatted(SagaColumns.HAD_KEY);
 
+    private static final String HAS_ANY_ID = """
+        saga_id = ANY (ARRAY(SELECT saga_id FROM saga_instance
+            WHERE saga_id = :id OR substr(traceparent, 4, 32) = lower(:text) OR business_key = :text OR %s))\
+        """.formatted(SagaColumns.HAD_KEY.replace(":key", ":text"));
+
+    private static final int SHORT_KEY_CHARS = 6;
+    /// A key that a saga has released is followed by its id.
+    private static final String HAS_SHORT_KEY =
+            "strpos(business_key, :text) > 0 AND right(replace(business_key, ' ' || saga_id, ''), 6) = :text";
+
+    private static final Pattern SAGA_ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final String AWAITED =
             "SELECT step UNION ALL SELECT jsonb_array_elements(state -> 'alongside') ->> 'step'";
 
@@ -125,7 +137,23 @@ public final class SagaViews {
 
     /// Returns the sagas that match the filter, newest first.
     public List<Summary> find(Filter filter) {
+        return find(filter, new Conditions());
+    }
+
+    /// Like [#find], for the sagas that have this text as their id, business key or trace id. Six characters also
+    /// match the end of a key, as the log shows it, which reads the table until the page is full.
+    public List<Summary> search(String text, Filter filter) {
         var conditions = new Conditions();
+        if (text.length() == SHORT_KEY_CHARS) {
+            conditions.add(HAS_SHORT_KEY, "text", text);
+        } else {
+            conditions.add(HAS_ANY_ID, "text", text);
+            conditions.parameters.put("id", SAGA_ID.matcher(text).matches() ? UUID.fromString(text) : new UUID(0, 0));
+        }
+        return find(filter, conditions);
+    }
+
+    private List<Summary> find(Filter filter, Conditions conditions) {
         if (!filter.states().isEmpty()) {
             // Inlined, because a generic plan could not use the partial indexes on sagas that are not completed.
             conditions.add(filter.states().stream()

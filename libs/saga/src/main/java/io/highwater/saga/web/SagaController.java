@@ -2,7 +2,6 @@ package io.highwater.saga.web;
 
 import io.highwater.outbox.LogText;
 import io.highwater.outbox.internal.message.PayloadReader;
-import io.highwater.outbox.internal.tenant.OperatorScope;
 import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.saga.Sagas;
 import io.highwater.saga.engine.Decision;
@@ -30,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ProblemDetail;
-import org.springframework.web.bind.MethodArgumentNotValidException;
-import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -40,29 +36,19 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.method.annotation.HandlerMethodValidationException;
 
 /// Serves the REST endpoints with which operators find sagas and act on them. Each action needs a reason, is recorded
 /// in the saga's timeline, and returns the updated saga.
-///
-/// With tenants, a request covers its own tenant, the one in the parameter `tenant`, or else all.
-///
-/// The exception handlers apply only to this controller. Requests that Spring cannot parse go to the application's.
 @RestController
 @RequestMapping("${highwater.saga.endpoints.path:/sagas}")
-class SagaController {
+class SagaController extends OperatorController {
     private static final Logger LOG = LoggerFactory.getLogger(SagaController.class);
-    private static final int MAX_LIMIT = 500;
-    private static final String BAD_LIMIT = "must be between 1 and " + MAX_LIMIT;
-
     /// Upper limit of `olderThan`: a hundred years, older than any saga and within the database's timestamp range.
     private static final Duration OLDEST = Duration.ofDays(36_500);
 
     private final Sagas sagas;
     private final SagaViews views;
     private final PayloadReader payloads;
-    private final String businessKeyName;
-    private final Tenancy tenancy;
     private final Clock clock;
 
     SagaController(
@@ -72,15 +58,15 @@ class SagaController {
             String businessKeyName,
             Tenancy tenancy,
             Clock clock) {
-        this.tenancy = tenancy;
+        super(tenancy, businessKeyName);
         this.sagas = sagas;
         this.views = views;
         this.payloads = payloads;
-        this.businessKeyName = businessKeyName;
         this.clock = clock;
     }
 
     /// @param state one or more states; all if absent
+    /// @param search a saga's id, business key or trace id, or the last six characters of its key
     /// @param olderThan the minimum time since the saga started, such as `PT5M` or `5m`
     @GetMapping
     SagaPage find(
@@ -94,6 +80,7 @@ class SagaController {
                     String traceId,
             @RequestParam(required = false) @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text @Nullable
                     String step,
+            @RequestParam(defaultValue = "") @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text String search,
             @RequestParam Optional<Duration> olderThan,
             @RequestParam Optional<UUID> cursor,
             @RequestParam(required = false) @Nullable String tenant,
@@ -116,8 +103,10 @@ class SagaController {
                 limit + 1);
         // Without tenants, the business key may have that name.
         var scope = scopeOf(tenancy.hasTenants() ? tenant : null);
+        Supplier<List<SagaViews.Summary>> query =
+                () -> search.isEmpty() ? views.find(filter) : views.search(search, filter);
         var found = scope.tenants().stream()
-                .flatMap(each -> scope.query(each, () -> views.find(filter)).orElse(List.of()).stream()
+                .flatMap(each -> scope.query(each, query).orElse(List.of()).stream()
                         .map(saga -> SagaPage.SagaSummary.of(saga, each, businessKeyName)))
                 .toList();
         return SagaPage.of(found, limit, scope.unreachable());
@@ -134,6 +123,7 @@ class SagaController {
                 saga,
                 sagas.definitionOf(saga).orElse(null),
                 List.copyOf(sagas.signalsOf(saga).keySet()),
+                sagas.actionsOf(saga),
                 views.timeline(sagaId),
                 tenancy.current().get(),
                 businessKeyName);
@@ -205,34 +195,9 @@ class SagaController {
         return operate(sagaId, request.operation(Action.RESOLVE, login));
     }
 
-    @ExceptionHandler
-    ProblemDetail refused(InvalidRequestException refusal) {
-        return refusal.problem();
-    }
-
-    @ExceptionHandler
-    ProblemDetail invalidBody(MethodArgumentNotValidException e) {
-        return InvalidRequestException.of(e, SagaOperationRequest.FIELDS).problem();
-    }
-
-    @ExceptionHandler
-    ProblemDetail invalidParameter(HandlerMethodValidationException e) {
-        return InvalidRequestException.of(e, name -> name.equals("businessKey") ? businessKeyName : name)
-                .problem();
-    }
-
     private SagaResource operate(UUID sagaId, Operation operation) {
         return asOwner(
                 sagaId, () -> answer(sagaId, sagas.operate(sagaId, operation).orElseThrow(() -> unknown(sagaId))));
-    }
-
-    private OperatorScope scopeOf(@Nullable String tenant) {
-        try {
-            return new OperatorScope(tenancy, tenant);
-        } catch (IllegalArgumentException e) {
-            throw new InvalidRequestException(
-                    HttpStatus.BAD_REQUEST, "tenant", "is refused: " + e.getMessage(), tenant);
-        }
     }
 
     /// A saga's id is unique among all tenants, so a request need not name one.

@@ -6,6 +6,7 @@ import io.highwater.outbox.schema.SetupException;
 import io.highwater.saga.SagaAutoConfiguration;
 import io.highwater.saga.SagaSettings;
 import io.highwater.saga.Sagas;
+import io.highwater.saga.internal.execution.FailedInputs;
 import io.highwater.saga.store.SagaViews;
 import io.swagger.v3.oas.models.media.StringSchema;
 import java.time.Clock;
@@ -59,6 +60,12 @@ public final class SagaEndpointsAutoConfiguration {
                     .info("operators' endpoints for sagas are at {}", endpoints.path());
             return new SagaController(
                     sagas, views, payloads, settings.businessKeyName(), tenancy, clock.getIfUnique(Clock::systemUTC));
+        }
+
+        @Bean
+        FailedInputController highwaterSagaFailedInputController(
+                FailedInputs inputs, Tenancy tenancy, SagaSettings settings) {
+            return new FailedInputController(inputs, tenancy, settings.businessKeyName());
         }
     }
 

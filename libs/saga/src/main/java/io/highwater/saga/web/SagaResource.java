@@ -3,6 +3,7 @@ package io.highwater.saga.web;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.highwater.saga.engine.Leg;
+import io.highwater.saga.engine.Operation;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaState.StepState;
 import io.highwater.saga.engine.SagaState.Withdrawn;
@@ -14,7 +15,9 @@ import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.engine.internal.ElementRange;
 import io.highwater.saga.store.StoredSaga;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// @param alongside the other awaited commands, if steps run in parallel
 /// @param ranAfterSkip the skipped steps that have run after all. They come first in `awaiting`, even after the end
 /// @param signals the message types that the saga's current and later waits accept
+/// @param actions the actions that the saga allows now, such as `skip-step`, each with the steps that it can name
 record SagaResource(
         UUID sagaId,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String tenant,
@@ -47,6 +51,7 @@ record SagaResource(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AwaitingResource> alongside,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> ranAfterSkip,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> signals,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> actions,
         List<StepResource> steps,
         List<TimelineEntry> timeline) {
     /// An awaited command, and how often it was sent.
@@ -74,6 +79,7 @@ record SagaResource(
             StoredSaga saga,
             @Nullable SagaDefinition<?> definition,
             List<String> signals,
+            Map<Operation.Action, List<String>> actions,
             List<TimelineEntry> timeline,
             String tenant,
             String businessKeyName) {
@@ -109,8 +115,16 @@ record SagaResource(
                 awaited.stream().skip(1).toList(),
                 state.ranAfterSkip().stream().map(Withdrawn::step).toList(),
                 signals,
+                byPath(actions),
                 steps,
                 timeline);
+    }
+
+    private static Map<String, List<String>> byPath(Map<Operation.Action, List<String>> actions) {
+        var byPath = new LinkedHashMap<String, List<String>>();
+        actions.forEach((action, steps) ->
+                byPath.put(action.name().toLowerCase(Locale.ROOT).replace('_', '-'), steps));
+        return byPath;
     }
 
     private static List<ElementsResource> elementsOf(String step, StoredSaga saga) {

@@ -201,9 +201,18 @@ final class SimulatedWorld {
 
     private void operate(Operation.Action action, String step) {
         operatorsActed = true;
-        if (machine.operate(saga, state, new Operation(action, step, "olga", "chaos"), now) instanceof Moved moved) {
+        var offered = machine.stepsFor(action, saga, state, now);
+        for (var each : offered) {
+            check(decide(action, each) instanceof Moved, "an action that is offered is allowed");
+        }
+        if (decide(action, step) instanceof Moved moved) {
+            check(!offered.isEmpty(), "an action that is allowed is offered");
             apply(moved);
         }
+    }
+
+    private Decision decide(Operation.Action action, String step) {
+        return machine.operate(saga, state, new Operation(action, step, "olga", "chaos"), now);
     }
 
     private void apply(Moved moved) {

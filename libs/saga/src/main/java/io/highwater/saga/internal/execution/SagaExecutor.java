@@ -12,6 +12,7 @@ import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.SagaEvent;
 import io.highwater.saga.engine.SagaMachine;
 import io.highwater.saga.engine.SagaState;
+import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.engine.internal.ElementValues;
 import io.highwater.saga.internal.data.DataCodec;
 import io.highwater.saga.internal.element.ElementStore;
@@ -24,6 +25,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -116,6 +118,11 @@ public final class SagaExecutor {
     /// Records a repeated start. Needs no definition, because running and ended sagas treat it alike.
     public void noteRepeatedStart(StoredSaga saga) {
         publisher.publish(saga, EndedSaga.on(saga.state(), new SagaEvent.StartedAgain(), now()));
+    }
+
+    /// Adds an entry to the timeline. Needs no definition.
+    void note(StoredSaga saga, TimelineEntry entry) {
+        publisher.publish(saga, new Moved(saga.state(), List.of(), List.of(entry)));
     }
 
     /// Frees the business key of a saga that has ended.
@@ -233,6 +240,10 @@ public final class SagaExecutor {
 
         public Decision operate(Operation operation) {
             return machine.operate(saga, state, operation, now);
+        }
+
+        public List<String> stepsFor(Operation.Action action) {
+            return machine.stepsFor(action, saga, state, now);
         }
 
         public Decision signal(Object message, String operator, String reason) {

@@ -61,7 +61,7 @@ public record TimelineLogger(boolean withBusinessKey) {
             case OPERATOR_COMPENSATED -> "cancelled by " + entry.actor() + detail;
             case OPERATOR_SKIPPED -> step + " skipped by " + entry.actor() + detail;
             case OPERATOR_SIGNALLED -> "signalled by " + entry.actor() + detail;
-            case OPERATOR_RESOLVED -> step + " resolved by " + entry.actor() + detail;
+            case OPERATOR_RESOLVED -> (step + " resolved by ").stripLeading() + entry.actor() + detail;
             case REBUILT -> "rebuilt from the log by " + entry.actor() + detail;
             case SUSPENDED -> "suspended by " + entry.actor() + detail;
             case RESUMED -> "resumed by " + entry.actor() + detail;

@@ -52,6 +52,19 @@ public final class ParkedInputs {
     /// @param failure the delivery failure of one of them; null if none has failed
     public record Held(long count, String saga, @Nullable String failure) {}
 
+    /// An input whose last delivery has failed.
+    ///
+    /// @param sagaId null if the input has not reached a saga
+    /// @param messageType empty for a cancellation
+    public record Failed(
+            long number,
+            @Nullable UUID sagaId,
+            String sagaType,
+            String businessKey,
+            String messageType,
+            Instant parkedAt,
+            String failure) {}
+
     public void add(ParkedInput input, Instant now) {
         var address = input.address();
         var message = input.envelope();
@@ -145,6 +158,26 @@ public final class ParkedInputs {
             """.formatted(WITH_SAGAS))
                 .param("before", SagaColumns.time(before))
                 .query((row, index) -> new Held(row.getLong("count"), row.getString("saga"), row.getString("failure")))
+                .list();
+    }
+
+    /// Returns the failed inputs from this number on, in order.
+    public List<Failed> failed(long from, int limit) {
+        return tables.sql(jdbc, """
+            SELECT n, s.saga_id, coalesce(s.type, saga_type) AS type, message_type, parked_at, failure,
+                coalesce(s.business_key, i.business_key) AS business_key
+            FROM %s WHERE failure IS NOT NULL AND n >= :from ORDER BY n LIMIT :limit\
+            """.formatted(WITH_SAGAS))
+                .param("from", from)
+                .param("limit", limit)
+                .query((row, index) -> new Failed(
+                        row.getLong("n"),
+                        row.getObject("saga_id", UUID.class),
+                        row.getString("type"),
+                        SagaColumns.businessKey(row),
+                        row.getString("message_type"),
+                        SagaColumns.instant(row, "parked_at"),
+                        row.getString("failure")))
                 .list();
     }
 
