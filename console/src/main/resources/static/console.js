@@ -5,6 +5,7 @@ import {HELD, LATE, morph} from './morph.js';
 const TIMEOUT_MS = 15_000;
 const TOAST_MS = 6_000;
 const COUNT_MS = 5_000;
+const UNANSWERED = 'unanswered-form';
 
 const main = document.querySelector('main');
 const live = document.querySelector('#live');
@@ -13,7 +14,6 @@ const toast = document.querySelector('#toast');
 const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 // The Swedish locale has the same format as the server: 2026-01-31 08:00:00.
 const clock = new Intl.DateTimeFormat('sv', {dateStyle: 'short', timeStyle: 'medium'});
-const submitting = new Set();
 let toastTimer;
 let loads = 0;
 
@@ -39,6 +39,7 @@ async function load(url, options) {
     if (response.status === 401) return location.reload();
     const page = parse(await response.text());
     if (!response.ok) return say((page.querySelector('.problem') ?? page.body).textContent);
+    if (options) sessionStorage.removeItem(UNANSWERED);
     if (number !== loads) return; // A slow response must not overwrite a newer one.
     if (page.querySelector(LATE)) say('A source is slow to answer. Some of this page may be out of date.');
     localize(page);
@@ -46,7 +47,7 @@ async function load(url, options) {
     morph(count, page.querySelector('#count'));
   } catch {
     say(options
-      ? 'The console has not answered. The result is unknown: the action may have happened.'
+      ? 'The console has not answered. The action may have happened. It is safe to repeat.'
       : 'The console does not answer. This page may be out of date.');
   }
 }
@@ -54,7 +55,7 @@ async function load(url, options) {
 async function keepUpToDate() {
   while (main.dataset.refreshMs) {
     await pause(main.dataset.refreshMs);
-    if (isWatched() && !submitting.size) await load(location.href);
+    if (isWatched()) await load(location.href);
     labelLive();
   }
 }
@@ -88,22 +89,48 @@ function labelLive() {
   live.textContent = live.ariaPressed === 'true' ? whenOn : 'Paused';
 }
 
-// Prevents double submission. Forms marked with data-stay keep the scroll position and the focus.
-async function submit(event) {
+// Until its answer has arrived, a form keeps its id, even across updates and the Back button, so that the server
+// recognizes it. Forms marked with data-stay keep the scroll position and the focus.
+function submit(event) {
   const {target: form, submitter} = event;
-  if (form.method !== 'post') return;
-  if (submitting.has(form) || submitter?.ariaDisabled) return event.preventDefault();
-  submitting.add(form);
+  const {formId} = form.elements;
+  if (!formId) return;
+  if (submitter?.ariaDisabled) return event.preventDefault();
+  const url = submitter?.getAttribute('formaction') ?? form.action;
+  const body = () => new URLSearchParams(new FormData(form, submitter));
+  formId.value = '';
+  const request = `${url} ${body()}`;
+  const unanswered = JSON.parse(sessionStorage.getItem(UNANSWERED));
+  formId.value = unanswered?.request === request ? unanswered.id : crypto.getRandomValues(new Uint32Array(4)).join('-');
+  sessionStorage.setItem(UNANSWERED, JSON.stringify({request, id: formId.value}));
   if ('stay' in form.dataset) {
     event.preventDefault();
-    const body = new URLSearchParams(new FormData(form, submitter));
-    await load(submitter?.getAttribute('formaction') ?? form.action, {method: 'POST', body});
-    submitting.delete(form);
+    load(url, {method: 'POST', body: body()});
+  }
+}
+
+function isAnswerToForm() {
+  const [navigation] = performance.getEntriesByType('navigation');
+  return navigation?.redirectCount > 0 || main.querySelector('[data-answer]');
+}
+
+// Leaves a confirmation, or releases a list that is held.
+function dismiss() {
+  main.querySelector('[data-close]')?.click();
+  for (const list of main.querySelectorAll(HELD)) {
+    list.querySelectorAll('details[open]').forEach(details => details.open = false);
+    list.querySelector(':focus')?.blur();
   }
 }
 
 addEventListener('submit', submit);
-addEventListener('pageshow', () => submitting.clear());
+// A double click is one action, however fast the first click is answered.
+addEventListener('click', event => {
+  if (event.detail > 1 && event.target.closest('form[method=post] button')) event.preventDefault();
+});
+addEventListener('keydown', ({key, isComposing, target}) => {
+  if (key === 'Escape' && !isComposing && target.type !== 'search') dismiss();
+});
 addEventListener('input', ({target}) => {
   if (target.dataset.clears) target.form.elements[target.dataset.clears].value = '';
 });
@@ -112,6 +139,7 @@ live.addEventListener('click', () => {
   labelLive();
 });
 
+if (isAnswerToForm()) sessionStorage.removeItem(UNANSWERED);
 document.querySelector('#zone').textContent = zone;
 localize(main);
 keepUpToDate();

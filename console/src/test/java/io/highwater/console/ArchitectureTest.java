@@ -47,6 +47,18 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("..console.shop..");
 
+    @Test
+    void everyFormOfAnActionHasAnId() throws IOException {
+        try (var files = Files.walk(Path.of("src/main/resources/templates"))) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file)
+                            .content(UTF_8)
+                            .doesNotContainPattern(
+                                    "method=\"post\"(?! action=\"/sign-)[^>]*>(?!\\{\\{>shared/form-id)"));
+        }
+    }
+
     /// Searches the sources, because bytecode analysis misses inlined constants and templates.
     @Test
     void nothingElseNamesTheShop() throws IOException {

@@ -142,6 +142,7 @@ class SignInIT {
         log.start();
         ((Logger) LoggerFactory.getLogger(AuditLog.class)).addAppender(log);
         var loggedAtArrival = new CompletableFuture<Integer>();
+        others.createContext("/actuator/relay", call -> answer(call, 200, "{\"sources\": {}}"));
         others.createContext("/actuator/relay/orders", call -> {
             loggedAtArrival.complete(log.list.size());
             call.close();

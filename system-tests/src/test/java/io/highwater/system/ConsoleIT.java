@@ -141,8 +141,9 @@ class ConsoleIT {
             String order = shop.place("bob", "book", 1);
             page.navigate("/orders/" + order);
             assertThat(page.locator(".steps [data-state=IN_FLIGHT]")).containsText("attempt 1 · retry or time-out in");
-            page.getByText("Retry…").click();
-            page.getByText("Suspend").click();
+            assertThat(page.locator(".effects dt"))
+                    .hasText(new String[] {"Retry", "Compensate", "Skip step", "Suspend"});
+            page.getByText("Suspend…").click();
             assertThat(page.locator("h1")).hasText("Suspend");
             confirm(page, "asking the warehouse");
             assertThat(page.locator("#sagas")).containsText("suspended");

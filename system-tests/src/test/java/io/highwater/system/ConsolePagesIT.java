@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import io.highwater.runner.directory.Addresses;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,11 +109,14 @@ class ConsolePagesIT {
                 order.substring(30),
                 "alice",
                 saga.path("sagaId").asString(),
-                saga.path("traceId").asString(),
-                "")) {
-            page.navigate("/orders?q=" + id);
-            assertThat(page.locator("tbody").getByText(order)).isVisible();
+                saga.path("traceId").asString())) {
+            search(id);
+            assertThat(page.locator("#found-orders tbody").getByText(order)).isVisible();
         }
+        assertThat(page.locator("#found-sagas tbody")).containsText(order);
+        assertThat(page.locator("#timeline")).containsText("OrderShipped");
+        browser.inspect(page, "search");
+        page.navigate("/orders");
         browser.inspect(page, "orders");
 
         page.locator(".chips a:text-is('shipped')").click();
@@ -132,6 +136,48 @@ class ConsolePagesIT {
         page.getByLabel("Reason for a return").fill("read it already");
         page.keyboard().press("Enter");
         assertThat(page.locator("#status")).hasText("returned");
+        page.navigate("/insights");
+        assertThat(page.locator("#refunded")).hasText(Pattern.compile("[1-9]"));
+    }
+
+    @Test
+    void anOrderWhoseAnswerIsLostIsPlacedOnceWhenItsFormIsFilledInAgain() throws Exception {
+        String user = "lost-" + UUID.randomUUID();
+        page.route("**/orders", route -> {
+            if (route.request().method().equals("POST")) {
+                route.fetch(new Route.FetchOptions().setMaxRedirects(0));
+                route.fulfill(new Route.FulfillOptions().setStatus(502).setBody("lost"));
+            } else {
+                route.resume();
+            }
+        });
+        try {
+            fillInOrder(user, "book", 1);
+            assertThat(page.locator("body")).hasText("lost");
+        } finally {
+            page.unrouteAll();
+        }
+
+        String order = placeByForm(user, "book", 1);
+
+        assertThat(platform.rows("orders", "SELECT id FROM orders WHERE user_id = '%s'".formatted(user)))
+                .containsExactly(order);
+        assertThat(placeByForm(user, "book", 1)).isNotEqualTo(order);
+    }
+
+    @Test
+    void aPageGoesOnUpdatingAfterEscHasClosedAConfirmationOrStoppedAForm() throws Exception {
+        page.navigate("/relay/sources/orders/pause");
+        page.keyboard().press("Escape");
+        assertThat(page.locator("h1")).hasText("Relay");
+
+        page.navigate("/orders");
+        // A script stops the navigation as Esc does in a browser's window.
+        page.evaluate("addEventListener('submit', event => event.preventDefault())");
+        page.getByText("Place order").press("Enter");
+        page.keyboard().press("Escape");
+
+        assertThat(page.getByText(shop.place("bob", "unicorn", 1))).isVisible();
     }
 
     @Test
@@ -212,12 +258,14 @@ class ConsolePagesIT {
     @Test
     void aSearchThatFindsNothingSaysSoAndTypingOutlastsAnUpdate() throws Exception {
         page.navigate("/orders");
-        page.getByLabel("trace id").fill(HTML);
+        page.getByLabel("Customer").fill(HTML);
         assertThat(page.getByText(shop.place("bob", "unicorn", 1))).isVisible();
+        assertThat(page.getByLabel("Customer")).hasValue(HTML);
 
-        page.keyboard().press("Enter");
+        search(HTML);
 
-        assertThat(page.locator(".empty")).containsText("Nothing found for “" + HTML + "”");
+        assertThat(page.locator(".empty"))
+                .containsText(new String[] {"No order was found", "No saga was found", "The log has none"});
     }
 
     @Test
@@ -394,12 +442,22 @@ class ConsolePagesIT {
 
     /// Returns the id of the order, whose page is open then.
     private String placeByForm(String user, String sku, int quantity) {
+        fillInOrder(user, sku, quantity);
+        return page.locator("h1 + .mono").textContent();
+    }
+
+    private void fillInOrder(String user, String sku, int quantity) {
         page.navigate("/orders");
         page.getByLabel("Customer").fill(user);
         page.getByLabel("Article").fill(sku);
         page.getByLabel("Pieces").fill(String.valueOf(quantity));
         page.getByText("Place order").click();
-        return page.locator("h1 + .mono").textContent();
+    }
+
+    private void search(String text) {
+        page.getByLabel("Search by id or key").fill(text);
+        page.keyboard().press("Enter");
+        assertThat(page.locator("h1")).containsText(text);
     }
 
     private void assertOnlyTheSourceIsNamed() {

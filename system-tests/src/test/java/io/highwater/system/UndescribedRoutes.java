@@ -33,6 +33,8 @@ final class UndescribedRoutes {
                 GET /attention/notifications | orderId | | 200 409
                 POST /attention/sagas/{id}/suspend | id:uuid step! reason! | | 303
                 POST /attention/sagas/{id}/signal | id:uuid type! message reason! | | 303 400
+                GET /search | q! cursor | | 200 303 400
+                GET /attention/audit | before:integer | | 200
                 GET /sagas/{id}/data | id:uuid | | 200
                 GET /cluster/brokers/{id} | id:integer | | 200
                 GET /cluster/groups | q page:integer | | 200

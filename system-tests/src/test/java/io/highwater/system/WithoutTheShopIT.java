@@ -136,6 +136,12 @@ class WithoutTheShopIT {
         page.locator("#started a").click();
         page.waitForURL("**/sagas/*");
         String meeting = page.url();
+        String key = page.locator("h1 bdi").textContent();
+        page.getByLabel("Search by id or key").fill(key);
+        page.keyboard().press("Enter");
+        assertThat(page.locator("#found-sagas")).containsText(key);
+        assertThat(page.locator("#timeline summary:has-text('MeetingChanged')")).hasCount(2);
+        assertThat(page.locator("#timeline summary")).containsText(new String[] {"BookVenue", "VenueBooked"});
         page.navigate("/sagas");
         page.getByText("insulin").click();
         page.waitForURL("**/sagas/*");
@@ -185,11 +191,23 @@ class WithoutTheShopIT {
                 "/cluster/group?name=pharmacy",
                 "/cluster/read-models",
                 "/cluster/scheduled",
+                "/sagas/failed-inputs",
+                "/attention/audit",
+                "/search?q=" + key.substring(30),
                 "/break")) {
             assertThat(page.navigate(path).status()).as(path).isEqualTo(200);
             assertThat(page.locator(".problem:not([data-late])")).hasCount(0);
             assertThat(page.content()).as(path).doesNotContainPattern(SHOP_WORDS);
         }
+        page.navigate("/erasure");
+        page.getByLabel("Business keys").fill("insulin");
+        confirm(page, "a mistake");
+        assertThat(page.locator(".problem")).containsText("pharmacy answers");
+        page.navigate("/erasure");
+        page.getByLabel("Business keys").fill("a-former-guest");
+        confirm(page, "at her request");
+        assertThat(page.locator("#erased")).containsText("meetings has erased nothing");
+        browser.inspect(page);
         assertThat(page.navigate("/orders").status()).isEqualTo(404);
         assertThat(page.locator(".problem"))
                 .hasText("This page needs order-service, which services.yml does not list.");

@@ -6,18 +6,21 @@ import io.highwater.console.kafka.record.Message;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.springframework.util.StringUtils;
 
-/// Selects the messages of a chain: those whose message, trace, correlation or causation id is one of the given ids,
-/// and all messages that they caused.
+/// Names a chain of messages by some of its ids.
 ///
 /// @param ids the ids to match; blank ones are dropped
 /// @param since the time at which the search starts
-public record ChainQuery(List<String> ids, Instant since) {
+/// @param after the position of the last message of the previous page, or empty
+public record ChainQuery(List<String> ids, Instant since, String after) {
+    /// The request or event that triggers a saga precedes it.
+    private static final Duration BEFORE_SAGA = Duration.ofMinutes(1);
     /// How far before a later message of a chain the search for its start begins.
     private static final Duration BEFORE_MESSAGE = Duration.ofMinutes(10);
 
@@ -25,6 +28,20 @@ public record ChainQuery(List<String> ids, Instant since) {
 
     public ChainQuery {
         ids = ids.stream().filter(StringUtils::hasText).distinct().toList();
+    }
+
+    public ChainQuery(List<String> ids, Instant since) {
+        this(ids, since, "");
+    }
+
+    public static ChainQuery ofSaga(List<String> ids, Instant startedAt) {
+        return new ChainQuery(ids, startedAt.minus(BEFORE_SAGA));
+    }
+
+    /// Returns the id in what an operator has pasted: a `traceparent` stands for its trace id.
+    public static String idIn(String text) {
+        String trace = Chains.traceId(text);
+        return trace.isEmpty() ? text : trace;
     }
 
     /// Returns the query for the chain that contains the message.
@@ -39,21 +56,22 @@ public record ChainQuery(List<String> ids, Instant since) {
                 isFirst ? written : written.minus(BEFORE_MESSAGE));
     }
 
-    /// Returns a query that starts at the id's timestamp if it is a UUIDv7, and otherwise an hour ago.
-    ///
-    /// @param id a single id, or a whole `traceparent`
+    /// Returns a query that starts at the id's timestamp if it is a UUIDv7, and otherwise at least an hour ago. The
+    /// start stays the same for a while, so that a page's updates resume one scan.
     public static ChainQuery of(String id, Instant now) {
-        String trace = Chains.traceId(id);
         return new ChainQuery(
-                List.of(trace.isEmpty() ? id : trace),
-                timeIn(id).filter(now::isAfter).orElse(now.minus(BEFORE_SEARCH)));
+                List.of(idIn(id)),
+                timeIn(id).filter(now::isAfter).orElse(now.minus(BEFORE_SEARCH).truncatedTo(ChronoUnit.HOURS)));
     }
 
     /// Returns the path of the chain's page.
     public String page() {
         return ids.stream()
                 .map(id -> "&id=" + URLEncoder.encode(id, UTF_8))
-                .collect(Collectors.joining("", "/chain?since=" + since, ""));
+                .collect(Collectors.joining(
+                        "",
+                        "/chain?since=" + since,
+                        after.isEmpty() ? "" : "&after=" + URLEncoder.encode(after, UTF_8)));
     }
 
     /// Returns the path of the chain's page with a search that starts one day earlier.
@@ -61,7 +79,8 @@ public record ChainQuery(List<String> ids, Instant since) {
         return new ChainQuery(ids, since.minus(Duration.ofDays(1))).page();
     }
 
-    private static Optional<Instant> timeIn(String id) {
+    /// Returns the timestamp of a UUIDv7.
+    static Optional<Instant> timeIn(String id) {
         try {
             return Optional.of(UUID.fromString(id))
                     .filter(uuid -> uuid.version() == 7)

@@ -1,8 +1,7 @@
 package io.highwater.console.chain;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.highwater.console.flow.Topology;
+import io.highwater.console.kafka.Partition;
 import io.highwater.console.kafka.Topics;
 import io.highwater.console.kafka.record.Message;
 import io.highwater.console.kafka.record.Records;
@@ -13,16 +12,12 @@ import io.highwater.kafka.internal.Scan.Range;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.header.Header;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
 
@@ -35,7 +30,8 @@ public final class Chains {
             .toList();
     private static final Pattern TRACEPARENT = Pattern.compile("\\p{XDigit}{2}-(\\p{XDigit}{32})-.*");
     private static final int WATCHED = 16;
-    private static final int MAX_EVENTS = 200;
+    /// How often one call reads the log, if each pass reveals more of the chain.
+    private static final int PASSES = 3;
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
     /// Time limit of one scan. It is short because the page waits, and the first scan finds most events.
@@ -46,22 +42,36 @@ public final class Chains {
 
     private final Topics topics;
     private final Records records;
-    private final ConcurrentLruCache<ChainQuery, Watch> watches = new ConcurrentLruCache<>(WATCHED, Watch::new);
+    private final ConcurrentLruCache<Watched, Watch> watches = new ConcurrentLruCache<>(WATCHED, Watch::new);
 
+    /// One page of a chain, oldest message first.
+    ///
     /// @param isIncomplete whether parts of the log have not been read yet
-    /// @param isCut whether the limit on the number of messages was reached
-    public record Found(List<Message> messages, boolean isIncomplete, boolean isCut) {
-        public static final Found NOTHING = new Found(List.of(), true, false);
+    /// @param isTooWide whether the chain has more ids than are followed
+    /// @param lacksCauses whether some messages were caused by others that were not found
+    /// @param laterPage the path of the next page, or empty
+    public record Found(
+            List<Message> messages, boolean isIncomplete, boolean isTooWide, boolean lacksCauses, String laterPage) {
+        public static final Found NOTHING = new Found(List.of(), true, false, false, "");
     }
+
+    private record Watched(ChainQuery query, boolean isWhole) {}
 
     Chains(Topics topics, Records records) {
         this.topics = topics;
         this.records = records;
     }
 
+    /// Finds all messages of the requests in which one of the ids occurs, also as a key.
+    public Found whole(ChainQuery query) {
+        return watches.get(new Watched(query, true)).readUntil(Instant.now().plus(DISORDER));
+    }
+
+    /// Finds only the messages that carry one of the ids, and what they have caused.
+    ///
     /// @param lastActivity the time at which the scan ends, apart from an allowance for unordered timestamps
-    public Found of(ChainQuery query, Instant lastActivity) {
-        return watches.get(query).readUntil(lastActivity.plus(DISORDER));
+    public Found following(ChainQuery query, Instant lastActivity) {
+        return watches.get(new Watched(query, false)).readUntil(lastActivity.plus(DISORDER));
     }
 
     /// Returns the oldest message of each chain among the topics' newest messages, newest chain first.
@@ -88,61 +98,42 @@ public final class Chains {
         return parts.matches() ? parts.group(1) : "";
     }
 
-    private static String header(ConsumerRecord<?, ?> record, String name) {
-        Header header = record.headers().lastHeader(name);
-        return header == null || header.value() == null ? "" : new String(header.value(), UTF_8);
-    }
-
     private final class Watch {
-        /// The query's ids and the ids of the messages found so far.
-        private final Set<String> ids;
-
-        private final Instant begin;
+        private final ChainCollector chain;
         private final Map<TopicPartition, Long> positions = new HashMap<>();
-        private final Map<String, Message> found = new LinkedHashMap<>();
 
-        /// Whether a rescan is needed. Partitions are read in any order, so a message may be skipped before its
-        /// cause is found. This matters only if no trace or correlation id of the query links the two.
-        private boolean mustReadAgain;
-
-        Watch(ChainQuery query) {
-            ids = new HashSet<>(query.ids());
-            begin = query.since().minus(CLOCK_SKEW);
+        Watch(Watched watched) {
+            chain = new ChainCollector(watched.query(), watched.isWhole());
         }
 
         synchronized Found readUntil(Instant until) {
             var partitions = topics.partitionsOf(TOPICS);
+            var ends = until.isAfter(Instant.now()) ? topics.ends(partitions) : topics.offsetsAt(partitions, until);
+            for (int pass = 0; pass < PASSES && readsUpTo(partitions, ends); pass++) {
+                if (!chain.takeLesson()) {
+                    return chain.found(ends.size() < partitions.size());
+                }
+                positions.clear();
+            }
+            return chain.found(true);
+        }
+
+        /// Reads on for one step, and returns whether it has reached the ends.
+        private boolean readsUpTo(List<Partition> partitions, Map<TopicPartition, Long> ends) {
             positions.putAll(topics.offsetsAt(
                     partitions.stream()
                             .filter(partition -> !positions.containsKey(partition.id()))
                             .toList(),
-                    begin));
-            var ends = until.isAfter(Instant.now()) ? topics.ends(partitions) : topics.offsetsAt(partitions, until);
+                    chain.begin().minus(CLOCK_SKEW)));
             var ranges = new HashMap<TopicPartition, Range>();
             ends.forEach((id, end) -> ranges.put(id, new Range(positions.getOrDefault(id, end), end)));
-            var unread = records.scan(ranges, STEP, this::keepIfOwn);
+            var unread = records.scan(ranges, STEP, record -> {
+                chain.offer(record);
+                return true;
+            });
             ends.forEach((id, end) -> positions.merge(id, end, Math::max));
             unread.forEach((id, rest) -> positions.put(id, rest.start()));
-            boolean isIncomplete = mustReadAgain || !unread.isEmpty() || ends.size() < partitions.size();
-            if (unread.isEmpty() && mustReadAgain) {
-                mustReadAgain = false;
-                positions.clear();
-            }
-            return new Found(List.copyOf(found.values()), isIncomplete, found.size() >= MAX_EVENTS);
-        }
-
-        private boolean keepIfOwn(ConsumerRecord<byte[], byte[]> record) {
-            String id = header(record, "ce_id");
-            String trace = traceId(header(record, "traceparent"));
-            String correlation = header(record, "ce_correlationid");
-            boolean isOwn = Stream.of(id, trace, correlation, header(record, "ce_causationid"))
-                    .anyMatch(ids::contains);
-            if (isOwn && found.size() < MAX_EVENTS) {
-                var message = Message.of(record);
-                found.put(message.place(), message);
-                mustReadAgain |= !id.isEmpty() && ids.add(id) && !ids.contains(trace) && !ids.contains(correlation);
-            }
-            return found.size() < MAX_EVENTS;
+            return unread.isEmpty();
         }
     }
 }

@@ -3,6 +3,7 @@ package io.highwater.console.deadletter;
 import io.highwater.console.access.Operator;
 import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
+import io.highwater.console.audit.Submission;
 import io.highwater.console.kafka.Clients;
 import io.highwater.console.kafka.Topics;
 import io.highwater.console.reading.ProblemException;
@@ -73,7 +74,7 @@ public final class DeadLetters {
         var names = DeadLetterTopics.among(topics.names());
         return with(TO_LOOK, operations -> {
             var piles = withRecords(operations, names).stream()
-                    .map(topic -> TopicDeadLetters.read(operations, operations.list(topic, "", ""), SHOWN_PER_TOPIC))
+                    .map(topic -> TopicDeadLetters.read(operations, operations.list(topic, "", ""), SHOWN_PER_TOPIC, 1))
                     .toList();
             return new Waiting(
                     piles.stream().filter(pile -> pile.count() > 0).toList(),
@@ -91,17 +92,20 @@ public final class DeadLetters {
     }
 
     /// Makes a dry run.
-    public TopicDeadLetters plan(Choice choice) {
+    ///
+    /// @param page the page of the dead letters that it leaves out
+    public TopicDeadLetters plan(Choice choice, int page) {
         var selection = selectionOf(choice);
         return with(
-                TO_ACT, operations -> TopicDeadLetters.read(operations, operations.plan(selection), MAX_PER_ACTION));
+                TO_ACT,
+                operations -> TopicDeadLetters.read(operations, operations.plan(selection), MAX_PER_ACTION, page));
     }
 
     /// Redrives or discards those dead letters of a dry run that have not changed since, and returns their ids.
-    public List<String> settle(Choice choice, Set<String> versions, Operator operator, Reason reason) {
+    public List<String> settle(Choice choice, Set<String> versions, Submission form, Reason reason) {
         String action =
                 "%s %s of the dead letters of %s".formatted(choice.fate().label(), versions.size(), choice.topic());
-        return audit.call(operator, action, reason, () -> {
+        return audit.call(form, action, reason, () -> {
             var selection = selectionOf(choice);
             return with(TO_ACT, operations -> {
                 var plan = operations.plan(selection).only(item -> item.isTaken() && versions.contains(item.version()));
@@ -110,7 +114,7 @@ public final class DeadLetters {
                             "These dead letters do not wait any more as the dry run showed them."
                                     + " Another operator may have been faster. Nothing was done.");
                 }
-                carryOut(operations, plan, operator, reason);
+                carryOut(operations, plan, form.operator(), reason);
                 return plan.items().stream().map(item -> item.id().toString()).toList();
             });
         });

@@ -1,6 +1,7 @@
 package io.highwater.console.deadletter;
 
 import io.highwater.console.kafka.record.Message;
+import io.highwater.console.reading.Slice;
 import io.highwater.kafka.deadletter.DeadLetter;
 import io.highwater.kafka.deadletter.DeadLetterOperations;
 import io.highwater.kafka.deadletter.DeadLetterTopics;
@@ -27,12 +28,9 @@ public record TopicDeadLetters(
         List<GroupCount> groups,
         List<Letter> taken,
         int more,
-        List<Letter> leftOut,
-        int leftOutCount,
+        Slice<Letter> leftOut,
         long overtaken,
         boolean isIncomplete) {
-
-    private static final int MAX_LEFT_OUT = 20;
 
     /// Enough for the listeners' ten causes of 4,000 characters each.
     private static final int MAX_CAUSE_CHARS = 50_000;
@@ -70,11 +68,12 @@ public record TopicDeadLetters(
     }
 
     /// @param most the number of taken dead letters to read
-    static TopicDeadLetters read(DeadLetterOperations operations, Plan plan, int most) {
+    /// @param page the page of those that are left out
+    static TopicDeadLetters read(DeadLetterOperations operations, Plan plan, int most, int page) {
         var allTaken = plan.taken();
-        var shown = Stream.concat(
-                        allTaken.stream().limit(most),
-                        plan.items().stream().filter(item -> !item.isTaken()).limit(MAX_LEFT_OUT))
+        var leftOut =
+                Slice.of(plan.items().stream().filter(item -> !item.isTaken()).toList(), page);
+        var shown = Stream.concat(allTaken.stream().limit(most), leftOut.items().stream())
                 .toList();
         var letters = new HashMap<Plan.Item, Letter>();
         var isRead = operations.read(
@@ -92,8 +91,7 @@ public record TopicDeadLetters(
                 groupsOf(plan),
                 taken,
                 allTaken.size() - taken.size(),
-                byVerdict.getOrDefault(false, List.of()),
-                plan.items().size() - allTaken.size(),
+                leftOut.with(byVerdict.getOrDefault(false, List.of())),
                 plan.count(Plan.Verdict.OVERTAKEN),
                 !isRead || !plan.isComplete());
     }

@@ -174,7 +174,7 @@ public final class Observer {
     private Observation.Backlog backlog(Topology.Subscription subscription, Group group) {
         rates.note(
                 subscription,
-                group.positions().stream().mapToLong(Group.Position::committed).sum(),
+                group.positions().stream().mapToLong(Group.Position::offset).sum(),
                 Instant.now());
         // If no record is waiting, the remaining offsets are transaction markers.
         long records = group.positions().stream()

@@ -33,7 +33,7 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(
                 HttpStatus.GATEWAY_TIMEOUT,
                 cause + " The result is unknown: the action may have happened, or may still happen."
-                        + " Look before you repeat it.");
+                        + " It is safe to send the form again: reload this page.");
     }
 
     public boolean isUnknownResult() {

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param detail why the saga compensates, or empty
 /// @param signals the message types that its wait steps accept; null if there are none
 /// @param ranAfterSkip the skipped steps that have run after all; null if there are none
+/// @param actions the steps for which each action is allowed, by its path; null if none is
 public record Saga(
         UUID sagaId,
         String service,
@@ -35,13 +37,22 @@ public record Saga(
         List<Step> steps,
         List<Entry> timeline,
         @Nullable List<String> signals,
-        @Nullable List<String> ranAfterSkip) {
+        @Nullable List<String> ranAfterSkip,
+        @Nullable Map<String, List<String>> actions) {
     public static final List<String> STATES =
             List.of("RUNNING", "WAITING", "COMPENSATING", "SUSPENDED", "NEEDS_OPERATOR", "COMPLETED", "REJECTED");
 
+    /// The age until which a saga that moves is probably about to end.
+    private static final Duration YOUTH = Duration.ofSeconds(2);
+
     /// The current step and its attempt count.
+    ///
+    /// @param leg `ACTION`, or `COMPENSATION` while the step is undone
     public record Awaiting(
-            String step, int attempt, @Nullable String topic) {}
+            String step,
+            @Nullable String leg,
+            int attempt,
+            @Nullable String topic) {}
 
     /// One step and its progress.
     ///
@@ -118,14 +129,41 @@ public record Saga(
                 .toList();
     }
 
-    /// Returns the current step's name without an element index, so that an action applies to all pending elements.
-    public String awaitedStep() {
-        var awaited = awaiting == null ? "" : awaiting.step;
-        return steps.stream()
-                .filter(step -> step.isAwaitedAs(awaited))
-                .map(Step::name)
+    /// Returns the actions that the saga allows now, apart from a signal.
+    public List<SagaAction> allowed() {
+        return SagaAction.allOf(this);
+    }
+
+    /// Whether the saga has only just begun, so that a page need not explain its actions yet.
+    public boolean isYoung() {
+        return (state.equals("RUNNING") || state.equals("COMPENSATING"))
+                && startedAt.plus(YOUTH).isAfter(Instant.now());
+    }
+
+    SagaAction.Work workOf(String awaited) {
+        if (ranAfterSkip != null && ranAfterSkip.contains(awaited)) {
+            return SagaAction.Work.RAN_AFTER_SKIP;
+        }
+        Step step = steps.stream()
+                .filter(each -> each.isAwaitedAs(awaited))
                 .findFirst()
-                .orElse(awaited);
+                .orElse(null);
+        if (step == null) {
+            return SagaAction.Work.COMMAND;
+        }
+        if (awaiting != null && "COMPENSATION".equals(awaiting.leg)) {
+            return SagaAction.Work.COMPENSATION;
+        }
+        return switch (step.kind) {
+            case "WAIT" -> SagaAction.Work.WAIT;
+            case "LOCAL" -> SagaAction.Work.CODE;
+            case null, default -> SagaAction.Work.COMMAND;
+        };
+    }
+
+    /// Whether the timeline has an operator's entry after its first `entries`.
+    boolean wasOperatedAfter(int entries) {
+        return timeline.stream().skip(Math.max(0, entries)).anyMatch(entry -> !entry.actor.equals("saga"));
     }
 
     /// Returns the service whose reply is pending, or null if the saga has ended or is at a wait or local step.
@@ -147,10 +185,6 @@ public record Saga(
 
     public boolean hasRunAfterSkip() {
         return ranAfterSkip != null && !ranAfterSkip.isEmpty();
-    }
-
-    public boolean isSuspended() {
-        return state.equals("SUSPENDED");
     }
 
     /// Returns the service that reads a command topic, or the topic's name unless `services.yml` lists exactly one.

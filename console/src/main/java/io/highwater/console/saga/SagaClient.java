@@ -3,16 +3,20 @@ package io.highwater.console.saga;
 import io.highwater.console.access.Operator;
 import io.highwater.console.reading.ProblemException;
 import io.highwater.console.service.ServiceClients;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
@@ -57,7 +61,23 @@ public final class SagaClient {
     /// A page of sagas, newest first.
     ///
     /// @param hasMore whether older sagas exist
-    public record Page<T>(List<T> items, boolean hasMore) {}
+    /// @param unreachableTenants those whose sagas are missing, because their database is down
+    public record Page<T>(List<T> items, boolean hasMore, List<String> unreachableTenants) {}
+
+    /// The oldest parked inputs of a service whose delivery fails.
+    public record FailedInputs(List<FailedInput> items, boolean hasMore) {}
+
+    /// @param sagaId null if the input has not reached a saga
+    /// @param messageType empty for a cancellation
+    public record FailedInput(
+            long number,
+            @Nullable String tenant,
+            @Nullable UUID sagaId,
+            String sagaType,
+            String businessKey,
+            String messageType,
+            Instant parkedAt,
+            String failure) {}
 
     private record Target(String service, String path) {}
 
@@ -74,6 +94,16 @@ public final class SagaClient {
         @PostExchange("/{id}/{action}")
         ObjectNode act(
                 Operator operator, @PathVariable UUID id, @PathVariable String action, @RequestBody Record request);
+
+        @GetExchange("/failed-inputs?limit=500")
+        FailedInputs failedInputs(Operator operator);
+
+        @PostExchange("/failed-inputs/{number}/discard")
+        void discard(
+                Operator operator,
+                @PathVariable long number,
+                @RequestParam String tenant,
+                @RequestBody Decision request);
     }
 
     record Decision(String operator, String reason, String step) {}
@@ -127,21 +157,18 @@ public final class SagaClient {
     ///
     /// @param filter the endpoint's query parameters
     public Page<SagaSummary> list(Operator operator, String service, Map<String, ?> filter, int limit) {
-        JsonNode page;
-        try {
-            page = apiOf(operator, service).find(operator, filter, limit);
-        } catch (ProblemException e) {
-            if (isMissing(e)) {
-                return new Page<>(List.of(), false);
-            }
-            throw e;
-        }
+        JsonNode page = unlessMissing(() -> apiOf(operator, service).find(operator, filter, limit))
+                .orElse(EXACT.missingNode());
         return new Page<>(
                 page.path("items")
                         .valueStream()
                         .map(item -> read(item.asObject(), service, SagaSummary.class))
                         .toList(),
-                page.hasNonNull("nextCursor"));
+                page.hasNonNull("nextCursor"),
+                page.path("unreachableTenants")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .toList());
     }
 
     /// Returns the ten newest sagas of [#list], with all details.
@@ -151,17 +178,32 @@ public final class SagaClient {
                 page.items.stream()
                         .map(item -> get(operator, service, item.sagaId()))
                         .toList(),
-                page.hasMore);
+                page.hasMore,
+                page.unreachableTenants);
     }
 
-    /// @param step the step that the operator saw; the action is rejected if the saga has advanced since
-    public Saga act(Operator operator, UUID id, String action, String step, String reason) {
-        return post(operator, id, action, new Decision(operator.name(), reason, step));
+    /// @param seen the length of the timeline that the operator saw. The action is refused if an operator has acted
+    ///     since, which may have been an attempt of this one whose answer was lost
+    /// @param step the step that the operator saw; the action is refused if the saga has advanced since
+    public Saga act(Operator operator, UUID id, Optional<Integer> seen, String action, String step, String reason) {
+        return post(operator, id, seen, action, new Decision(operator.name(), reason, step));
     }
 
+    /// @param seen see [#act]
     /// @param message JSON; blank for a message without fields
-    public Saga signal(Operator operator, UUID id, String type, String message, String reason) {
-        return post(operator, id, "signal", new Signal(operator.name(), reason, type, parse(message)));
+    public Saga signal(Operator operator, UUID id, Optional<Integer> seen, String type, String message, String reason) {
+        return post(operator, id, seen, "signal", new Signal(operator.name(), reason, type, parse(message)));
+    }
+
+    /// Returns a service's failed inputs, which are none if it has no sagas.
+    public FailedInputs failedInputs(Operator operator, String service) {
+        return unlessMissing(() -> apiOf(operator, service).failedInputs(operator))
+                .orElse(new FailedInputs(List.of(), false));
+    }
+
+    /// @param tenant empty for a service without tenants
+    public void discardInput(Operator operator, String service, String tenant, long number, String reason) {
+        apiOf(operator, service).discard(operator, number, tenant, new Decision(operator.name(), reason, ""));
     }
 
     /// Returns the saga's data as indented JSON.
@@ -175,9 +217,13 @@ public final class SagaClient {
         return read(apiOf(operator, service).get(operator, id), service, Saga.class);
     }
 
-    private Saga post(Operator operator, UUID id, String action, Record request) {
-        String service = get(operator, id).service();
-        return read(apiOf(operator, service).act(operator, id, action, request), service, Saga.class);
+    private Saga post(Operator operator, UUID id, Optional<Integer> seen, String action, Record request) {
+        Saga saga = get(operator, id);
+        if (seen.filter(saga::wasOperatedAfter).isPresent()) {
+            throw ProblemException.conflict(
+                    "An operator has acted on this saga since the form was shown. Look at it again.");
+        }
+        return read(apiOf(operator, saga.service()).act(operator, id, action, request), saga.service(), Saga.class);
     }
 
     private Api apiOf(Operator operator, String service) {
@@ -219,6 +265,17 @@ public final class SagaClient {
             return EXACT.readTree(message.isBlank() ? "{}" : message);
         } catch (JacksonException _) {
             throw ProblemException.invalid("The message is not JSON. Write it as {\"field\": \"value\"}.");
+        }
+    }
+
+    private static <T> Optional<T> unlessMissing(Supplier<T> read) {
+        try {
+            return Optional.of(read.get());
+        } catch (ProblemException e) {
+            if (isMissing(e)) {
+                return Optional.empty();
+            }
+            throw e;
         }
     }
 

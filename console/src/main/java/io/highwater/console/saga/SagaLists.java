@@ -41,19 +41,30 @@ public final class SagaLists {
             return hasMore() && !items().isEmpty() ? id.apply(items().getLast()).toString() : "";
         }
 
-        /// Whether every service has responded.
+        /// Whether every service has responded, for all of its tenants.
         public boolean isComplete() {
-            return pages().count() == parts.size();
+            return problems().isEmpty();
         }
 
-        /// Returns an error for each service whose sagas are missing.
+        /// Returns an error for each service whose sagas are missing, wholly or in part.
         public List<Problem> problems() {
             return parts.entrySet().stream()
-                    .filter(part -> !part.getValue().problem().isEmpty())
-                    .map(part -> part.getValue().isLate()
-                            ? new Problem(part.getKey() + " has not answered yet. Its sagas are missing here.", true)
-                            : new Problem(part.getValue().problem(), false))
+                    .map(part -> problemOf(part.getKey(), part.getValue()))
+                    .filter(problem -> !problem.problem().isEmpty())
                     .toList();
+        }
+
+        private Problem problemOf(String service, Reading<Page<T>> part) {
+            if (part.isLate()) {
+                return new Problem(service + " has not answered yet. Its sagas are missing here.", true);
+            }
+            Page<T> page = part.content();
+            return page == null || page.unreachableTenants().isEmpty()
+                    ? new Problem(part.problem(), false)
+                    : new Problem(
+                            "%s cannot reach the databases of the tenants %s. Their sagas are missing here."
+                                    .formatted(service, String.join(", ", page.unreachableTenants())),
+                            false);
         }
 
         private Stream<Page<T>> pages() {
@@ -77,10 +88,12 @@ public final class SagaLists {
         this.readings = readings;
     }
 
-    /// @param state the state to filter by, or empty for all
+    /// @param state the states to filter by, separated by commas, or empty for all
+    /// @param search a saga's id, business key or trace id, or the end of its key as the log shows it;
+    /// empty for all
     /// @param cursor empty for the first page
-    public Merged<SagaSummary> page(Operator operator, String state, String cursor, int limit) {
-        var filter = new HashMap<>(Map.of("state", state, "cursor", cursor));
+    public Merged<SagaSummary> page(Operator operator, String state, String search, String cursor, int limit) {
+        var filter = new HashMap<>(Map.of("state", state, "search", search, "cursor", cursor));
         filter.values().removeIf(String::isEmpty);
         return new Merged<>(
                 ofEach(service -> readings.start(
@@ -117,13 +130,19 @@ public final class SagaLists {
                 Integer.MAX_VALUE);
     }
 
+    /// Returns the parked inputs whose delivery fails, by service.
+    public Map<String, Reading<SagaClient.FailedInputs>> failedInputs(Operator operator) {
+        return ofEach(service -> readings.start(() -> sagas.failedInputs(operator, service), "failed inputs", service));
+    }
+
     private Page<Saga> stuck(Operator operator, String service, Duration tooLong) {
         var waiting = sagas.find(operator, service, Map.of("state", "NEEDS_OPERATOR,SUSPENDED"));
         var slow =
                 sagas.find(operator, service, Map.of("state", "RUNNING,COMPENSATING", "olderThan", tooLong.toString()));
         return new Page<>(
                 Stream.concat(waiting.items().stream(), slow.items().stream()).toList(),
-                waiting.hasMore() || slow.hasMore());
+                waiting.hasMore() || slow.hasMore(),
+                waiting.unreachableTenants());
     }
 
     private <T> Map<String, T> ofEach(Function<String, T> read) {

@@ -33,18 +33,16 @@ record CompositeRelayClient(RelayClient any, Supplier<List<RelayClient>> instanc
     }
 
     /// Pauses the standbys first, because one would otherwise take over. A resnapshot goes to only one instance.
+    ///
+    /// @throws ProblemException with 409 if a pause or its end has changed nothing
     @Override
     public void act(Operator operator, String source, Map<String, String> request) {
         List<RelayClient> all = instances.get();
-        boolean isSnapshot = "resnapshot".equals(request.get("action"));
-        if (all.size() == 1 && !isSnapshot) {
-            all.getFirst().act(operator, source, request);
-            return;
-        }
+        String action = request.get("action");
         List<Answer> readerLast = ask(all, operator).stream()
                 .sorted(Comparator.comparing(answer -> answer.sources.get(source), Comparator.nullsFirst(IN_CHARGE)))
                 .toList();
-        if (isSnapshot) {
+        if ("resnapshot".equals(action)) {
             Source read = readerLast.getLast().sources.get(source);
             if (read != null && read.isStandby()) {
                 throw ProblemException.conflict(
@@ -57,6 +55,13 @@ record CompositeRelayClient(RelayClient any, Supplier<List<RelayClient>> instanc
         if (readerLast.size() < all.size()) {
             throw ProblemException.unknownResult(
                     "Only %s of %s relays have answered.".formatted(readerLast.size(), all.size()));
+        }
+        boolean isPause = "pause".equals(action);
+        if (readerLast.stream()
+                .map(answer -> answer.sources.get(source))
+                .allMatch(before -> before != null && before.isPaused() == isPause)) {
+            throw ProblemException.conflict(
+                    "The source %s was %s.".formatted(source, isPause ? "paused already" : "not paused"));
         }
     }
 

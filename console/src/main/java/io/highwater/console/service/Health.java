@@ -15,6 +15,7 @@ import tools.jackson.databind.JsonNode;
 /// @param openCircuits the channels whose provider's circuit breaker has opened
 /// @param refusing why admission control rejects new requests
 /// @param losses descriptions of the records that listeners have missed
+/// @param waits what the components that are `WAITING` wait for
 /// @param well how many of the `instances` respond and have no failing component
 public record Health(
         Answer answer,
@@ -24,6 +25,7 @@ public record Health(
         List<String> openCircuits,
         List<String> refusing,
         List<String> losses,
+        List<Wait> waits,
         int well,
         int instances) {
     /// Creates the health of a single instance that rejects no requests and has missed no records.
@@ -33,7 +35,7 @@ public record Health(
             List<String> stopped,
             List<String> waitingFor,
             List<String> openCircuits) {
-        this(answer, failing, stopped, waitingFor, openCircuits, List.of(), List.of());
+        this(answer, failing, stopped, waitingFor, openCircuits, List.of(), List.of(), List.of());
     }
 
     private Health(
@@ -43,7 +45,8 @@ public record Health(
             List<String> waitingFor,
             List<String> openCircuits,
             List<String> refusing,
-            List<String> losses) {
+            List<String> losses,
+            List<Wait> waits) {
         this(
                 answer,
                 failing,
@@ -52,9 +55,13 @@ public record Health(
                 openCircuits,
                 refusing,
                 losses,
+                waits,
                 answer == Answer.GIVEN && failing.isEmpty() ? 1 : 0,
                 1);
     }
+
+    /// One entry of a health component's detail `waitingFor`.
+    public record Wait(String component, String awaited) {}
 
     /// The outcome of the health request, best first.
     public enum Answer {
@@ -82,7 +89,8 @@ public record Health(
                 namesWith(components.path("providers").path("details"), Health::isFailing),
                 components.at("/admission/details/cause").stringValueOpt().stream()
                         .toList(),
-                texts(components.at("/lostRecords/details/losses")));
+                texts(components.at("/lostRecords/details/losses")),
+                components.propertyStream().flatMap(Health::waitsOf).toList());
     }
 
     /// Merges two reports. Other instances replace one that is down; a running one keeps its partitions and
@@ -96,11 +104,12 @@ public record Health(
                 union(openCircuits, other.openCircuits),
                 union(refusing, other.refusing),
                 union(losses, other.losses),
+                union(waits, other.waits),
                 well + other.well,
                 instances + other.instances);
     }
 
-    private static List<String> union(List<String> some, List<String> others) {
+    private static <T> List<T> union(List<T> some, List<T> others) {
         return Stream.concat(some.stream(), others.stream()).distinct().toList();
     }
 
@@ -119,6 +128,12 @@ public record Health(
     private static boolean isFailing(JsonNode provider) {
         return provider.path("failing").asBoolean(false)
                 || provider.path("circuitBreaker").asString("").matches("(FORCED_)?OPEN");
+    }
+
+    private static Stream<Wait> waitsOf(Map.Entry<String, JsonNode> component) {
+        JsonNode awaited = component.getValue().at("/details/waitingFor");
+        return (awaited.isString() ? Stream.of(awaited) : awaited.valueStream())
+                .map(each -> new Wait(component.getKey(), each.asString("")));
     }
 
     private static List<String> namesWith(JsonNode parts, Predicate<JsonNode> condition) {

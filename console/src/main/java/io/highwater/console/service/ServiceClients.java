@@ -54,7 +54,7 @@ public class ServiceClients {
     RelayClient outboxRelay() {
         var byAddress = new ConcurrentLruCache<String, RelayClient>(
                 REMEMBERED_RELAYS,
-                address -> client(RelayClient.class, RELAY, RestClient.builder().baseUrl(address)));
+                address -> client(RelayClient.class, RELAY, RestClient.builder().baseUrl(address), READ_TIMEOUT));
         return new CompositeRelayClient(
                 client(RelayClient.class, RELAY, ""),
                 () -> instances.of(RELAY).stream().map(byAddress::get).toList());
@@ -64,17 +64,23 @@ public class ServiceClients {
     ///
     /// @param path the base path of the interface's routes; empty for the root
     public <T> T client(Class<T> api, String service, String path) {
+        return client(api, service, path, READ_TIMEOUT);
+    }
+
+    /// Like [#client(Class, String, String)], for calls that take longer than usual.
+    public <T> T client(Class<T> api, String service, String path, Duration timeout) {
         String address = addresses.of(service) + path;
         return client(
                 api,
                 service,
-                RestClient.builder().baseUrl(address).requestInterceptor(new Failover(instances, service)));
+                RestClient.builder().baseUrl(address).requestInterceptor(new Failover(instances, service)),
+                timeout);
     }
 
-    private <T> T client(Class<T> api, String service, RestClient.Builder target) {
+    private <T> T client(Class<T> api, String service, RestClient.Builder target, Duration timeout) {
         var connections = new SimpleClientHttpRequestFactory();
         connections.setConnectTimeout(CONNECT_TIMEOUT);
-        connections.setReadTimeout(READ_TIMEOUT);
+        connections.setReadTimeout(timeout);
         var rest = target.requestFactory(connections).build();
         return HttpServiceProxyFactory.builderFor(
                         new NamedFailures(service, !addresses.of(service).isEmpty(), RestClientAdapter.create(rest)))

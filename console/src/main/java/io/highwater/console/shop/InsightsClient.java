@@ -13,7 +13,13 @@ public interface InsightsClient {
             Totals totals, List<Minute> minutes, List<Item> bestSellers, List<Outcome> sagas, List<String> warnings) {}
 
     /// All-time totals.
-    record Totals(long placed, long shipped, long rejected, long returned, long revenueCents) {}
+    ///
+    /// @param revenueCents the value of the shipped orders, before refunds
+    record Totals(long placed, long shipped, long rejected, long returned, long revenueCents, long refundedCents) {
+        public long netRevenueCents() {
+            return revenueCents - refundedCents;
+        }
+    }
 
     /// The orders and revenue of one minute.
     record Minute(Instant minute, long placed, long revenueCents) {}

@@ -32,11 +32,11 @@ public final class NotificationClient {
     public record HeldBack(UUID deliveryId, String reason) {}
 
     interface Api {
-        @GetExchange("/notifications")
+        @GetExchange("/notifications?limit=200")
         Page ofOrder(Operator operator, @RequestParam UUID orderId);
 
         @GetExchange("/dlq?status=PARKED&limit=20")
-        Page parked(Operator operator);
+        Page parked(Operator operator, @RequestParam String cursor);
 
         @PostExchange("/dlq/redrive")
         Redrive redrive(
@@ -57,8 +57,9 @@ public final class NotificationClient {
         return api.ofOrder(operator, orderId).items.reversed();
     }
 
-    public Page parked(Operator operator) {
-        return api.parked(operator);
+    /// @param cursor empty for the first page
+    public Page parked(Operator operator, String cursor) {
+        return api.parked(operator, cursor);
     }
 
     /// @param orderId empty for the parked notifications of all orders

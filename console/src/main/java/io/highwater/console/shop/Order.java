@@ -8,11 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /// An order as the order service reports it.
 ///
+/// @param reason the code of a rejection
 /// @param detail why the order or its return was rejected
 public record Order(
         UUID orderId,
         String userId,
         String status,
+        @Nullable String reason,
         @Nullable String detail,
         long totalCents,
         List<Line> lines,
@@ -37,6 +39,15 @@ public record Order(
 
     public boolean isCancellable() {
         return isPending() && cancellation == null;
+    }
+
+    /// Whether a cancellation was requested, or an operator has compensated the saga.
+    public boolean isCancelled() {
+        return cancellation != null || "CANCELLED".equals(reason);
+    }
+
+    public boolean isSentBack() {
+        return status.equals("RETURNING") || status.equals("RETURNED");
     }
 
     public boolean isShipped() {

@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
@@ -41,12 +42,7 @@ public interface OrderClient {
     Order get(Operator operator, @PathVariable UUID id);
 
     @PostExchange
-    Order place(Operator operator, @RequestBody NewOrder order);
-
-    /// Places an order for one unit of an article.
-    default Order place(Operator operator, String userId, String sku) {
-        return place(operator, new NewOrder(userId, List.of(new Order.Line(sku, 1))));
-    }
+    Order place(Operator operator, @RequestHeader("Idempotency-Key") UUID key, @RequestBody NewOrder order);
 
     @PostExchange("/{id}/cancel")
     Order cancel(Operator operator, @PathVariable UUID id, @RequestBody ReasonRequest request);

@@ -58,7 +58,7 @@ public class Shop {
 
     @Bean
     PageExtension shopSlots(OrderClient orders, Readings readings) {
-        return (template, operator) -> {
+        return (template, operator, _) -> {
             var catalog = ServiceCatalog.current();
             var values = new HashMap<String, Object>(
                     Map.of("hasOrders", catalog.has(ORDERS), "hasInsights", catalog.has(INSIGHTS)));

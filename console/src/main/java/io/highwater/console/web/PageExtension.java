@@ -7,5 +7,7 @@ import java.util.Map;
 /// `{{>slot/NAME}}`, and every `templates/FOLDER/slots/NAME.html` is inserted there.
 public interface PageExtension {
     /// Returns the model values that this extension's slots need in the given template.
-    Map<String, Object> values(String template, Operator operator);
+    ///
+    /// @param model the values of the page's controller
+    Map<String, Object> values(String template, Operator operator, Map<String, ?> model);
 }

@@ -8,11 +8,13 @@ import io.highwater.catalog.ServiceCatalog;
 import io.highwater.console.access.Operator;
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.Writer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ import org.springframework.web.servlet.view.RedirectView;
 /// Renders the Mustache templates in `templates/`. Every value is escaped. Null, "" and 0 count as false.
 @Component("viewResolver")
 final class Templates implements ViewResolver, Ordered {
+    static final String HTML = "text/html;charset=UTF-8";
     private static final String REDIRECT = "redirect:";
     private static final String SLOT = "slot/";
 
@@ -74,20 +77,26 @@ final class Templates implements ViewResolver, Ordered {
             return redirect;
         }
         return (model, request, response) -> {
-            var values = new HashMap<String, @Nullable Object>(Formats.LAMBDAS);
-            var operator = Operator.of(request.getUserPrincipal());
-            values.put("operator", operator);
-            values.put("hasRelay", ServiceCatalog.current().has(ServiceCatalog.RELAY));
-            extensions.forEach(extension -> values.putAll(extension.values(name, operator)));
+            var values = new HashMap<String, @Nullable Object>();
             values.put("query", Objects.toString(request.getQueryString(), "").replaceAll("(^|&)page=[^&]*", ""));
-            // Navigation flags: the template "cluster/topics" gets "in-cluster" and "in-topics".
-            Stream.of(name.split("/")).forEach(part -> values.put("in-" + part, true));
             if (model != null) {
                 values.putAll(model);
             }
-            response.setContentType("text/html;charset=UTF-8");
+            response.setContentType(HTML);
             response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-            compiled.computeIfAbsent(name, compiler::loadTemplate).execute(values, response.getWriter());
+            write(name, Operator.of(request.getUserPrincipal()), values, response.getWriter());
         };
+    }
+
+    void write(String name, Operator operator, Map<String, ?> model, Writer out) {
+        var values = new HashMap<String, @Nullable Object>(Formats.LAMBDAS);
+        values.put("operator", operator);
+        values.put("formId", UUID.randomUUID());
+        values.put("hasRelay", ServiceCatalog.current().has(ServiceCatalog.RELAY));
+        extensions.forEach(extension -> values.putAll(extension.values(name, operator, model)));
+        // Navigation flags: the template "cluster/topics" gets "in-cluster" and "in-topics".
+        Stream.of(name.split("/")).forEach(part -> values.put("in-" + part, true));
+        values.putAll(model);
+        compiled.computeIfAbsent(name, compiler::loadTemplate).execute(values, out);
     }
 }

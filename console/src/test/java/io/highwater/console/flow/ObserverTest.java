@@ -32,7 +32,7 @@ class ObserverTest {
     private static Group group(String name, Duration age, Set<String> committedTopics) {
         return new Group(
                 new GroupListing(name, Optional.empty(), "", Optional.empty()),
-                List.of(new Group.Position(new TopicPartition(READ.topic(), 0), 0, 1L, 1, age)),
+                List.of(new Group.Position(new TopicPartition(READ.topic(), 0), 0, true, 1L, 1, age)),
                 "",
                 committedTopics);
     }

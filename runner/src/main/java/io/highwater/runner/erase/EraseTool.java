@@ -1,19 +1,17 @@
 package io.highwater.runner.erase;
 
+import io.highwater.catalog.ErasurePlan;
 import io.highwater.runner.PlatformException;
 import io.highwater.runner.actuator.ActuatorClient;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Gatherers;
 import tools.jackson.databind.JsonNode;
 
 /// Erases keys in all services. It asks each one first, because only a saga's own service knows whether it has ended.
@@ -23,41 +21,31 @@ public record EraseTool(SequencedMap<String, ActuatorClient> services, String te
     /// An erasure reads the dead letter topics, and searches tables that have no index for it.
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
-    /// The limit of a service, which the given keys can exceed together with the ids of their sagas.
-    private static final int KEYS_PER_REQUEST = 1_000;
-
-    /// @param keys the given keys, and the ids of their sagas
-    /// @param services those with such sagas come last, so that a repetition after a failure still learns the ids
-    public record Plan(Set<String> keys, List<String> services) {}
-
     /// Asks each service whether it would erase the keys.
     ///
     /// @throws PlatformException if a service refuses, or does not answer
-    public Plan check(List<String> keys) throws InterruptedException {
+    public ErasurePlan check(List<String> keys) throws InterruptedException {
         if (keys.stream().anyMatch(key -> key.lines().count() != 1)) {
             throw new PlatformException("a key must be one line, and not empty");
         }
-        var all = new TreeSet<String>();
-        var order = new ArrayList<String>();
+        var checked = new LinkedHashMap<String, List<String>>();
         for (var service : services.entrySet()) {
             var found = post(service.getValue(), keys, true, "keys");
-            found.forEach(key -> all.add(key.asString()));
-            order.add(found.size() > Set.copyOf(keys).size() ? order.size() : 0, service.getKey());
+            checked.put(
+                    service.getKey(),
+                    found.valueStream().map(JsonNode::asString).toList());
         }
-        return new Plan(all, order);
+        return ErasurePlan.of(keys, checked);
     }
 
     /// Prints each service's report.
     ///
     /// @return false if the erasure must be repeated
-    public boolean erase(Plan plan) throws InterruptedException {
+    public boolean erase(ErasurePlan plan) throws InterruptedException {
         var isComplete = true;
         var remaining = new LinkedHashSet<String>();
-        var portions = plan.keys().stream()
-                .gather(Gatherers.windowFixed(KEYS_PER_REQUEST))
-                .toList();
         for (var service : plan.services()) {
-            for (var keys : portions) {
+            for (var keys : plan.portions()) {
                 var report = post(Objects.requireNonNull(services.get(service)), keys, false, "report");
                 out.printf("%s has erased %s%n", service, describeErased(report.path("erased")));
                 report.path("remaining").forEach(remainder -> remaining.add(describeRemainder(remainder)));

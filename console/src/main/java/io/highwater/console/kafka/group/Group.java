@@ -18,12 +18,14 @@ import org.jspecify.annotations.Nullable;
 /// @param problem why the offsets are unknown, or empty
 /// @param committedTopics the topics in which the group has committed an offset
 public record Group(GroupListing listing, List<Position> positions, String problem, Set<String> committedTopics) {
+    /// @param offset the committed offset, or else the log start offset
     /// @param end the end offset; null for a partition without a leader
     /// @param lag the remaining offsets, including transaction markers as in Kafka's tools
     /// @param age the age of the first unread record; null if it was not looked up
     public record Position(
             TopicPartition id,
-            long committed,
+            long offset,
+            boolean isCommitted,
             @Nullable Long end,
             long lag,
             @Nullable Duration age) {}

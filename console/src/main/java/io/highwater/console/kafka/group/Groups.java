@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -68,25 +67,27 @@ public final class Groups {
         return new Lagging(Slice.of(behind, 1), all.size() - well - behind.size());
     }
 
-    /// Measures the groups with known subscriptions. A partition without a committed offset counts from its log
-    /// start offset, so a group that fails on its very first record also shows lag.
+    /// Measures the groups with known subscriptions, so that one also shows lag if it is down and has never committed.
     ///
     /// @param subscriptions maps a group name to its topics; an empty list skips the group
     public List<Group> subscribedTo(Function<String, List<String>> subscriptions) {
-        return measure(
-                listings().stream()
-                        .filter(group -> !subscriptions.apply(group.groupId()).isEmpty())
-                        .limit(MAX_CHECKED)
-                        .toList(),
-                subscriptions);
+        var subscribed = listings().stream()
+                .filter(group -> !subscriptions.apply(group.groupId()).isEmpty())
+                .limit(MAX_CHECKED)
+                .toList();
+        return measure(commitsOf(subscribed), subscriptions);
     }
 
-    /// Returns the groups that have committed offsets in the topic, each with only those offsets.
-    public List<Group> readersOf(String topic) {
-        return measure(listings().stream().limit(MAX_CHECKED).toList()).stream()
+    /// Returns one page of the groups that read the topic, each with only its positions there.
+    public Slice<Group> readersOf(String topic, int page) {
+        var slice = Slice.of(
+                commitsOf(listings()).stream()
+                        .filter(commits -> commits.topics().contains(topic))
+                        .toList(),
+                page);
+        return slice.with(measure(slice.items(), _ -> List.of()).stream()
                 .map(group -> group.in(topic))
-                .filter(group -> !group.positions().isEmpty())
-                .toList();
+                .toList());
     }
 
     public Group get(String name) {
@@ -115,65 +116,72 @@ public final class Groups {
     }
 
     private List<Group> measure(List<GroupListing> groups) {
-        return measure(groups, _ -> List.of());
+        return measure(commitsOf(groups), _ -> List.of());
     }
 
-    private List<Group> measure(List<GroupListing> groups, Function<String, List<String>> subscriptions) {
-        List<Commits> all = clients.admin(admin -> {
+    private List<Commits> commitsOf(List<GroupListing> groups) {
+        return clients.admin(admin -> {
             var asked = groups.stream().map(group -> Commits.of(admin, group)).toList();
             return asked.stream().map(CompletableFuture::join).toList();
         });
-        var ids = all.stream()
-                .flatMap(commits -> commits.offsets().keySet().stream())
-                .collect(Collectors.toSet());
-        var subscribed = groups.stream()
-                .flatMap(group -> subscriptions.apply(group.groupId()).stream())
-                .collect(Collectors.toSet());
-        var names = Stream.concat(subscribed.stream(), ids.stream().map(TopicPartition::topic));
-        var partitions = topics.partitionsOf(names.distinct().toList()).stream()
-                .filter(partition -> ids.contains(partition.id())
-                        || subscribed.contains(partition.id().topic()))
-                .toList();
+    }
+
+    private List<Group> measure(List<Commits> all, Function<String, List<String>> subscriptions) {
+        var partitions = topics.partitionsOf(all.stream()
+                .flatMap(commits -> Stream.concat(
+                        commits.topics().stream(),
+                        subscriptions.apply(commits.group().groupId()).stream()))
+                .distinct()
+                .toList());
         var logs = topics.ranges(partitions, IsolationLevel.READ_UNCOMMITTED);
         var stableEnds = topics.ends(partitions);
         Instant deadline = Instant.now().plus(TIME_FOR_AGES);
         return all.stream()
                 .map(commits -> {
-                    var filled =
-                            commits.orStarts(subscriptions.apply(commits.group().groupId()), logs);
+                    var offsets = commits.positions(
+                            subscriptions.apply(commits.group().groupId()), logs);
                     int most = Instant.now().isBefore(deadline) ? MAX_AGES : 0;
-                    return group(filled, logs, ages(filled, stableEnds, most), commits.topics());
+                    return group(commits, offsets, logs, ages(offsets, commits.lags(), stableEnds, most));
                 })
                 .toList();
     }
 
     private static Group group(
             Commits commits,
+            Map<TopicPartition, Long> offsets,
             Map<TopicPartition, Range> logs,
-            Map<TopicPartition, Duration> ages,
-            Set<String> committedTopics) {
+            Map<TopicPartition, Duration> ages) {
         var positions = new ArrayList<Group.Position>();
-        commits.offsets().forEach((id, offset) -> {
+        offsets.forEach((id, offset) -> {
             Range log = logs.get(id);
             long lag = log == null ? 0 : Math.max(0, log.end() - Math.max(offset, log.start()));
             positions.add(new Group.Position(
-                    id, offset, log == null ? null : log.end(), commits.lags().getOrDefault(id, lag), ages.get(id)));
+                    id,
+                    offset,
+                    commits.offsets().containsKey(id),
+                    log == null ? null : log.end(),
+                    commits.lags().getOrDefault(id, lag),
+                    ages.get(id)));
         });
         positions.sort(Comparator.comparing(
                 Group.Position::id,
                 Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition)));
-        return new Group(commits.group(), positions, commits.problem(), committedTopics);
+        return new Group(commits.group(), positions, commits.problem(), commits.committedTopics());
     }
 
     /// Returns the age of each partition's first unread record, or zero if only markers or an open transaction
     /// remain.
-    private Map<TopicPartition, Duration> ages(Commits commits, Map<TopicPartition, Long> ends, int most) {
+    private Map<TopicPartition, Duration> ages(
+            Map<TopicPartition, Long> offsets,
+            Map<TopicPartition, Long> lags,
+            Map<TopicPartition, Long> ends,
+            int most) {
         var ages = new HashMap<TopicPartition, Duration>();
         var left = new HashMap<TopicPartition, Range>();
-        commits.offsets().forEach((id, offset) -> {
+        offsets.forEach((id, offset) -> {
             Long end = ends.get(id);
             // On Apache Kafka, a share group's start offset stays below the end even when it has caught up.
-            if (end != null && offset < end && commits.lags().getOrDefault(id, 1L) > 0) {
+            if (end != null && offset < end && lags.getOrDefault(id, 1L) > 0) {
                 left.put(id, new Range(offset, end));
             } else if (end != null) {
                 ages.put(id, Duration.ZERO);

@@ -47,7 +47,7 @@ final class AttentionController {
             @RequestParam(defaultValue = "0") int discarded,
             @RequestParam(defaultValue = "") String topic,
             @RequestParam(defaultValue = "") List<String> letters) {
-        var actions = readings.latest(audit::latest, "audit");
+        var actions = readings.latest(() -> audit.before(Long.MAX_VALUE), "audit");
         Findings findings = collector.take(operator);
         var page = new ModelAndView(
                 "attention/overview",
@@ -63,6 +63,13 @@ final class AttentionController {
                 letters.isEmpty()
                         ? List.of()
                         : readings.latest(() -> deadLetters.progressOf(topic, letters), "redrive", topic, letters));
+    }
+
+    /// @param before an offset in the audit's topic
+    @GetMapping("/attention/audit")
+    ModelAndView audit(@RequestParam(defaultValue = "" + Long.MAX_VALUE) long before) {
+        var entries = readings.start(() -> audit.before(Math.max(0, before)), "audit", before);
+        return new ModelAndView("attention/audit", "audit", entries);
     }
 
     /// Renders the count that the script of every page polls.

@@ -20,6 +20,7 @@ record Findings(
         Reading<DeadLetters.Waiting> letters,
         Reading<Groups.Lagging> lagging,
         Reading<Cluster> cluster,
+        List<ServiceWait> waits,
         Diagnosis diagnosis) {
     /// A saga and the root causes that stall its step.
     record Stuck(Saga saga, List<RootCause> stops) {}
@@ -39,6 +40,7 @@ record Findings(
     long count() {
         return diagnosis.stops().size()
                 + diagnosis.losses().size()
+                + waits.size()
                 + sagas.items().size()
                 + further.stream().mapToLong(FindingSource.Finding::count).sum()
                 + count(quarantine, RelayClient.Quarantine::count)

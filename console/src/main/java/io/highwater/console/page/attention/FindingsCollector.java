@@ -57,14 +57,23 @@ final class FindingsCollector {
     }
 
     Findings take(Operator operator) {
+        // All reads are started before the observation, which waits for its own.
+        var stuck = sagas.stuck(operator, tooLong);
+        var further = sources.stream().map(source -> source.find(operator)).toList();
+        var quarantine = readings.latest(() -> relay.quarantine(operator, QUARANTINED_ROWS), "oldest quarantined rows");
+        var waiting = readings.latest(letters::all, "dead letters");
+        var lagging = readings.latest(() -> groups.lagging(tooLong), "lagging groups");
+        var cluster = readings.latest(brokers::describe, "replication");
+        var seen = observer.observe(operator);
         var findings = new Findings(
-                sagas.stuck(operator, tooLong),
-                sources.stream().map(source -> source.find(operator)).toList(),
-                readings.latest(() -> relay.quarantine(operator, QUARANTINED_ROWS), "quarantine", QUARANTINED_ROWS),
-                readings.latest(letters::all, "dead letters"),
-                readings.latest(() -> groups.lagging(tooLong), "lagging groups"),
-                readings.latest(brokers::describe, "replication"),
-                observer.diagnose(operator));
+                stuck,
+                further,
+                quarantine,
+                waiting,
+                lagging,
+                cluster,
+                ServiceWait.allIn(seen),
+                observer.diagnose(seen));
         last = new Tally(findings.count(), Instant.now());
         return findings;
     }

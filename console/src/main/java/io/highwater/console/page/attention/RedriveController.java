@@ -1,7 +1,7 @@
 package io.highwater.console.page.attention;
 
-import io.highwater.console.access.Operator;
 import io.highwater.console.audit.Reason;
+import io.highwater.console.audit.Submission;
 import io.highwater.console.deadletter.DeadLetterAction;
 import io.highwater.console.deadletter.DeadLetters;
 import java.util.Map;
@@ -29,22 +29,23 @@ final class RedriveController {
             @RequestParam String topic,
             @RequestParam(defaultValue = "") String group,
             @RequestParam(defaultValue = "") String text,
-            @RequestParam(defaultValue = "REDRIVE") DeadLetterAction fate) {
+            @RequestParam(defaultValue = "REDRIVE") DeadLetterAction fate,
+            @RequestParam(defaultValue = "1") int page) {
         var choice = new DeadLetters.Choice(topic, group, text, fate);
-        return new ModelAndView("attention/dead-letters", Map.of("choice", choice, "plan", letters.plan(choice)));
+        return new ModelAndView("attention/dead-letters", Map.of("choice", choice, "plan", letters.plan(choice, page)));
     }
 
     /// @param place the versions of the dead letters that the dry run has shown
     @PostMapping("/dead-letters")
     String settleLetters(
-            Operator operator,
+            Submission form,
             @RequestParam String topic,
             @RequestParam(defaultValue = "") String group,
             @RequestParam(defaultValue = "") String text,
             @RequestParam(defaultValue = "REDRIVE") DeadLetterAction fate,
             @RequestParam(defaultValue = "") Set<String> place,
             @RequestParam String reason) {
-        var ids = letters.settle(new DeadLetters.Choice(topic, group, text, fate), place, operator, new Reason(reason));
+        var ids = letters.settle(new DeadLetters.Choice(topic, group, text, fate), place, form, new Reason(reason));
         return fate.isDiscard()
                 ? "redirect:/attention?discarded=" + ids.size()
                 : "redirect:/attention?redriven=%s&topic=%s&letters=%s"

@@ -3,11 +3,16 @@ package io.highwater.console.page.attention;
 import io.highwater.console.access.Operator;
 import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
+import io.highwater.console.audit.Submission;
+import io.highwater.console.reading.ProblemException;
 import io.highwater.console.saga.Saga;
+import io.highwater.console.saga.SagaAction;
 import io.highwater.console.saga.SagaClient;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Controller;
+import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -27,13 +32,18 @@ final class SagaActionController {
         this.audit = audit;
     }
 
+    /// @param step selects among actions with one path but different effects
     @GetMapping("/{path}")
-    ModelAndView ask(Operator operator, @PathVariable UUID id, @PathVariable String path) {
-        var action = SagaAction.at(path);
-        var others =
-                SagaAction.ALL.stream().filter(other -> !other.equals(action)).toList();
-        return new ModelAndView(
-                "attention/saga", Map.of("action", action, "others", others, "saga", sagas.get(operator, id)));
+    ModelAndView ask(
+            Operator operator, @PathVariable UUID id, @PathVariable String path, @RequestParam Optional<String> step) {
+        requireKnown(path);
+        Saga saga = sagas.get(operator, id);
+        var action = saga.allowed().stream()
+                .filter(allowed -> allowed.path().equals(path)
+                        && step.map(allowed.steps()::contains).orElse(true))
+                .limit(1)
+                .toList();
+        return new ModelAndView("attention/saga", Map.of("path", path, "action", action, "saga", saga));
     }
 
     @GetMapping("/signal")
@@ -44,34 +54,42 @@ final class SagaActionController {
     /// Sends a signal. The audit log records its type but not its content, which may be personal data.
     @PostMapping("/signal")
     String signal(
-            Operator operator,
+            Submission form,
             @PathVariable UUID id,
+            @RequestParam Optional<Integer> seen,
             @RequestParam String type,
             @RequestParam(defaultValue = "") String message,
             @RequestParam String reason) {
-        var why = new Reason(reason);
-        Saga saga = audit.call(
-                operator,
-                "Signal: %s to saga %s".formatted(type, id),
-                why,
-                () -> sagas.signal(operator, id, type, message, why.text()));
-        return "redirect:" + saga.sagaPage();
+        return "redirect:"
+                + audit.call(
+                        form,
+                        "Signal: %s to saga %s".formatted(type, id),
+                        new Reason(reason),
+                        () -> sagas.signal(form.operator(), id, seen, type, message, reason)
+                                .sagaPage());
     }
 
     @PostMapping("/{path}")
     String act(
-            Operator operator,
+            Submission form,
             @PathVariable UUID id,
             @PathVariable String path,
+            @RequestParam Optional<Integer> seen,
             @RequestParam String step,
             @RequestParam String reason) {
-        var action = SagaAction.at(path);
-        var why = new Reason(reason);
-        Saga saga = audit.call(
-                operator,
-                "%s: %s of saga %s".formatted(action.label(), step, id),
-                why,
-                () -> sagas.act(operator, id, action.path(), step, why.text()));
-        return "redirect:" + saga.sagaPage();
+        requireKnown(path);
+        return "redirect:"
+                + audit.call(
+                        form,
+                        "%s: %s of saga %s".formatted(StringUtils.capitalize(path.replace('-', ' ')), step, id),
+                        new Reason(reason),
+                        () -> sagas.act(form.operator(), id, seen, path, step, reason)
+                                .sagaPage());
+    }
+
+    private static void requireKnown(String path) {
+        if (!SagaAction.PATHS.contains(path)) {
+            throw ProblemException.missing("Sagas have no action '%s'.".formatted(path));
+        }
     }
 }

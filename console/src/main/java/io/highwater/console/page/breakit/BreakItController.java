@@ -1,8 +1,8 @@
 package io.highwater.console.page.breakit;
 
-import io.highwater.console.access.Operator;
 import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
+import io.highwater.console.audit.Submission;
 import io.highwater.console.kafka.Brokers;
 import io.highwater.console.processes.Processes;
 import io.highwater.console.reading.Readings;
@@ -45,12 +45,12 @@ final class BreakItController {
 
     @PostMapping("/{name}/kill")
     String kill(
-            Operator operator,
+            Submission form,
             @PathVariable String name,
             @RequestParam long pid,
             @RequestParam(defaultValue = "false") boolean keepDown) {
         audit.run(
-                operator,
+                form,
                 "Kill " + name + (keepDown ? " and keep it down" : ""),
                 EXPERIMENT,
                 () -> processes.kill(name, pid, keepDown));
@@ -58,8 +58,8 @@ final class BreakItController {
     }
 
     @PostMapping("/{name}/start")
-    String start(Operator operator, @PathVariable String name) {
-        audit.run(operator, "Start " + name, EXPERIMENT, () -> processes.start(name));
+    String start(Submission form, @PathVariable String name) {
+        audit.run(form, "Start " + name, EXPERIMENT, () -> processes.start(name));
         return BACK;
     }
 }

@@ -67,15 +67,18 @@ final class ChainController {
     /// @param parameters holds the raw ids, which Spring's binding would split at commas
     @GetMapping(params = "since")
     ModelAndView show(
-            Operator operator, @RequestParam Instant since, @RequestParam MultiValueMap<String, String> parameters) {
-        var query = new ChainQuery(parameters.getOrDefault("id", List.of()), since);
+            Operator operator,
+            @RequestParam Instant since,
+            @RequestParam(defaultValue = "") String after,
+            @RequestParam MultiValueMap<String, String> parameters) {
+        var query = new ChainQuery(parameters.getOrDefault("id", List.of()), since, after);
         if (query.ids().isEmpty()) {
             throw ProblemException.invalid("Give the id of a trace or a message, or a correlation id.");
         }
         if (since.isBefore(Instant.EPOCH) || since.isAfter(Instant.now().plus(Duration.ofDays(1)))) {
             throw ProblemException.invalid("The value of 'since' is not valid.");
         }
-        var events = readings.start(() -> chains.of(query, Instant.now()), "chain", query);
+        var events = readings.start(() -> chains.whole(query), "chain", query);
         List<Message> messages = events.orElse(Chains.Found.NOTHING).messages();
         var started = messages.stream()
                 .min(Comparator.comparing(Message::at))

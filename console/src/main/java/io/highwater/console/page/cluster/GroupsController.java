@@ -34,7 +34,7 @@ final class GroupsController {
     /// Shows one group. Its name is a query parameter because it can be any string, even `..`.
     @GetMapping("/cluster/group")
     ModelAndView show(@RequestParam String name, @RequestParam(defaultValue = "1") int page) {
-        var members = readings.start(() -> Slice.of(groups.members(name), 1), "members", name);
+        var members = readings.start(() -> Slice.of(groups.members(name), page), "members", name, page);
         var details =
                 readings.start(() -> details(name, page), "group", name, page).required();
         Details known = details.content();

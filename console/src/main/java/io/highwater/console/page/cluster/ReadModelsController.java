@@ -4,6 +4,7 @@ import io.highwater.catalog.ServiceCatalog;
 import io.highwater.console.access.Operator;
 import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
+import io.highwater.console.audit.Submission;
 import io.highwater.console.reading.ProblemException;
 import io.highwater.console.reading.Reading;
 import io.highwater.console.reading.Readings;
@@ -62,19 +63,23 @@ final class ReadModelsController {
 
     @PostMapping("/replay")
     String replay(
-            Operator operator,
+            Submission form,
             @RequestParam String service,
             @RequestParam String group,
             @RequestParam int generation,
             @RequestParam(defaultValue = "false") boolean acceptMissingRecords,
             @RequestParam String reason) {
         var request = new ReadModelClient.Request(
-                group, String.valueOf(generation), operator.name(), reason, String.valueOf(acceptMissingRecords));
+                group,
+                String.valueOf(generation),
+                form.operator().name(),
+                reason,
+                String.valueOf(acceptMissingRecords));
         audit.run(
-                operator,
+                form,
                 "Replay the read model " + group + (acceptMissingRecords ? ", also if records are missing" : ""),
                 new Reason(reason),
-                () -> clientOf(service).replay(operator, request));
+                () -> clientOf(service).replay(form.operator(), request));
         return "redirect:/cluster/read-models";
     }
 

@@ -5,6 +5,7 @@ import io.highwater.catalog.ServiceDefinition;
 import io.highwater.console.access.Operator;
 import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
+import io.highwater.console.audit.Submission;
 import io.highwater.console.reading.ProblemException;
 import io.highwater.console.reading.Reading;
 import io.highwater.console.reading.Readings;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -96,33 +97,42 @@ final class ScheduledMessagesController {
             @PathVariable String action,
             @RequestParam(defaultValue = "") String tenant) {
         var message = clientOf(service).find(operator, id, tenant).message();
-        return new ModelAndView(
-                "cluster/scheduled/action",
-                Map.of("action", actionOf(action), "message", message, "requestId", UUID.randomUUID()));
+        return new ModelAndView("cluster/scheduled/action", Map.of("action", actionOf(action), "message", message));
     }
 
     @PostMapping("/{service}/{id}/{action}")
     String act(
-            Operator operator,
+            Submission form,
             @PathVariable String service,
             @PathVariable long id,
             @PathVariable String action,
-            @RequestParam UUID requestId,
             @RequestParam String reason,
             @RequestParam(defaultValue = "") String tenant) {
         var client = clientOf(service);
+        var request = new ScheduledMessageClient.Request(form.operator().name(), reason, form.id(), tenant);
         audit.run(
-                operator,
+                form,
                 "%s: the scheduled message %s of %s"
                         .formatted(
                                 actionOf(action).label(), id, tenant.isEmpty() ? service : tenant + " in " + service),
                 new Reason(reason),
-                () -> client.act(
-                        operator,
-                        id,
-                        action,
-                        new ScheduledMessageClient.Request(operator.name(), reason, requestId, tenant)));
+                () -> {
+                    requireEffect(
+                            action,
+                            () -> client.find(form.operator(), id, tenant).message());
+                    client.act(form.operator(), id, action, request);
+                });
         return "redirect:/cluster/scheduled?service=" + service;
+    }
+
+    /// A service accepts a second pause, which the audit must not report as a change.
+    private static void requireEffect(String action, Supplier<ScheduledMessageClient.Message> message) {
+        if (action.equals("pause") && message.get().isPaused()) {
+            throw ProblemException.conflict("It is paused already.");
+        }
+        if (action.equals("resume") && !message.get().isPaused()) {
+            throw ProblemException.conflict("It is not paused.");
+        }
     }
 
     private static Action actionOf(String path) {

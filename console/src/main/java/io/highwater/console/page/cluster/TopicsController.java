@@ -74,7 +74,7 @@ final class TopicsController {
             @PathVariable String topic,
             @RequestParam(defaultValue = "1") int page,
             @RequestParam(defaultValue = "") String q) {
-        var readers = readings.start(() -> Slice.of(groups.readersOf(topic), 1), "readers", topic);
+        var readers = readings.start(() -> groups.readersOf(topic, page), "readers", topic, page);
         var settings = readings.start(() -> configurations.ofTopic(topic, q.strip()), "topic settings", topic, q);
         var partitions = readings.start(() -> partitions(topic, page), "partitions", topic, page)
                 .required();

@@ -4,6 +4,7 @@ import io.highwater.catalog.ServiceCatalog;
 import io.highwater.console.access.Operator;
 import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
+import io.highwater.console.audit.Submission;
 import io.highwater.console.flow.Observer;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.service.RelayClient;
@@ -23,7 +24,6 @@ import org.springframework.web.servlet.ModelAndView;
 @RequestMapping("/relay")
 @RequiresService(ServiceCatalog.RELAY)
 final class RelayController {
-    private static final int SHOWN_ROWS = 50;
     private static final String BACK = "redirect:/relay";
 
     private final RelayClient relay;
@@ -45,9 +45,10 @@ final class RelayController {
         this.readings = readings;
     }
 
+    /// @param rows how many rows of the quarantine to show, which the relay limits to 1,000
     @GetMapping
-    ModelAndView show(Operator operator) {
-        var quarantine = readings.start(() -> relay.quarantine(operator, SHOWN_ROWS), "quarantine", SHOWN_ROWS);
+    ModelAndView show(Operator operator, @RequestParam(defaultValue = "50") int rows) {
+        var quarantine = readings.start(() -> relay.quarantine(operator, rows), "quarantine", rows);
         var sources = observer.sources(operator);
         var named = sources.orElse(Map.of()).entrySet().stream()
                 .map(source -> new Named(source.getKey(), source.getValue()))
@@ -62,13 +63,13 @@ final class RelayController {
 
     @PostMapping("/sources/{source}/{path}")
     String actOnSource(
-            Operator operator, @PathVariable String source, @PathVariable String path, @RequestParam String reason) {
+            Submission form, @PathVariable String source, @PathVariable String path, @RequestParam String reason) {
         var action = RelayAction.among(RelayAction.ON_SOURCES, path);
         audit.run(
-                operator,
+                form,
                 "%s the relay's source %s".formatted(action.label(), source),
                 new Reason(reason),
-                () -> relay.act(operator, source, Map.of("action", path)));
+                () -> relay.act(form.operator(), source, Map.of("action", path)));
         return BACK;
     }
 
@@ -79,15 +80,22 @@ final class RelayController {
     }
 
     @PostMapping("/quarantine/{path}")
-    String actOnRow(
-            Operator operator, @RequestParam String id, @PathVariable String path, @RequestParam String reason) {
+    String actOnRow(Submission form, @RequestParam String id, @PathVariable String path, @RequestParam String reason) {
         var action = RelayAction.among(RelayAction.ON_ROWS, path);
         audit.run(
-                operator,
+                form,
                 "%s the quarantined row %s".formatted(action.label(), id),
                 new Reason(reason),
                 () -> relay.decide(
-                        operator, id, Map.of("action", path, "reason", reason, "operator", operator.name())));
+                        form.operator(),
+                        id,
+                        Map.of(
+                                "action",
+                                path,
+                                "reason",
+                                reason,
+                                "operator",
+                                form.operator().name())));
         return BACK;
     }
 

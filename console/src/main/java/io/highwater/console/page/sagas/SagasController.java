@@ -9,7 +9,6 @@ import io.highwater.console.saga.Saga;
 import io.highwater.console.saga.SagaClient;
 import io.highwater.console.saga.SagaLists;
 import io.highwater.console.web.Choice;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +23,6 @@ import org.springframework.web.servlet.ModelAndView;
 @Controller
 final class SagasController {
     private static final int PAGE = 20;
-
-    /// The chain search starts this much earlier, because the triggering request or event precedes the saga.
-    private static final Duration BEFORE_START = Duration.ofMinutes(1);
 
     private final SagaClient sagas;
     private final SagaLists lists;
@@ -61,7 +57,7 @@ final class SagasController {
             Operator operator,
             @RequestParam(defaultValue = "") String state,
             @RequestParam(defaultValue = "") String cursor) {
-        var found = lists.page(operator, state, cursor, PAGE);
+        var found = lists.page(operator, state, "", cursor, PAGE);
         return new ModelAndView(
                 "sagas/list", Map.of("chosen", state, "choices", Choice.among(Saga.STATES, state), "found", found));
     }
@@ -73,9 +69,7 @@ final class SagasController {
     }
 
     private static String chainPage(Saga saga) {
-        return new ChainQuery(
-                        Arrays.asList(saga.traceId(), saga.businessKey()),
-                        saga.startedAt().minus(BEFORE_START))
+        return ChainQuery.ofSaga(Arrays.asList(saga.traceId(), saga.businessKey()), saga.startedAt())
                 .page();
     }
 }

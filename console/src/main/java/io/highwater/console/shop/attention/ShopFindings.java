@@ -31,14 +31,18 @@ final class ShopFindings implements FindingSource {
     private final Readings readings;
     private final Duration tooLong;
 
+    /// @param isCut whether older pending orders were not checked
+    record Unstarted(List<Order> orders, boolean isCut) {}
+
     /// The shop's findings. A reading is null if its services are not in `services.yml`.
     record Found(
-            @Nullable Reading<List<Order>> unstarted,
+            @Nullable Reading<Unstarted> unstarted,
             @Nullable Reading<NotificationClient.Page> parked) implements Finding {
         @Override
         public long count() {
             var page = parked == null ? null : parked.content();
-            return (unstarted == null ? 0L : unstarted.orElse(List.of()).size())
+            var late = unstarted == null ? null : unstarted.content();
+            return (late == null ? 0L : late.orders().size())
                     + (page == null ? 0 : page.items().size());
         }
 
@@ -70,16 +74,21 @@ final class ShopFindings implements FindingSource {
                         ? readings.latest(() -> withoutSaga(operator), "orders without a saga")
                         : null,
                 catalog.has(Shop.NOTIFICATIONS)
-                        ? readings.latest(() -> notifications.parked(operator), "parked")
+                        ? readings.latest(() -> notifications.parked(operator, ""), "parked")
                         : null);
     }
 
-    private List<Order> withoutSaga(Operator operator) {
-        Instant late = Instant.now().minus(tooLong);
-        return orders.inStatus(operator, "PENDING", "", PENDING_ORDERS).orders().stream()
-                .filter(order -> order.isPending() && order.placedAt().isBefore(late))
-                .limit(CHECKED_ORDERS)
-                .filter(order -> !sagas.existsFor(operator, order.orderId()))
+    private Unstarted withoutSaga(Operator operator) {
+        Instant limit = Instant.now().minus(tooLong);
+        var pending = orders.inStatus(operator, "PENDING", "", PENDING_ORDERS);
+        var late = pending.orders().stream()
+                .filter(order -> order.isPending() && order.placedAt().isBefore(limit))
                 .toList();
+        return new Unstarted(
+                late.stream()
+                        .limit(CHECKED_ORDERS)
+                        .filter(order -> !sagas.existsFor(operator, order.orderId()))
+                        .toList(),
+                late.size() > CHECKED_ORDERS || pending.nextCursor() != null);
     }
 }

@@ -48,12 +48,12 @@ record Charts(InsightsClient.Overview overview, List<Series> series, List<Seller
                 List.of(
                         series(
                                 "orders",
-                                "Orders a minute",
+                                "Orders placed a minute",
                                 perMinute(minutes, now, InsightsClient.Minute::placed),
                                 Long::toString),
                         series(
                                 "revenue",
-                                "Revenue a minute",
+                                "Revenue a minute, before refunds",
                                 perMinute(minutes, now, InsightsClient.Minute::revenueCents),
                                 Charts::money)),
                 sellers(overview.bestSellers()),

@@ -3,10 +3,12 @@ package io.highwater.console.shop.orders;
 import io.highwater.console.access.Operator;
 import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
+import io.highwater.console.audit.Submission;
 import io.highwater.console.chain.ChainQuery;
 import io.highwater.console.chain.Chains;
 import io.highwater.console.flow.Observer;
 import io.highwater.console.flow.RootCause;
+import io.highwater.console.reading.ProblemException;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.saga.Saga;
 import io.highwater.console.settings.ConsoleSettings;
@@ -76,7 +78,7 @@ final class OrderController {
         var order = readings.start(() -> orders.get(operator, id), "order", id).required();
         var timeline = new OrderTimeline(itsSagas.orElse(List.of()), told.orElse(List.of()));
         Instant lastActivity = lastActivity(order.content(), timeline);
-        var logged = readings.start(() -> events.of(chain(id), lastActivity), "events", id);
+        var logged = readings.start(() -> events.following(chain(id), lastActivity), "events", id);
         var found = logged.orElse(Chains.Found.NOTHING);
         return new ModelAndView(
                 "shop/orders/order",
@@ -101,23 +103,28 @@ final class OrderController {
                         traceUrl));
     }
 
+    /// The service accepts a second return or cancellation, which the audit must not report as a change.
     @PostMapping("/orders/{id}/return")
-    String sendBack(Operator operator, @PathVariable UUID id, @RequestParam String reason) {
-        audit.call(
-                operator,
-                "Return order " + id,
-                new Reason(reason),
-                () -> orders.sendBack(operator, id, new OrderClient.ReasonRequest(reason, operator.name())));
+    String sendBack(Submission form, @PathVariable UUID id, @RequestParam String reason) {
+        var operator = form.operator();
+        audit.run(form, "Return order " + id, new Reason(reason), () -> {
+            if (orders.get(operator, id).isSentBack()) {
+                throw ProblemException.conflict("The return of this order was requested before.");
+            }
+            orders.sendBack(operator, id, new OrderClient.ReasonRequest(reason, operator.name()));
+        });
         return "redirect:/orders/" + id;
     }
 
     @PostMapping("/orders/{id}/cancel")
-    String cancel(Operator operator, @PathVariable UUID id, @RequestParam String reason) {
-        audit.call(
-                operator,
-                "Cancel order " + id,
-                new Reason(reason),
-                () -> orders.cancel(operator, id, new OrderClient.ReasonRequest(reason, operator.name())));
+    String cancel(Submission form, @PathVariable UUID id, @RequestParam String reason) {
+        var operator = form.operator();
+        audit.run(form, "Cancel order " + id, new Reason(reason), () -> {
+            if (orders.get(operator, id).isCancelled()) {
+                throw ProblemException.conflict("The cancellation of this order was requested before.");
+            }
+            orders.cancel(operator, id, new OrderClient.ReasonRequest(reason, operator.name()));
+        });
         return "redirect:/orders/" + id;
     }
 

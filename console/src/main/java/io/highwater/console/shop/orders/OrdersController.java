@@ -3,6 +3,7 @@ package io.highwater.console.shop.orders;
 import io.highwater.console.access.Operator;
 import io.highwater.console.audit.AuditLog;
 import io.highwater.console.audit.Reason;
+import io.highwater.console.audit.Submission;
 import io.highwater.console.reading.Readings;
 import io.highwater.console.shop.Order;
 import io.highwater.console.shop.OrderClient;
@@ -11,16 +12,18 @@ import io.highwater.console.web.Choice;
 import io.highwater.console.web.RequiresService;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/// Lists, searches and places orders.
+/// Lists and places orders.
 @Controller
 @RequiresService(Shop.ORDERS)
 final class OrdersController {
+    private static final int PAGE = 20;
     private static final Reason BY_HAND = new Reason("Placed in the console");
     private static final Reason EXPERIMENT = new Reason("Break it");
 
@@ -44,8 +47,8 @@ final class OrdersController {
             @RequestParam(defaultValue = "") String status) {
         String text = q.strip();
         var found = text.isEmpty() && !status.isEmpty()
-                ? readings.start(() -> search.inStatus(operator, status, cursor), "orders", status, cursor)
-                : readings.start(() -> search.find(operator, text, cursor), "search", text, cursor);
+                ? readings.start(() -> orders.inStatus(operator, status, cursor, PAGE), "orders", status, cursor)
+                : search.start(operator, text, cursor);
         return new ModelAndView(
                 "shop/orders/list",
                 Map.of(
@@ -63,21 +66,26 @@ final class OrdersController {
 
     @PostMapping("/orders")
     String place(
-            Operator operator,
+            Submission form,
             @RequestParam String userId,
             @RequestParam String sku,
             @RequestParam(defaultValue = "1") int quantity) {
-        var order = new OrderClient.NewOrder(userId, List.of(new Order.Line(sku, quantity)));
-        String action = "Order %s × %s for %s".formatted(quantity, sku, userId);
-        return "redirect:/orders/"
-                + audit.call(operator, action, BY_HAND, () -> orders.place(operator, order))
-                        .orderId();
+        return "redirect:/orders/" + place(form, BY_HAND, userId, new Order.Line(sku, quantity));
     }
 
     /// Places a demo order for the button on the map and on the "Break it" page.
     @PostMapping("/break/order")
-    String placeAndStay(Operator operator, @RequestParam(defaultValue = "false") boolean fromMap) {
-        audit.call(operator, "Order 1 × book for alice", EXPERIMENT, () -> orders.place(operator, "alice", "book"));
+    String placeAndStay(Submission form, @RequestParam(defaultValue = "false") boolean fromMap) {
+        place(form, EXPERIMENT, "alice", new Order.Line("book", 1));
         return fromMap ? "redirect:/" : "redirect:/break";
+    }
+
+    private UUID place(Submission form, Reason reason, String userId, Order.Line line) {
+        var order = new OrderClient.NewOrder(userId, List.of(line));
+        return audit.call(
+                form,
+                "Order %s × %s for %s".formatted(line.quantity(), line.sku(), userId),
+                reason,
+                () -> orders.place(form.operator(), form.id(), order).orderId());
     }
 }
