@@ -5,7 +5,8 @@ import {HELD, LATE, morph} from './morph.js';
 const TIMEOUT_MS = 15_000;
 const TOAST_MS = 6_000;
 const COUNT_MS = 5_000;
-const UNANSWERED = 'unanswered-form';
+// After this time, the same values in a form are a new action.
+const UNANSWERED_MS = 300_000;
 
 const main = document.querySelector('main');
 const live = document.querySelector('#live');
@@ -32,14 +33,14 @@ function say(text) {
 }
 
 // Fetches a page and patches it into the current one. After a failure, the current content stays.
-async function load(url, options) {
+async function load(url, options, onAnswer) {
   const number = ++loads;
   try {
     const response = await fetch(url, {...options, signal: AbortSignal.timeout(TIMEOUT_MS)});
     if (response.status === 401) return location.reload();
     const page = parse(await response.text());
     if (!response.ok) return say((page.querySelector('.problem') ?? page.body).textContent);
-    if (options) sessionStorage.removeItem(UNANSWERED);
+    onAnswer?.();
     if (number !== loads) return; // A slow response must not overwrite a newer one.
     if (page.querySelector(LATE)) say('A source is slow to answer. Some of this page may be out of date.');
     localize(page);
@@ -94,24 +95,32 @@ function labelLive() {
 function submit(event) {
   const {target: form, submitter} = event;
   const {formId} = form.elements;
+  sessionStorage.removeItem('navigating');
   if (!formId) return;
   if (submitter?.ariaDisabled) return event.preventDefault();
   const url = submitter?.getAttribute('formaction') ?? form.action;
   const body = () => new URLSearchParams(new FormData(form, submitter));
   formId.value = '';
   const request = `${url} ${body()}`;
-  const unanswered = JSON.parse(sessionStorage.getItem(UNANSWERED));
-  formId.value = unanswered?.request === request ? unanswered.id : crypto.getRandomValues(new Uint32Array(4)).join('-');
-  sessionStorage.setItem(UNANSWERED, JSON.stringify({request, id: formId.value}));
+  const sent = JSON.parse(sessionStorage.getItem(request));
+  formId.value = sent?.until > Date.now() ? sent.id : crypto.getRandomValues(new Uint32Array(4)).join('-');
+  sessionStorage.setItem(request, JSON.stringify({id: formId.value, until: Date.now() + UNANSWERED_MS}));
   if ('stay' in form.dataset) {
     event.preventDefault();
-    load(url, {method: 'POST', body: body()});
+    load(url, {method: 'POST', body: body()}, () => sessionStorage.removeItem(request));
+  } else {
+    sessionStorage.setItem('navigating', request);
   }
 }
 
-function isAnswerToForm() {
+// Forgets the form that has led to this page. A page that reports a failure can be reloaded to send it again.
+function noteAnswer() {
+  if (main.querySelector('[data-failure]')) return;
   const [navigation] = performance.getEntriesByType('navigation');
-  return navigation?.redirectCount > 0 || main.querySelector('[data-answer]');
+  if (navigation?.redirectCount > 0 || main.querySelector('[data-answer]')) {
+    sessionStorage.removeItem(sessionStorage.getItem('navigating'));
+  }
+  sessionStorage.removeItem('navigating');
 }
 
 // Leaves a confirmation, or releases a list that is held.
@@ -139,7 +148,7 @@ live.addEventListener('click', () => {
   labelLive();
 });
 
-if (isAnswerToForm()) sessionStorage.removeItem(UNANSWERED);
+noteAnswer();
 document.querySelector('#zone').textContent = zone;
 localize(main);
 keepUpToDate();

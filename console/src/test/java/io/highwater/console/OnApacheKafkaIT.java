@@ -206,8 +206,11 @@ class OnApacheKafkaIT {
     @Test
     void anActionWithoutEffectIsAuditedAsNoChange() throws Exception {
         console.stub("/saga-orchestrator/sagas/" + SAGA, """
-            {"sagaId": "%s", "type": "trip", "state": "RUNNING", "timeline": [{"actor": "saga"}, {"actor": "olga"}]}\
+            {"sagaId": "%s", "type": "trip", "state": "RUNNING"}\
             """.formatted(SAGA));
+        console.stub(
+                "/saga-orchestrator/sagas/%s/retry".formatted(SAGA),
+                call -> answer(call, bodyOf(call).contains("\"seen\":1") ? 409 : 500, "{}"));
         console.stub("/order-service/orders/" + SAGA, """
             {"status": "RETURNED", "totalCents": 1, "cancellation": {"outcome": "TOO_LATE"}}\
             """);
@@ -242,7 +245,7 @@ class OnApacheKafkaIT {
                 {"waitingFor": ["an instance that can deliver 1 parked inputs of saga trip"]}}}}\
             """);
         console.stub("/saga-orchestrator/sagas/failed-inputs", """
-            {"hasMore": false, "items": [{"number": 4, "tenant": "north", "sagaId": "%s", "sagaType": "trip",
+            {"hasMore": false, "unreachableTenants": [], "items": [{"number": 4, "tenant": "north", "sagaId": "%s", "sagaType": "trip",
               "businessKey": "a", "messageType": "Paid.v1", "parkedAt": "2026-01-01T00:00:00Z", "failure": "<boom>"}]}\
             """.formatted(SAGA));
         var discarded = new CopyOnWriteArrayList<String>();

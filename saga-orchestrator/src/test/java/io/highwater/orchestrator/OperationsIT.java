@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -103,6 +106,23 @@ class OperationsIT {
         assertThat(running.propertyNames()).containsExactly("retry", "compensate", "skip-step", "suspend");
         assertThat(running.get("retry").toString()).isEqualTo("[\"reserve-stock\"]");
         assertThat(suspended.propertyNames()).containsExactly("compensate", "skip-step", "resume");
+    }
+
+    @Test
+    void anActionThatNamesWhatItHasSeenTakesEffectOnceAlsoIfSentTogether() throws Exception {
+        var saga = service.place(order);
+        var request = "{\"reason\": \"slow\", \"seen\": %s}"
+                .formatted(service.get("/sagas/" + saga).get("timeline").size());
+        Callable<Integer> retry =
+                () -> service.post("/sagas/%s/retry".formatted(saga), request).statusCode();
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertThat(threads.invokeAll(List.of(retry, retry, retry)))
+                    .map(Future::get)
+                    .containsExactlyInAnyOrder(200, 409, 409);
+        }
+
+        assertThat(service.sentTypes(order)).hasSize(2);
     }
 
     @Test

@@ -151,7 +151,9 @@ public record Saga(
         if (step == null) {
             return SagaAction.Work.COMMAND;
         }
-        if (awaiting != null && "COMPENSATION".equals(awaiting.leg)) {
+        // The leg of a step that ran after its skip says nothing about the others.
+        if (step.state.equals("COMPENSATING")
+                || (awaiting != null && !hasRunAfterSkip() && "COMPENSATION".equals(awaiting.leg))) {
             return SagaAction.Work.COMPENSATION;
         }
         return switch (step.kind) {
@@ -159,11 +161,6 @@ public record Saga(
             case "LOCAL" -> SagaAction.Work.CODE;
             case null, default -> SagaAction.Work.COMMAND;
         };
-    }
-
-    /// Whether the timeline has an operator's entry after its first `entries`.
-    boolean wasOperatedAfter(int entries) {
-        return timeline.stream().skip(Math.max(0, entries)).anyMatch(entry -> !entry.actor.equals("saga"));
     }
 
     /// Returns the service whose reply is pending, or null if the saga has ended or is at a wait or local step.

@@ -14,6 +14,8 @@ public record SagaAction(String path, String label, String effect, List<String> 
     public static final List<String> PATHS =
             List.of("retry", "compensate", "skip-step", "resolve", "suspend", "resume");
 
+    private static final int LISTED_STEPS = 20;
+
     private record Wording(String path, String label, String effect) {}
 
     /// What an awaited step does, on which the effect of an action depends.
@@ -40,6 +42,16 @@ public record SagaAction(String path, String label, String effect, List<String> 
 
     public String firstStep() {
         return steps.getFirst();
+    }
+
+    /// Whether the action concerns one step, and not the whole saga.
+    public boolean isForStep() {
+        return List.of("retry", "skip-step", "resolve").contains(path);
+    }
+
+    /// Whether there may be more steps than the service has listed.
+    public boolean isCut() {
+        return steps.size() >= LISTED_STEPS;
     }
 
     public boolean hasChoice() {
@@ -70,8 +82,7 @@ public record SagaAction(String path, String label, String effect, List<String> 
                         path,
                         "Suspend",
                         "Sends no command and lets nothing time out until the saga is resumed. Answers still count.");
-            default ->
-                new Wording(path, "Resume", "Goes on with the awaited steps. A wait whose time has passed runs out.");
+            default -> new Wording(path, "Resume", "Sends the awaited commands again, and lets the timers run.");
         };
     }
 
@@ -80,7 +91,7 @@ public record SagaAction(String path, String label, String effect, List<String> 
             case COMMAND, RAN_AFTER_SKIP -> "Sends the command again now, with all its attempts.";
             case COMPENSATION -> "Tries again now to undo the step, with all its attempts.";
             case CODE -> "Runs the step's code again now, with all its attempts.";
-            case WAIT -> "Tries again what has failed at this wait.";
+            case WAIT -> "Tries again what has failed at this wait, or else waits anew.";
         };
     }
 

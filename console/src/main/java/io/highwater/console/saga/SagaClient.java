@@ -65,7 +65,7 @@ public final class SagaClient {
     public record Page<T>(List<T> items, boolean hasMore, List<String> unreachableTenants) {}
 
     /// The oldest parked inputs of a service whose delivery fails.
-    public record FailedInputs(List<FailedInput> items, boolean hasMore) {}
+    public record FailedInputs(List<FailedInput> items, boolean hasMore, List<String> unreachableTenants) {}
 
     /// @param sagaId null if the input has not reached a saga
     /// @param messageType empty for a cancellation
@@ -106,9 +106,18 @@ public final class SagaClient {
                 @RequestBody Decision request);
     }
 
-    record Decision(String operator, String reason, String step) {}
+    record Decision(
+            String operator,
+            String reason,
+            String step,
+            @Nullable Integer seen) {}
 
-    record Signal(String operator, String reason, String type, JsonNode message) {}
+    record Signal(
+            String operator,
+            String reason,
+            String type,
+            JsonNode message,
+            @Nullable Integer seen) {}
 
     SagaClient(ServiceClients clients, SagaEndpoints endpoints, List<SagaLinks> links) {
         this.clients = clients;
@@ -186,24 +195,25 @@ public final class SagaClient {
     ///     since, which may have been an attempt of this one whose answer was lost
     /// @param step the step that the operator saw; the action is refused if the saga has advanced since
     public Saga act(Operator operator, UUID id, Optional<Integer> seen, String action, String step, String reason) {
-        return post(operator, id, seen, action, new Decision(operator.name(), reason, step));
+        return post(operator, id, action, new Decision(operator.name(), reason, step, seen.orElse(null)));
     }
 
     /// @param seen see [#act]
     /// @param message JSON; blank for a message without fields
     public Saga signal(Operator operator, UUID id, Optional<Integer> seen, String type, String message, String reason) {
-        return post(operator, id, seen, "signal", new Signal(operator.name(), reason, type, parse(message)));
+        return post(
+                operator, id, "signal", new Signal(operator.name(), reason, type, parse(message), seen.orElse(null)));
     }
 
     /// Returns a service's failed inputs, which are none if it has no sagas.
     public FailedInputs failedInputs(Operator operator, String service) {
         return unlessMissing(() -> apiOf(operator, service).failedInputs(operator))
-                .orElse(new FailedInputs(List.of(), false));
+                .orElse(new FailedInputs(List.of(), false, List.of()));
     }
 
     /// @param tenant empty for a service without tenants
     public void discardInput(Operator operator, String service, String tenant, long number, String reason) {
-        apiOf(operator, service).discard(operator, number, tenant, new Decision(operator.name(), reason, ""));
+        apiOf(operator, service).discard(operator, number, tenant, new Decision(operator.name(), reason, "", null));
     }
 
     /// Returns the saga's data as indented JSON.
@@ -217,13 +227,9 @@ public final class SagaClient {
         return read(apiOf(operator, service).get(operator, id), service, Saga.class);
     }
 
-    private Saga post(Operator operator, UUID id, Optional<Integer> seen, String action, Record request) {
-        Saga saga = get(operator, id);
-        if (seen.filter(saga::wasOperatedAfter).isPresent()) {
-            throw ProblemException.conflict(
-                    "An operator has acted on this saga since the form was shown. Look at it again.");
-        }
-        return read(apiOf(operator, saga.service()).act(operator, id, action, request), saga.service(), Saga.class);
+    private Saga post(Operator operator, UUID id, String action, Record request) {
+        String service = get(operator, id).service();
+        return read(apiOf(operator, service).act(operator, id, action, request), service, Saga.class);
     }
 
     private Api apiOf(Operator operator, String service) {

@@ -59,8 +59,9 @@ public interface RelayClient {
             return "STANDBY".equals(link);
         }
 
+        /// A source is also `HALTING` while its engine restarts.
         public boolean isPaused() {
-            return state.startsWith("HALT");
+            return state.equals("HALTED") || "SOURCE".equals(link);
         }
 
         /// Returns the state to display.

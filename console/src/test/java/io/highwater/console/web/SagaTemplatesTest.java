@@ -51,7 +51,7 @@ class SagaTemplatesTest {
                 render("sagas/saga", Map.of("id", "1", "stops", "", "saga", Map.of("content", waiting, "problem", "")));
 
         assertThat(page)
-                .contains("Signal…", "Compensate…", "Skip the wait…", "Suspend…", "<dd>Ends the wait now")
+                .contains("Signal…", "Compensate…", "Skip the wait…", "Suspend…", "For approval: Ends the wait now")
                 .doesNotContain("Retry", "Resume", "Resolve", "withdrawn");
     }
 

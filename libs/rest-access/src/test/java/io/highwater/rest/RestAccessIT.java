@@ -8,22 +8,21 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
@@ -33,10 +32,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Tests one service without tokens, and one that is configured with only an issuer's public key.
+/// Tests one service without tokens, and one that is configured with only the address of an OpenID provider.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RestAccessIT {
     private RSAKey key;
+    private HttpServer provider;
     private ConfigurableApplicationContext open;
     private ConfigurableApplicationContext secured;
     private Caller outsideARequestWithoutTokens;
@@ -56,13 +56,14 @@ class RestAccessIT {
     }
 
     @BeforeAll
-    void start(@TempDir Path folder) throws Exception {
+    void start() throws Exception {
         key = new RSAKeyGenerator(2048).generate();
-        Path pem = Files.writeString(
-                folder.resolve("key.pem"),
-                "-----BEGIN PUBLIC KEY-----\n%s\n-----END PUBLIC KEY-----\n"
-                        .formatted(Base64.getEncoder()
-                                .encodeToString(key.toPublicKey().getEncoded())));
+        provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        publish(
+                "/.well-known/openid-configuration",
+                "{\"issuer\": \"%1$s\", \"jwks_uri\": \"%1$s/keys\"}".formatted(issuer()));
+        publish("/keys", new JWKSet(key).toString());
+        provider.start();
         open = SpringApplication.run(
                 Service.class,
                 "--server.port=0",
@@ -76,13 +77,14 @@ class RestAccessIT {
                 Service.class,
                 "--server.port=0",
                 "--spring.security.oauth2.resourceserver.jwt.audiences=",
-                "--spring.security.oauth2.resourceserver.jwt.public-key-location=" + pem.toUri());
+                "--spring.security.oauth2.resourceserver.jwt.issuer-uri=" + issuer());
     }
 
     @AfterAll
     void stop() {
         open.close();
         secured.close();
+        provider.stop(0);
     }
 
     @ParameterizedTest
@@ -124,8 +126,11 @@ class RestAccessIT {
     @CsvSource({"erik, highwater, 200", "erik, wiki, 401", "erik, , 401", ", highwater, 403"})
     void aTokenNeedsTheAudienceAndNamesWhoActs(@Nullable String subject, @Nullable String audience, int status)
             throws IOException, JOSEException {
-        var claims =
-                new JWTClaimsSet.Builder().subject(subject).audience(audience).claim("scope", "operator");
+        var claims = new JWTClaimsSet.Builder()
+                .issuer(issuer())
+                .subject(subject)
+                .audience(audience)
+                .claim("scope", "operator");
         var token = new SignedJWT(new JWSHeader(JWSAlgorithm.RS256), claims.build());
         token.sign(new RSASSASigner(key));
 
@@ -140,6 +145,20 @@ class RestAccessIT {
     void aThreadWithoutALoginIsAnOperatorOnlyWhereNoServiceNeedsTokens() {
         assertThat(outsideARequestWithoutTokens.customer()).isEmpty();
         assertThatThrownBy(Caller::current).hasMessageContaining("The caller is not known");
+    }
+
+    private String issuer() {
+        return "http://127.0.0.1:" + provider.getAddress().getPort();
+    }
+
+    private void publish(String path, String json) {
+        provider.createContext(path, call -> {
+            try (call) {
+                call.getResponseHeaders().set("Content-Type", "application/json");
+                call.sendResponseHeaders(200, 0);
+                call.getResponseBody().write(json.getBytes(UTF_8));
+            }
+        });
     }
 
     /// Uses a raw socket, because the JDK's HTTP client does not allow setting `Host`.

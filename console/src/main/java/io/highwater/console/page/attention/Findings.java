@@ -36,11 +36,12 @@ record Findings(
         return further.stream().map(finding -> finding.explainedBy(diagnosis)).toList();
     }
 
-    /// Returns the number of listed items. Under-replicated partitions count once per cause.
+    /// Returns the number of listed items. Under-replicated partitions count once per cause, and waits only
+    /// if no stopped link explains them.
     long count() {
         return diagnosis.stops().size()
                 + diagnosis.losses().size()
-                + waits.size()
+                + (diagnosis.stops().isEmpty() ? waits.size() : 0)
                 + sagas.items().size()
                 + further.stream().mapToLong(FindingSource.Finding::count).sum()
                 + count(quarantine, RelayClient.Quarantine::count)

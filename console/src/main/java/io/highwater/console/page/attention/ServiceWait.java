@@ -5,7 +5,7 @@ import io.highwater.console.service.Health;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Something that a service waits for, according to its health.
+/// Something that a service waits for, according to its health. The relay's quarantine has a section of its own.
 ///
 /// @param page the console's page on which an operator can act on it, or empty
 record ServiceWait(String service, String awaited, String page) {
@@ -13,6 +13,7 @@ record ServiceWait(String service, String awaited, String page) {
         return new TreeMap<>(seen.processes())
                 .entrySet().stream()
                         .flatMap(service -> service.getValue().waits().stream()
+                                .filter(wait -> !wait.component().equals("quarantine"))
                                 .map(wait -> new ServiceWait(service.getKey(), wait.awaited(), pageOf(wait))))
                         .toList();
     }

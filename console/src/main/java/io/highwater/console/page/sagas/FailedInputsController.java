@@ -39,7 +39,9 @@ final class FailedInputsController {
                 .toList();
         boolean hasNone = services.stream()
                 .map(each -> each.inputs().content())
-                .allMatch(inputs -> inputs != null && inputs.items().isEmpty());
+                .allMatch(inputs -> inputs != null
+                        && inputs.items().isEmpty()
+                        && inputs.unreachableTenants().isEmpty());
         return new ModelAndView("sagas/failed-inputs", Map.of("services", services, "hasNone", hasNone));
     }
 

@@ -24,15 +24,23 @@ record OperationRules<D>(DecisionBuilder<D> decision) {
     /// Returns the steps for which the action is allowed, the most urgent first. An action on the whole saga has one.
     List<String> stepsFor(Action action) {
         var byUrgency = decision.awaited().stream().sorted(Comparator.comparing(awaited -> awaited.dueAt() != null));
-        var candidates = switch (action) {
-            case SKIP_STEP, RESOLVE -> byUrgency.map(Awaiting::step);
-            case RETRY -> byUrgency.map(this::stepNameOf).distinct();
-            case COMPENSATE, SUSPEND, RESUME -> byUrgency.map(this::stepNameOf).limit(1);
+        var allowed = switch (action) {
+            case SKIP_STEP, RESOLVE ->
+                byUrgency
+                        .filter(awaited -> whyNot(action, List.of(awaited)).isEmpty())
+                        .map(Awaiting::step);
+            case RETRY ->
+                byUrgency
+                        .map(this::stepNameOf)
+                        .distinct()
+                        .filter(step -> whyNot(action, step).isEmpty());
+            case COMPENSATE, SUSPEND, RESUME ->
+                byUrgency
+                        .map(this::stepNameOf)
+                        .limit(1)
+                        .filter(step -> whyNot(action, step).isEmpty());
         };
-        return candidates
-                .limit(MAX_OFFERED_STEPS)
-                .filter(step -> whyNot(action, step).isEmpty())
-                .toList();
+        return allowed.limit(MAX_OFFERED_STEPS).toList();
     }
 
     /// Returns why the action is refused, or empty if it is allowed.
@@ -44,6 +52,17 @@ record OperationRules<D>(DecisionBuilder<D> decision) {
                             ? step + " was skipped, but has run after all: resolve it"
                             : "the saga waits for %s, not for %s".formatted(awaitedSteps(), step));
         }
+        return whyNot(action, meant);
+    }
+
+    /// Whether this is a running wait, which keeps its end time. A wait that has escalated is not running.
+    boolean isWaiting(Awaiting awaited) {
+        return decision.definition().waitOf(awaited.step()).isPresent()
+                && awaited.dueAt() != null
+                && !decision.failedToBegin(awaited);
+    }
+
+    private Optional<String> whyNot(Action action, List<Awaiting> meant) {
         return switch (action) {
             case RETRY -> whyNotRetried(meant);
             case COMPENSATE -> whyNotCompensated(meant.getFirst());
@@ -55,13 +74,6 @@ record OperationRules<D>(DecisionBuilder<D> decision) {
                         new EarlyMessageHandler<>(decision).stuckAmong(meant).isEmpty(),
                         "no skipped step has run, and no early message is unusable: there is nothing to resolve");
         };
-    }
-
-    /// Whether this is a running wait, which keeps its end time. A wait that has escalated is not running.
-    boolean isWaiting(Awaiting awaited) {
-        return decision.definition().waitOf(awaited.step()).isPresent()
-                && awaited.dueAt() != null
-                && !decision.failedToBegin(awaited);
     }
 
     private Optional<String> whyNotRetried(List<Awaiting> meant) {

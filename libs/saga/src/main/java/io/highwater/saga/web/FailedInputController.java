@@ -30,7 +30,9 @@ class FailedInputController extends OperatorController {
     private final FailedInputs inputs;
 
     /// The oldest failed inputs.
-    record FailedInputPage(List<FailedInput> items, boolean hasMore) {}
+    ///
+    /// @param unreachableTenants those that the page lacks, because their database is down
+    record FailedInputPage(List<FailedInput> items, boolean hasMore, List<String> unreachableTenants) {}
 
     /// @param sagaId absent if the input has not reached a saga
     /// @param messageType empty for a cancellation
@@ -75,7 +77,7 @@ class FailedInputController extends OperatorController {
                         .map(input -> FailedInput.of(input, each)))
                 .sorted(Comparator.comparing(FailedInput::parkedAt))
                 .toList();
-        return new FailedInputPage(found.stream().limit(limit).toList(), found.size() > limit);
+        return new FailedInputPage(found.stream().limit(limit).toList(), found.size() > limit, scope.unreachable());
     }
 
     /// @param tenant required with several tenants, because each of their databases numbers its inputs

@@ -5,9 +5,9 @@ import io.highwater.outbox.internal.message.PayloadReader;
 import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.saga.Sagas;
 import io.highwater.saga.engine.Decision;
-import io.highwater.saga.engine.Operation;
 import io.highwater.saga.engine.Operation.Action;
 import io.highwater.saga.engine.SagaStatus;
+import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.store.SagaViews;
 import io.highwater.saga.store.SagaViews.Filter;
 import jakarta.validation.Valid;
@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
+import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -49,6 +50,7 @@ class SagaController extends OperatorController {
     private final Sagas sagas;
     private final SagaViews views;
     private final PayloadReader payloads;
+    private final TransactionOperations transactions;
     private final Clock clock;
 
     SagaController(
@@ -57,11 +59,13 @@ class SagaController extends OperatorController {
             PayloadReader payloads,
             String businessKeyName,
             Tenancy tenancy,
+            TransactionOperations transactions,
             Clock clock) {
         super(tenancy, businessKeyName);
         this.sagas = sagas;
         this.views = views;
         this.payloads = payloads;
+        this.transactions = transactions;
         this.clock = clock;
     }
 
@@ -153,51 +157,70 @@ class SagaController extends OperatorController {
                     "is none of the signals that the saga takes now: " + signals.keySet(),
                     request.type());
         }
-        return answer(
-                sagaId,
-                sagas.signal(sagaId, request.read(payloads, type), operator, request.reason())
-                        .orElseThrow(() -> unknown(sagaId)));
+        var message = request.read(payloads, type);
+        return act(sagaId, request.seen(), () -> sagas.signal(sagaId, message, operator, request.reason()));
     }
 
     @PostMapping("/{sagaId}/retry")
     SagaResource retry(
             @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
-        return operate(sagaId, request.operation(Action.RETRY, login));
+        return operate(sagaId, Action.RETRY, request, login);
     }
 
     @PostMapping("/{sagaId}/compensate")
     SagaResource compensate(
             @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
-        return operate(sagaId, request.operation(Action.COMPENSATE, login));
+        return operate(sagaId, Action.COMPENSATE, request, login);
     }
 
     @PostMapping("/{sagaId}/skip-step")
     SagaResource skipStep(
             @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
-        return operate(sagaId, request.operation(Action.SKIP_STEP, login));
+        return operate(sagaId, Action.SKIP_STEP, request, login);
     }
 
     @PostMapping("/{sagaId}/suspend")
     SagaResource suspend(
             @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
-        return operate(sagaId, request.operation(Action.SUSPEND, login));
+        return operate(sagaId, Action.SUSPEND, request, login);
     }
 
     @PostMapping("/{sagaId}/resume")
     SagaResource resume(
             @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
-        return operate(sagaId, request.operation(Action.RESUME, login));
+        return operate(sagaId, Action.RESUME, request, login);
     }
 
     @PostMapping("/{sagaId}/resolve")
     SagaResource resolve(
             @PathVariable UUID sagaId, @RequestBody @Valid SagaOperationRequest request, @Nullable Principal login) {
-        return operate(sagaId, request.operation(Action.RESOLVE, login));
+        return operate(sagaId, Action.RESOLVE, request, login);
     }
 
-    private SagaResource operate(UUID sagaId, Operation operation) {
-        return asOwner(
-                sagaId, () -> answer(sagaId, sagas.operate(sagaId, operation).orElseThrow(() -> unknown(sagaId))));
+    private SagaResource operate(UUID sagaId, Action action, SagaOperationRequest request, @Nullable Principal login) {
+        var operation = request.operation(action, login);
+        return asOwner(sagaId, () -> act(sagaId, request.seen(), () -> sagas.operate(sagaId, operation)));
+    }
+
+    private SagaResource act(UUID sagaId, @Nullable Integer seen, Supplier<Optional<Decision>> action) {
+        var decision = seen == null ? action.get() : transactions.execute(_ -> unlessOvertaken(sagaId, seen, action));
+        return answer(sagaId, decision.orElseThrow(() -> unknown(sagaId)));
+    }
+
+    /// Checks after the action, whose lock on the saga keeps a repeated request waiting. A refusal rolls it back.
+    private Optional<Decision> unlessOvertaken(UUID sagaId, int seen, Supplier<Optional<Decision>> action) {
+        var decision = action.get();
+        if (decision.orElse(null) instanceof Decision.Moved moved) {
+            var timeline = views.timeline(sagaId);
+            if (timeline.stream()
+                    .limit(Math.max(0, timeline.size() - moved.timeline().size()))
+                    .skip(Math.max(0, seen))
+                    .anyMatch(entry -> !entry.actor().equals(TimelineEntry.SAGA))) {
+                throw new InvalidRequestException(
+                        HttpStatus.CONFLICT, "seen", "is out of date: an operator has acted on the saga since", seen);
+            }
+        }
+        return decision;
     }
 
     /// A saga's id is unique among all tenants, so a request need not name one.

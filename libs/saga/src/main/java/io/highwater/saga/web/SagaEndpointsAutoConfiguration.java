@@ -22,6 +22,8 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.ResourceLoader;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
 /// Auto-configures the operator endpoints if `highwater.saga.endpoints.enabled` is true.
@@ -55,11 +57,18 @@ public final class SagaEndpointsAutoConfiguration {
                 SagaSettings settings,
                 SagaEndpointSettings endpoints,
                 Tenancy tenancy,
+                PlatformTransactionManager transactionManager,
                 ObjectProvider<Clock> clock) {
             LoggerFactory.getLogger(SagaController.class)
                     .info("operators' endpoints for sagas are at {}", endpoints.path());
             return new SagaController(
-                    sagas, views, payloads, settings.businessKeyName(), tenancy, clock.getIfUnique(Clock::systemUTC));
+                    sagas,
+                    views,
+                    payloads,
+                    settings.businessKeyName(),
+                    tenancy,
+                    new TransactionTemplate(transactionManager),
+                    clock.getIfUnique(Clock::systemUTC));
         }
 
         @Bean

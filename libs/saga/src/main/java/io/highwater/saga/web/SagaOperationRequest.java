@@ -14,6 +14,7 @@ import org.springframework.http.HttpStatus;
 /// @param reason the justification, which is recorded in the timeline
 /// @param operator the operator's name, used if the request has no principal; "operator" if absent
 /// @param step the step that the saga must be awaiting; any step if absent
+/// @param seen the length of the timeline that the caller has seen; refused if an operator has acted since
 record SagaOperationRequest(
         @NotNull(message = Text.MISSING) @Size(max = 1_000, message = Text.TOO_LONG) @Text(blank = false)
         String reason,
@@ -22,7 +23,9 @@ record SagaOperationRequest(
         String operator,
 
         @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text @Nullable
-        String step) {
+        String step,
+
+        @Nullable Integer seen) {
     /// The order that selects which of several invalid fields is reported, also for a [SagaSignalRequest].
     static final List<String> FIELDS = List.of("type", "step", "operator", "reason");
 

@@ -23,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param message the payload; `{}` if absent
 /// @param reason the justification, which is recorded in the timeline
 /// @param operator the operator's name, used if the request has no principal; "operator" if absent
+/// @param seen the length of the timeline that the caller has seen; refused if an operator has acted since
 record SagaSignalRequest(
         @NotNull(message = Text.MISSING) @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text(blank = false)
         String type,
@@ -33,7 +34,9 @@ record SagaSignalRequest(
         String reason,
 
         @Size(max = Text.SHORT, message = Text.TOO_LONG) @Text(blank = false) @Nullable
-        String operator) {
+        String operator,
+
+        @Nullable Integer seen) {
     /// The maximum payload size that the outbox accepts.
     private static final int MAX_MESSAGE_BYTES = 900_000;
 
