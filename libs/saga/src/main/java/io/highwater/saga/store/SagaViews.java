@@ -44,8 +44,10 @@ public final class SagaViews {
 
     private static final int SHORT_KEY_CHARS = 6;
     /// A key that a saga has released is followed by its id.
-    private static final String HAS_SHORT_KEY =
-            "strpos(business_key, :text) > 0 AND right(replace(business_key, ' ' || saga_id, ''), 6) = :text";
+    private static final String HAS_SHORT_KEY = """
+        saga_id = ANY (ARRAY(SELECT saga_id FROM saga_instance WHERE CASE WHEN strpos(business_key, :text) > 0
+            THEN right(replace(business_key, ' ' || saga_id, ''), 6) = :text END))\
+        """;
 
     private static final Pattern SAGA_ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final String AWAITED =
@@ -141,7 +143,7 @@ public final class SagaViews {
     }
 
     /// Like [#find], for the sagas that have this text as their id, business key or trace id. Six characters also
-    /// match the end of a key, as the log shows it, which reads the table until the page is full.
+    /// match the end of a key, as the log shows it, which reads the whole table.
     public List<Summary> search(String text, Filter filter) {
         var conditions = new Conditions();
         if (text.length() == SHORT_KEY_CHARS) {
