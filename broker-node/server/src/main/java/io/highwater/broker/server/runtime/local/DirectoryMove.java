@@ -13,6 +13,7 @@ import io.highwater.broker.log.store.DirectoryFaultException;
 import io.highwater.broker.log.store.DiskFullException;
 import io.highwater.broker.protocol.ErrorCode;
 import io.highwater.broker.protocol.record.RecordBatches;
+import io.highwater.broker.server.runtime.cluster.MetadataCache;
 import io.highwater.broker.server.runtime.partition.FutureReplica;
 import io.highwater.broker.server.runtime.partition.Partition;
 import io.highwater.broker.server.runtime.partition.Removal;
@@ -41,10 +42,13 @@ final class DirectoryMove implements FutureReplica {
     /// The retry interval while the disk is full.
     private static final long ROOM_CHECK_MS = 1_000;
 
+    private static final long METADATA_CHECK_MS = 50;
+
     private final Partition partition;
     private final Path target;
     private final LogManager storage;
     private final Background background;
+    private final MetadataCache metadata;
     private final ReplicationThrottle throttle;
     private final ReplicaAlterLogDirsManager.Reopening reopening;
     private FutureLogs.@Nullable Copy copy;
@@ -60,12 +64,14 @@ final class DirectoryMove implements FutureReplica {
             Path target,
             LogManager storage,
             Background background,
+            MetadataCache metadata,
             ReplicationThrottle throttle,
             ReplicaAlterLogDirsManager.Reopening reopening) {
         this.partition = partition;
         this.target = target;
         this.storage = storage;
         this.background = background;
+        this.metadata = metadata;
         this.throttle = throttle;
         this.reopening = reopening;
     }
@@ -149,7 +155,10 @@ final class DirectoryMove implements FutureReplica {
             end();
             return;
         }
-        long waitMs = throttle.waitMs(partition.shard().monotonicMs());
+        // A starting node opens its partitions before it publishes the metadata, which also has the throttle's rate.
+        long waitMs = metadata.image().topic(partition.topicId()).isPresent()
+                ? throttle.waitMs(partition.shard().monotonicMs())
+                : METADATA_CHECK_MS;
         if (waitMs > 0) {
             partition.shard().schedule(waitMs, () -> next(to));
             return;

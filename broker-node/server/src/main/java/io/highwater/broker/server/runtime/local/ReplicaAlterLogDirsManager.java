@@ -52,7 +52,7 @@ public final class ReplicaAlterLogDirsManager {
     }
 
     private void begin(Partition partition, Path target) {
-        var move = new DirectoryMove(partition, target, storage, background, throttle, reopening);
+        var move = new DirectoryMove(partition, target, storage, background, metadata, throttle, reopening);
         partition.moveBegins(move);
         move.begin();
     }
