@@ -23,10 +23,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,7 +56,7 @@ class OnApacheKafkaIT {
         kafka = ApacheKafka.start(ApacheKafkaSettings.in(directory));
         Map<String, Object> cluster = Map.of("bootstrap.servers", kafka.bootstrapServers());
         admin = Admin.create(cluster);
-        admin.createTopics(Stream.of("orders_events", "payment_commands", "saga_replies", "letters")
+        admin.createTopics(Stream.of("orders_events", "payment_commands", "saga_replies", "letters", "parcels")
                         .map(name -> new NewTopic(name, 2, (short) 1))
                         .toList())
                 .all()
@@ -112,6 +114,28 @@ class OnApacheKafkaIT {
                 page -> assertThat(textOf(page)).contains("letters-0 1 3 2 ", "letters-1 none 5 5 "));
         for (String path : List.of("/cluster/groups", "/cluster/topics/letters")) {
             awaitPage(path, page -> assertThat(textOf(page)).containsPattern("postman Classic empty 7 "));
+        }
+    }
+
+    @Test
+    void aGroupThatHasNeverCommittedLagsInTheTopicsOfItsMembers() throws Exception {
+        producer.send(new ProducerRecord<>("parcels", 1, null, "text")).get();
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                kafka.bootstrapServers(),
+                "group.id",
+                "courier",
+                "group.protocol",
+                "consumer",
+                "enable.auto.commit",
+                false);
+        try (var member = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            member.subscribe(List.of("parcels"));
+
+            awaitPage("/cluster/group?name=courier", page -> {
+                member.poll(Duration.ZERO);
+                assertThat(textOf(page)).contains("parcels-1 none 1 1 ");
+            });
         }
     }
 

@@ -17,7 +17,7 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /// Picks a page of a chain's messages from records that come in any order. A record that was passed over may turn out
-/// to belong to the chain, so the caller must offer all records again while [#takeLesson] says so.
+/// to belong to the chain, so the caller must offer all records again while [#needsAnotherPass] says so.
 ///
 /// Thread-safety: none.
 final class ChainCollector {
@@ -63,7 +63,7 @@ final class ChainCollector {
     }
 
     /// Returns whether records that were offered before may belong to the chain after all, and resets that.
-    boolean takeLesson() {
+    boolean needsAnotherPass() {
         boolean learnt = hasLearnt;
         hasLearnt = false;
         return learnt;

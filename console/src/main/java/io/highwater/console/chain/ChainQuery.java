@@ -60,7 +60,7 @@ public record ChainQuery(List<String> ids, Instant since, String after) {
     /// start stays the same for a while, so that a page's updates resume one scan.
     public static ChainQuery of(String id, Instant now) {
         return new ChainQuery(
-                List.of(idIn(id)),
+                List.of(id),
                 timeIn(id).filter(now::isAfter).orElse(now.minus(BEFORE_SEARCH).truncatedTo(ChronoUnit.HOURS)));
     }
 

@@ -110,7 +110,7 @@ public final class Chains {
             var partitions = topics.partitionsOf(TOPICS);
             var ends = until.isAfter(Instant.now()) ? topics.ends(partitions) : topics.offsetsAt(partitions, until);
             for (int pass = 0; pass < PASSES && readsUpTo(partitions, ends); pass++) {
-                if (!chain.takeLesson()) {
+                if (!chain.needsAnotherPass()) {
                     return chain.found(ends.size() < partitions.size());
                 }
                 positions.clear();

@@ -1,5 +1,7 @@
 package io.highwater.console.reading;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 
@@ -34,6 +36,18 @@ public final class ProblemException extends RuntimeException {
                 HttpStatus.GATEWAY_TIMEOUT,
                 cause + " The result is unknown: the action may have happened, or may still happen."
                         + " It is safe to send the form again: reload this page.");
+    }
+
+    /// Returns the result of a read, or empty if it is refused with this status.
+    public static <T> Optional<T> unless(HttpStatus refusal, Supplier<T> read) {
+        try {
+            return Optional.of(read.get());
+        } catch (ProblemException e) {
+            if (e.status.isSameCodeAs(refusal)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     public boolean isUnknownResult() {

@@ -14,7 +14,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -166,7 +165,8 @@ public final class SagaClient {
     ///
     /// @param filter the endpoint's query parameters
     public Page<SagaSummary> list(Operator operator, String service, Map<String, ?> filter, int limit) {
-        JsonNode page = unlessMissing(() -> apiOf(operator, service).find(operator, filter, limit))
+        JsonNode page = ProblemException.unless(
+                        HttpStatus.NOT_FOUND, () -> apiOf(operator, service).find(operator, filter, limit))
                 .orElse(EXACT.missingNode());
         return new Page<>(
                 page.path("items")
@@ -207,7 +207,8 @@ public final class SagaClient {
 
     /// Returns a service's failed inputs, which are none if it has no sagas.
     public FailedInputs failedInputs(Operator operator, String service) {
-        return unlessMissing(() -> apiOf(operator, service).failedInputs(operator))
+        return ProblemException.unless(
+                        HttpStatus.NOT_FOUND, () -> apiOf(operator, service).failedInputs(operator))
                 .orElse(new FailedInputs(List.of(), false, List.of()));
     }
 
@@ -271,17 +272,6 @@ public final class SagaClient {
             return EXACT.readTree(message.isBlank() ? "{}" : message);
         } catch (JacksonException _) {
             throw ProblemException.invalid("The message is not JSON. Write it as {\"field\": \"value\"}.");
-        }
-    }
-
-    private static <T> Optional<T> unlessMissing(Supplier<T> read) {
-        try {
-            return Optional.of(read.get());
-        } catch (ProblemException e) {
-            if (isMissing(e)) {
-                return Optional.empty();
-            }
-            throw e;
         }
     }
 

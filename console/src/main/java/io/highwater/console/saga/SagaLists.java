@@ -89,8 +89,7 @@ public final class SagaLists {
     }
 
     /// @param state the states to filter by, separated by commas, or empty for all
-    /// @param search a saga's id, business key or trace id, or the end of its key as the log shows it;
-    /// empty for all
+    /// @param search a saga's id, business key or trace id, or the end of its key; empty for all
     /// @param cursor empty for the first page
     public Merged<SagaSummary> page(Operator operator, String state, String search, String cursor, int limit) {
         var filter = new HashMap<>(Map.of("state", state, "search", search, "cursor", cursor));

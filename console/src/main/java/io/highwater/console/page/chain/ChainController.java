@@ -27,8 +27,6 @@ import org.springframework.web.servlet.ModelAndView;
 @Controller
 @RequestMapping("/chain")
 final class ChainController {
-    private static final int MAX_ID_CHARS = 255;
-
     private final Chains chains;
     private final SagaLists sagas;
     private final Topics topics;
@@ -41,15 +39,6 @@ final class ChainController {
         this.topics = topics;
         this.records = records;
         this.readings = readings;
-    }
-
-    /// Redirects to a URL with a fixed start time, so that each page update resumes the same scan.
-    @GetMapping
-    String search(@RequestParam String id) {
-        if (id.length() > MAX_ID_CHARS) {
-            throw ProblemException.invalid("An id has at most %s characters.".formatted(MAX_ID_CHARS));
-        }
-        return "redirect:" + ChainQuery.of(id.strip(), Instant.now()).page();
     }
 
     @GetMapping(params = {"topic", "!since"})

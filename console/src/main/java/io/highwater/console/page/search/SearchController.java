@@ -64,7 +64,9 @@ final class SearchController {
                         "chain", chain,
                         "events", events,
                         "timeline", Timeline.of(known.messages(), List.of()),
-                        "isSearching", known.isIncomplete() || !found.isComplete()));
+                        "isSearching",
+                                known.isIncomplete()
+                                        || found.problems().stream().anyMatch(SagaLists.Problem::isLate)));
     }
 
     /// A saga knows when its messages began, and they carry its key but not always its id.

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
@@ -56,7 +55,7 @@ final class Search implements PageExtension {
 
     private Page find(Operator operator, String text, String cursor) {
         // The service rejects a string that is not a valid user id. For a search, that is just no match.
-        Page ofUser = unless(HttpStatus.BAD_REQUEST, () -> orders.list(operator, text, cursor, PAGE))
+        Page ofUser = ProblemException.unless(HttpStatus.BAD_REQUEST, () -> orders.list(operator, text, cursor, PAGE))
                 .orElse(NOTHING);
         if (!ofUser.orders().isEmpty()) {
             return ofUser;
@@ -85,17 +84,6 @@ final class Search implements PageExtension {
     }
 
     private Optional<Order> order(Operator operator, String id) {
-        return unless(HttpStatus.NOT_FOUND, () -> orders.get(operator, UUID.fromString(id)));
-    }
-
-    private static <T> Optional<T> unless(HttpStatus refusal, Supplier<T> read) {
-        try {
-            return Optional.of(read.get());
-        } catch (ProblemException e) {
-            if (e.status().isSameCodeAs(refusal)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ProblemException.unless(HttpStatus.NOT_FOUND, () -> orders.get(operator, UUID.fromString(id)));
     }
 }
