@@ -751,6 +751,7 @@
           <excludedGroups>${surefire.excluded.tags}</excludedGroups>
           <argLine>${test.jvm.arguments}</argLine>
           <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
+          <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -763,6 +764,7 @@
           <excludedGroups>${failsafe.excluded.tags}</excludedGroups>
           <argLine>${test.jvm.arguments}</argLine>
           <forkedProcessTimeoutInSeconds>${test.module.seconds}</forkedProcessTimeoutInSeconds>
+          <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
         <executions>

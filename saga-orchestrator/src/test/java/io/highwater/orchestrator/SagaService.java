@@ -35,6 +35,9 @@ import tools.jackson.databind.json.JsonMapper;
 final class SagaService implements AutoCloseable {
     private static final String TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
+    /// The tests with a broker store their positions in the same database, and a record below those counts as reread.
+    private static final int UNUSED_PARTITION = 999;
+
     private final HttpClient http = HttpClient.newHttpClient();
     private final ConfigurableApplicationContext context;
     private final Delivery delivery;
@@ -144,7 +147,7 @@ final class SagaService implements AutoCloseable {
 
     private ConsumerRecord<byte[], byte[]> record(String topic, Object message, String id, String causation) {
         var value = bean(JsonMapper.class).writeValueAsString(message).getBytes(UTF_8);
-        var delivered = new ConsumerRecord<>(topic, 0, 0, "key".getBytes(UTF_8), value);
+        var delivered = new ConsumerRecord<>(topic, UNUSED_PARTITION, 0, "key".getBytes(UTF_8), value);
         var type = MessageTypes.of(message.getClass()).orElseThrow();
         Map.of("ce_id", id, "ce_type", type, "ce_causationid", causation, "traceparent", TRACE)
                 .forEach((name, header) -> delivered.headers().add(name, header.getBytes(UTF_8)));
