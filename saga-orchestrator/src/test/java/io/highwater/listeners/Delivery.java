@@ -1,14 +1,18 @@
 package io.highwater.listeners;
 
+import io.highwater.listeners.internal.handle.BatchingReceiver;
 import io.highwater.listeners.internal.handle.InboxCheck;
+import io.highwater.listeners.internal.handle.ReceiverBatch;
 import io.highwater.listeners.internal.poll.TypedListener;
 import io.highwater.listeners.internal.position.PassedOffsets;
 import io.highwater.listeners.internal.position.PositionTracker;
 import io.highwater.listeners.internal.position.TopicIds;
 import io.highwater.listeners.internal.queue.TurnHandler;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.springframework.beans.factory.BeanFactory;
@@ -32,11 +36,20 @@ public final class Delivery {
         var invoker = listener.invokers().create(new MockConsumer<>("earliest"), 1);
         var handler = listener.handler();
         for (var message : messages) {
-            var work = new TurnHandler.Work(List.of(message), 1, 0, false);
+            var work = new TurnHandler.Work(List.of(message), 1, 0, false, Set.of());
             handler.handle(
                     work.records(),
                     invoker,
                     new InboxCheck(handler.group(), handler.context(), work, passed, Optional.empty()));
         }
+    }
+
+    /// Handles the messages as one turn, and returns those that it leaves.
+    public List<ConsumerRecord<byte[], byte[]>> deliverAsBatch(List<ConsumerRecord<byte[], byte[]>> messages) {
+        var handler = listener.handler();
+        var work = new TurnHandler.Work(messages, 1, 0, false, new HashSet<>());
+        var check = new InboxCheck(handler.group(), handler.context(), work, passed, Optional.empty());
+        new ReceiverBatch(handler, (BatchingReceiver) listener.code(), check).handle(work);
+        return messages.stream().filter(work.left()::contains).toList();
     }
 }

@@ -145,9 +145,29 @@ final class SagaService implements AutoCloseable {
                 .toList());
     }
 
+    /// Returns the reply to the order's last command, without delivering it.
+    ConsumerRecord<byte[], byte[]> replyOf(UUID order, Object message) {
+        var command = sent(order).getLast();
+        return record(
+                "saga_replies",
+                command.key(),
+                message,
+                UUID.randomUUID().toString(),
+                command.id().toString());
+    }
+
+    Delivery delivery() {
+        return delivery;
+    }
+
     private ConsumerRecord<byte[], byte[]> record(String topic, Object message, String id, String causation) {
+        return record(topic, "key", message, id, causation);
+    }
+
+    private ConsumerRecord<byte[], byte[]> record(
+            String topic, String key, Object message, String id, String causation) {
         var value = bean(JsonMapper.class).writeValueAsString(message).getBytes(UTF_8);
-        var delivered = new ConsumerRecord<>(topic, UNUSED_PARTITION, 0, "key".getBytes(UTF_8), value);
+        var delivered = new ConsumerRecord<>(topic, UNUSED_PARTITION, 0, key.getBytes(UTF_8), value);
         var type = MessageTypes.of(message.getClass()).orElseThrow();
         Map.of("ce_id", id, "ce_type", type, "ce_causationid", causation, "traceparent", TRACE)
                 .forEach((name, header) -> delivered.headers().add(name, header.getBytes(UTF_8)));

@@ -1,5 +1,6 @@
 package io.highwater.orchestrator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -82,13 +84,81 @@ class SharedDatabaseIT {
     }
 
     @Test
-    void aStartTakesFiveRoundTripsAndAReplySix() {
-        // Inbox, saga, timeline, outbox and commit; a reply reads the saga first.
+    void aStartAndAReplyTakeFiveRoundTripsEach() {
+        // A start has inbox, saga, timeline, outbox and commit. A reply reads the saga, and writes it with its
+        // timeline.
         // In between, the test asks for the saga's id.
-        new Trips(5 + 1 + 6, 3).assertTakenBy(first.bean(MeterRegistry.class), () -> {
+        new Trips(5 + 1 + 5, 3).assertTakenBy(first.bean(MeterRegistry.class), () -> {
             var placed = UUID.randomUUID();
             first.receiveTogether("saga_replies", new StockReserved(first.place(placed), placed));
         });
+    }
+
+    @Test
+    void aBatchCommitsEachReplyWithItsInboxRowAndAsTheCauseOfItsCommand() {
+        var orders = List.of(order, UUID.randomUUID());
+        var replies = orders.stream().map(SharedDatabaseIT::stockReserved).toList();
+
+        assertThat(first.delivery().deliverAsBatch(replies)).isEmpty();
+        second.delivery().deliver(replies);
+
+        assertThat(sentForEach(orders)).hasSize(2).containsOnly("ReserveStock.v1 AuthorizePayment.v1");
+        assertThat(orders.stream().map(SharedDatabaseIT::causeOfLastCommand))
+                .containsExactlyElementsOf(replies.stream()
+                        .map(reply ->
+                                new String(reply.headers().lastHeader("ce_id").value(), UTF_8))
+                        .toList());
+    }
+
+    @Test
+    void aBatchWithADuplicateLeavesAllItsRepliesUntouched() {
+        var handled = stockReserved(UUID.randomUUID());
+        first.delivery().deliver(List.of(handled));
+        var replies = List.of(stockReserved(order), handled);
+
+        assertThat(first.delivery().deliverAsBatch(replies)).isEqualTo(replies);
+
+        assertThat(first.sentTypes(order)).containsExactly("ReserveStock.v1");
+        first.delivery().deliver(replies);
+        assertThat(first.sentTypes(order)).containsExactly("ReserveStock.v1", "AuthorizePayment.v1");
+    }
+
+    @Test
+    void aBatchLeavesWhatItCannotReadAndTheRestOfThatKey() {
+        var behind = stockReserved(order);
+        var unreadable = new ConsumerRecord<>(behind.topic(), behind.partition(), 0, behind.key(), new byte[1]);
+
+        var left = first.delivery().deliverAsBatch(List.of(unreadable, behind, stockReserved(UUID.randomUUID())));
+
+        assertThat(left).containsExactly(unreadable, behind);
+    }
+
+    @Test
+    void aFailedBatchLeavesAllItsReplies() {
+        var replies = List.of(stockReserved(order), stockReserved(UUID.randomUUID()));
+        var jdbc = first.bean(JdbcClient.class);
+
+        jdbc.sql("ALTER TABLE inbox_message RENAME TO hidden").update();
+        try {
+            assertThat(first.delivery().deliverAsBatch(replies)).isEqualTo(replies);
+        } finally {
+            jdbc.sql("ALTER TABLE hidden RENAME TO inbox_message").update();
+        }
+
+        assertThat(first.sentTypes(order)).containsExactly("ReserveStock.v1");
+    }
+
+    /// Places an order, and returns the reply to its first command.
+    private static ConsumerRecord<byte[], byte[]> stockReserved(UUID order) {
+        return first.replyOf(order, new StockReserved(first.place(order), order));
+    }
+
+    private static String causeOfLastCommand(UUID order) {
+        return first.bean(JdbcClient.class)
+                .sql("SELECT causation_id FROM outbox_event WHERE id = ?")
+                .param(first.sent(order).getLast().id())
+                .query(String.class)
+                .single();
     }
 
     @Test

@@ -567,7 +567,7 @@ class BatchesIT {
                 Optional.empty());
         var passed = application.getBean(PositionTracker.class).passedOffsets(topic, new TopicIds(Map.of()));
         return (records, invoker) -> records.forEach(record -> {
-            var work = new TurnHandler.Work(List.of(record), 1, 0, false);
+            var work = new TurnHandler.Work(List.of(record), 1, 0, false, Set.of());
             handler.handle(
                     work.records(), invoker, new InboxCheck(topic, surroundings, work, passed, Optional.empty()));
         });

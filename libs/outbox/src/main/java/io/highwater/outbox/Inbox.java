@@ -71,10 +71,10 @@ public final class Inbox {
         ORDER BY place ON CONFLICT DO NOTHING RETURNING source, message_id\
         """;
 
-    /// The same for a replayed read model. It is a statement of its own, so that no other listener needs that column.
-    private static final String INSERT_OF_GENERATION = INSERT.replace(
-                    "message_id, source)", "message_id, source, replay_generation)")
-            .replace("place, source FROM", "place, source, :generation FROM");
+    /// The same for one message. PostgreSQL plans a statement with short arrays anew each time, at twice its cost.
+    private static final String INSERT_ONE = INSERT.replace(
+            "unnest(:places, :otherPlaces, :sources)",
+            "(VALUES ((:places::text[])[1], (:otherPlaces::text[])[1], (:sources::text[])[1]))");
 
     /// Deletes old rows, and notes with their groups' positions up to which time rows may be missing: up to the oldest
     /// that stays, and at least an hour beyond the deleted ones, by which Kafka lets a record's timestamp be ahead.
@@ -299,7 +299,8 @@ public final class Inbox {
         if (messages.isEmpty()) {
             return List.of();
         }
-        var rows = jdbc.sql(tables.in(generation == 0 ? INSERT : INSERT_OF_GENERATION))
+        var insert = messages.size() == 1 ? INSERT_ONE : INSERT;
+        var rows = tables.sql(jdbc, generation == 0 ? insert : withGeneration(insert))
                 .param("generation", generation)
                 .param("consumer", fit(consumer, MAX_CONSUMER_CHARS))
                 .param("places", messages.stream().map(place).toArray(String[]::new))
@@ -310,6 +311,12 @@ public final class Inbox {
         return messages.stream()
                 .filter(message -> rows.contains(new Row(message.storedSource(), place.apply(message))))
                 .toList();
+    }
+
+    /// Only a replayed read model names this column, so that no other listener needs it.
+    private static String withGeneration(String insert) {
+        return insert.replace("message_id, source)", "message_id, source, replay_generation)")
+                .replace("place, source FROM", "place, source, :generation FROM");
     }
 
     /// Moves the rows under `place` from earlier generations to this one, and returns their messages.

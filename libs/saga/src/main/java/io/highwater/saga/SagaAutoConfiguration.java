@@ -40,6 +40,7 @@ import io.highwater.saga.internal.local.LocalStepQueue;
 import io.highwater.saga.internal.local.LocalStepWatchdog;
 import io.highwater.saga.internal.messaging.ParkedInputProcessor;
 import io.highwater.saga.internal.messaging.PeerRoutes;
+import io.highwater.saga.internal.messaging.ReplyBatches;
 import io.highwater.saga.internal.messaging.SagaMessageListener;
 import io.highwater.saga.internal.messaging.SagaMessageRouter;
 import io.highwater.saga.internal.registry.SagaDefinitionRegistry;
@@ -187,13 +188,11 @@ public final class SagaAutoConfiguration {
 
     @Bean
     DecisionPublisher highwaterSagaOutlet(
-            SagaStore store,
             Outbox outbox,
             ApplicationEventPublisher application,
             DataSource dataSource,
             ObjectProvider<DecisionPublisher.Counter> counter) {
         return new DecisionPublisher(
-                store,
                 outbox,
                 application,
                 new CommitCheck(dataSource),
@@ -291,8 +290,12 @@ public final class SagaAutoConfiguration {
             SagaMessageRouter router,
             PeerRoutes peerRoutes,
             SagaInputQueue inputQueue,
+            SagaStore store,
+            SagaExecutor executor,
             Inbox inbox) {
-        return new SagaMessageListener(group, definitions.messageTypes(), router, peerRoutes, inputQueue, inbox);
+        var batches = new ReplyBatches(definitions, store, executor, peerRoutes);
+        return new SagaMessageListener(
+                group, definitions.messageTypes(), router, batches, peerRoutes, inputQueue, inbox);
     }
 
     @Bean

@@ -141,7 +141,7 @@ abstract class BareApplication {
         }
     }
 
-    private static Envelope envelope(String key, String cause, Object message) {
+    static Envelope envelope(String key, String cause, Object message) {
         var id = UUID.randomUUID().toString();
         var type = MessageTypes.of(message.getClass()).orElseThrow();
         var payload = JsonMapper.shared().writeValueAsBytes(message);

@@ -287,7 +287,7 @@ public record TransactionalHandler(
         }
     }
 
-    private void callInBatch(Delivery delivery, Invoker invoker, SharedTransaction transaction) {
+    void callInBatch(Delivery delivery, Invoker invoker, SharedTransaction transaction) {
         var subject = subjectOf(delivery);
         var observation = observationOf(delivery, invoker);
         Executor callbackScope = callback -> {

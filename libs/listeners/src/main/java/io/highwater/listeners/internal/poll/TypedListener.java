@@ -1,7 +1,9 @@
 package io.highwater.listeners.internal.poll;
 
+import io.highwater.listeners.internal.handle.BatchingReceiver;
 import io.highwater.listeners.internal.handle.InboxCheck;
 import io.highwater.listeners.internal.handle.Invoker;
+import io.highwater.listeners.internal.handle.ReceiverBatch;
 import io.highwater.listeners.internal.handle.TransactionalHandler;
 import io.highwater.listeners.internal.position.PassedOffsets;
 import io.highwater.listeners.internal.queue.TurnHandler;
@@ -49,7 +51,7 @@ public record TypedListener(
     }
 
     boolean takesBatches(Consumer<?, ?> consumer) {
-        return handler.takesBatches(invokers.create(consumer, 1));
+        return code instanceof BatchingReceiver || handler.takesBatches(invokers.create(consumer, 1));
     }
 
     /// Returns the work for a consumer's workers. Must be called on that consumer's thread.
@@ -70,6 +72,9 @@ public record TypedListener(
 
             @Override
             public boolean handle(Work work) {
+                if (code instanceof BatchingReceiver receiver && work.records().size() > 1) {
+                    return new ReceiverBatch(handler, receiver, checkOf(work)).handle(work);
+                }
                 return handler.handle(work.records(), invokers.create(consumer, work.attempt()), checkOf(work));
             }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -278,7 +279,8 @@ public final class KeyQueue {
     }
 
     private Turn start(List<QueuedRecord> records, boolean isTrial, long nowNs) {
-        var turn = new Turn(records, accountOf(records.getFirst()), isTrial, nowNs, generation);
+        var turn = new Turn(
+                records, accountOf(records.getFirst()), isTrial, nowNs, generation, ConcurrentHashMap.newKeySet());
         for (var queued : records) {
             placeOf(queued).remove(queued);
             running.add(queued.key);
@@ -288,11 +290,15 @@ public final class KeyQueue {
         return turn;
     }
 
-    /// Ends a turn whose records have taken effect or were skipped.
+    /// Ends a turn whose records have taken effect or were skipped, unless the handler has left them.
     ///
     /// @param hasSucceeded whether a handler has run to its end, which shows that its servers are up
     void finished(Turn turn, boolean hasSucceeded, long nowNs) {
         for (var queued : turn.queued()) {
+            if (turn.left().contains(queued.record)) {
+                queued.isLeftByBatch = true;
+                continue;
+            }
             outages.remove(queued);
             queued.partition.remove(queued);
             queued.report(hasSucceeded ? RedriveResult.Outcome.HANDLED : RedriveResult.Outcome.SKIPPED);

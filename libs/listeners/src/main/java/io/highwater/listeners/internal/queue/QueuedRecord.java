@@ -35,6 +35,9 @@ final class QueuedRecord {
     /// Whether the record's batch has failed, so that it needs a transaction of its own.
     boolean isOfFailedBatch;
 
+    /// Whether a batch has left the record to a transaction of its own.
+    boolean isLeftByBatch;
+
     /// How often the record was tried ahead of its turn.
     int trials;
 
@@ -52,7 +55,7 @@ final class QueuedRecord {
 
     /// A redriven record shares no transaction, so that its outcome is its own.
     boolean runsAlone() {
-        return isOfFailedBatch || redrive != null;
+        return isOfFailedBatch || isLeftByBatch || redrive != null;
     }
 
     void report(RedriveResult.Outcome outcome) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tenant empty in an application without tenants
 public record RecordKey(
         TopicPartition partition, String tenant, @Nullable ByteBuffer key) {
-    static RecordKey of(ConsumerRecord<?, ?> record, String tenant) {
+    public static RecordKey of(ConsumerRecord<?, ?> record, String tenant) {
         return new RecordKey(
                 partitionOf(record), tenant, record.key() instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : null);
     }

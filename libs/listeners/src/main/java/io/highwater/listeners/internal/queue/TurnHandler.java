@@ -2,6 +2,7 @@ package io.highwater.listeners.internal.queue;
 
 import io.highwater.listeners.internal.retry.RecordFailure;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -14,7 +15,13 @@ public interface TurnHandler {
     /// @param attempt the number of this attempt, starting at 1
     /// @param generation the generation of the read model for which they were fetched; 0 for other listeners
     /// @param isRedrive whether the one record is that of a dead letter
-    record Work(List<ConsumerRecord<byte[], byte[]>> records, int attempt, int generation, boolean isRedrive) {}
+    /// @param left the handler puts here the records of a batch that each need a turn of their own
+    record Work(
+            List<ConsumerRecord<byte[], byte[]>> records,
+            int attempt,
+            int generation,
+            boolean isRedrive,
+            Set<ConsumerRecord<byte[], byte[]>> left) {}
 
     /// Prepares a new worker's thread.
     void enterThread();
@@ -22,7 +29,7 @@ public interface TurnHandler {
     /// Releases what was bound to a worker's thread, which is about to end.
     void leaveThread();
 
-    /// Handles the records in one transaction.
+    /// Handles the records in one transaction, apart from those that it [leaves][Work#left].
     ///
     /// @return whether a handler was called. It is not for duplicates, unknown types and filtered records
     /// @throws RecordFailure if the records have not taken effect

@@ -205,6 +205,27 @@ class KeyQueueTest {
     }
 
     @Test
+    void whatABatchLeavesIsUnfinishedAndRunsAloneInItsOrder() {
+        queue = queue(1, 4);
+        add(FIRST, "a1", "b1", "c1", "b2");
+
+        var batch = queue.next(0).orElseThrow();
+        batch.work()
+                .left()
+                .addAll(List.of(batch.records().get(1), batch.records().get(3)));
+        queue.finished(batch, true, 0);
+
+        assertThat(queue.finishedOffset(FIRST, 4).offset()).isEqualTo(1);
+        for (var offset : List.of(1L, 3L)) {
+            var turn = queue.next(0).orElseThrow();
+            assertThat(turn.records()).extracting(ConsumerRecord::offset).containsExactly(offset);
+            assertThat(turn.attempt()).isEqualTo(1);
+            queue.finished(turn, true, 0);
+        }
+        assertThat(queue.finishedOffset(FIRST, 4).offset()).isEqualTo(4);
+    }
+
+    @Test
     void aRetryWaitsForTheEndOfAPause() {
         add(FIRST, "a1");
         run(Duration.ofMillis(100), failing(defect, "a1"));

@@ -11,14 +11,12 @@ import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.Decision.Withdrawal;
 import io.highwater.saga.engine.TimelineEntry;
 import io.highwater.saga.engine.TimelineEntry.What;
-import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import org.springframework.context.ApplicationEventPublisher;
 
-/// Publishes a decision of the engine: its timeline to the database, its commands to the outbox, the saga's end to the
-/// application, and all of it to the log and the counters.
+/// Publishes a stored decision of the engine: its commands to the outbox, the saga's end to the application, and its
+/// timeline to the log and the counters.
 public final class DecisionPublisher {
-    private final SagaStore store;
     private final Outbox outbox;
     private final ApplicationEventPublisher application;
     private final CommitCheck commitCheck;
@@ -26,13 +24,11 @@ public final class DecisionPublisher {
     private final TimelineLogger logger;
 
     public DecisionPublisher(
-            SagaStore store,
             Outbox outbox,
             ApplicationEventPublisher application,
             CommitCheck commitCheck,
             Counter counter,
             TimelineLogger logger) {
-        this.store = store;
         this.outbox = outbox;
         this.application = application;
         this.commitCheck = commitCheck;
@@ -49,7 +45,6 @@ public final class DecisionPublisher {
 
     void publish(StoredSaga saga, Moved moved) {
         moved.thrown().forEach(cause -> logger.thrown(saga, cause));
-        store.note(saga.id(), moved.timeline());
         moved.withdrawals().forEach(withdrawal -> withdraw(saga, withdrawal));
         moved.commands().forEach(command -> send(saga, command));
         AfterCommit.run(() -> moved.timeline().forEach(entry -> report(saga, entry)));

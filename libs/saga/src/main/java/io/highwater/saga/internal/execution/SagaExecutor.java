@@ -75,6 +75,7 @@ public final class SagaExecutor {
         if (!store.add(stored, definitions.codec(definition).digest(data))) {
             return Optional.empty();
         }
+        store.note(stored.id(), moved.timeline());
         elements.save(stored, moved);
         publish(stored, moved);
         return Optional.of(stored);
@@ -117,12 +118,17 @@ public final class SagaExecutor {
 
     /// Records a repeated start. Needs no definition, because running and ended sagas treat it alike.
     public void noteRepeatedStart(StoredSaga saga) {
-        publisher.publish(saga, EndedSaga.on(saga.state(), new SagaEvent.StartedAgain(), now()));
+        note(saga, EndedSaga.on(saga.state(), new SagaEvent.StartedAgain(), now()));
     }
 
     /// Adds an entry to the timeline. Needs no definition.
     void note(StoredSaga saga, TimelineEntry entry) {
-        publisher.publish(saga, new Moved(saga.state(), List.of(), List.of(entry)));
+        note(saga, new Moved(saga.state(), List.of(), List.of(entry)));
+    }
+
+    private void note(StoredSaga saga, Moved unmoved) {
+        store.note(saga.id(), unmoved.timeline());
+        publisher.publish(saga, unmoved);
     }
 
     /// Frees the business key of a saga that has ended.
@@ -131,7 +137,7 @@ public final class SagaExecutor {
     }
 
     /// Computes the decision for an event without storing it.
-    Moved decide(StoredSaga saga, SagaEvent event) {
+    public Moved decide(StoredSaga saga, SagaEvent event) {
         if (saga.state().hasEnded()) {
             return EndedSaga.on(definitions.of(saga).orElse(null), saga.id(), saga.state(), event, now());
         }
@@ -169,7 +175,7 @@ public final class SagaExecutor {
             var data = codec.update(before.fullData(), changed.data());
             after = after.with(data.json(), codec.fitsJsonb(data) ? ExactData.IN_COLUMN : data, after.replies());
         }
-        store.move(before, awaitsElements ? store.setExactDataAside(after) : after);
+        store.move(before, awaitsElements ? store.setExactDataAside(after) : after, moved.timeline());
         elements.save(after, moved);
         publish(after, moved);
         return after;

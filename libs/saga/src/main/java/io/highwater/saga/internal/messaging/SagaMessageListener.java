@@ -1,9 +1,9 @@
 package io.highwater.saga.internal.messaging;
 
+import io.highwater.listeners.internal.handle.BatchingReceiver;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.UndecodableMessageException;
-import io.highwater.outbox.consume.Receiver;
 import io.highwater.saga.internal.execution.SagaInputQueue;
 import io.highwater.saga.internal.registry.MessageTypeRegistry;
 import io.highwater.saga.internal.store.ParkedInput;
@@ -15,10 +15,11 @@ import java.util.Set;
 
 /// The single message listener of all sagas. It routes the messages that this instance's definitions read, and parks
 /// those that only other instances read.
-public final class SagaMessageListener implements Receiver {
+public final class SagaMessageListener implements BatchingReceiver {
     private final String group;
     private final MessageTypeRegistry messageTypes;
     private final SagaMessageRouter router;
+    private final ReplyBatches batches;
     private final PeerRoutes peerRoutes;
     private final SagaInputQueue inputQueue;
     private final Inbox inbox;
@@ -27,12 +28,14 @@ public final class SagaMessageListener implements Receiver {
             String group,
             MessageTypeRegistry messageTypes,
             SagaMessageRouter router,
+            ReplyBatches batches,
             PeerRoutes peerRoutes,
             SagaInputQueue inputQueue,
             Inbox inbox) {
         this.group = group;
         this.messageTypes = messageTypes;
         this.router = router;
+        this.batches = batches;
         this.peerRoutes = peerRoutes;
         this.inputQueue = inputQueue;
         this.inbox = inbox;
@@ -55,6 +58,11 @@ public final class SagaMessageListener implements Receiver {
                 .routes()
                 .forEach(route -> messageTypes.classOf(route.messageType()).ifPresent(messages::add));
         return messages;
+    }
+
+    @Override
+    public Batch begin(List<Message> messages) {
+        return batches.begin(messages);
     }
 
     @Override

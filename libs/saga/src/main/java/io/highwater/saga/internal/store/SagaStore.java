@@ -58,6 +58,31 @@ public final class SagaStore {
             ", resumed AS (UPDATE saga_input i SET deferred_until = NULL FROM s WHERE " + ParkedInputs.IS_FOR_SAGA
                     + ")";
 
+    private static final String INSERT_ENTRIES = """
+        INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
+        SELECT :id, at::timestamptz, what, actor, step, detail
+        FROM unnest(:times, :whats, :actors, :steps, :details) AS entry (at, what, actor, step, detail)\
+        """;
+
+    private static final String MOVE = """
+        WITH moved AS (
+          UPDATE saga_instance SET state = :state::jsonb, status = :status, step = :step, reason = left(:reason, 64),
+              wake_at = :wakeAt::timestamptz, failed_turns = 0, updated_at = :now, data = coalesce(:data::jsonb, data)
+          WHERE saga_id = :id)
+        """ + INSERT_ENTRIES;
+
+    private static final String SELECT_TO_LOCK =
+            """
+        SELECT %s, failed_turns > 0 OR EXISTS (SELECT FROM saga_input i WHERE %s) AS has_parked
+        FROM saga_instance s WHERE
+        """.formatted(SagaColumns.SAGA_WITHOUT_LISTS, ParkedInputs.IS_FOR_SAGA);
+
+    /// The size is limited, because all these sagas are in memory at once.
+    private static final String LOCK_SMALL = SELECT_TO_LOCK + """
+        saga_id = ANY (:ids) /*[AND tenant = :tenant]*/ AND pg_column_size(data) + pg_column_size(state) <= 16384
+        FOR NO KEY UPDATE SKIP LOCKED\
+        """;
+
     private final JdbcClient jdbc;
     private final Tables tables;
     private final Placement placement;
@@ -134,6 +159,17 @@ public final class SagaStore {
         } while (saga.isEmpty()
                 && tables.sql(jdbc, exists).params(params).query(Boolean.class).single());
         return saga;
+    }
+
+    /// Locks and returns those of the sagas that exist and are small, like [#lock(UUID)]. It skips locked ones, so
+    /// that neither a deadlock nor a slow local step holds up the others.
+    public List<StoredSaga> lockSmallAmong(List<UUID> sagaIds) {
+        return sagaIds.isEmpty()
+                ? List.of()
+                : tables.sql(jdbc, LOCK_SMALL)
+                        .param("ids", sagaIds.toArray(UUID[]::new))
+                        .query(SagaStore::lockedSaga)
+                        .list();
     }
 
     /// Loads the data of a saga that the caller has locked, if the locking query omitted it.
@@ -266,35 +302,25 @@ public final class SagaStore {
                 .optional();
     }
 
-    /// Stores the next state, data and replies of a saga that the caller has locked.
-    public void move(StoredSaga before, StoredSaga after) {
+    /// Stores the next state, data and replies of a saga that the caller has locked, and appends to its timeline.
+    public void move(StoredSaga before, StoredSaga after, List<TimelineEntry> entries) {
         var data = after.data().equals(before.data()) ? null : SagaColumns.json(after.data());
-        jdbc.sql(tables.in("""
-            UPDATE saga_instance SET state = :state::jsonb, status = :status, step = :step, reason = left(:reason, 64),
-                wake_at = :wakeAt::timestamptz, failed_turns = 0, updated_at = :now, data = coalesce(:data::jsonb, data)
-            WHERE saga_id = :id\
-            """))
-                .paramSource(columnsOf(after).addValue("data", data, Types.VARCHAR))
+        tables.sql(jdbc, MOVE)
+                .params(columnsOf(after)
+                        .addValue("data", new SqlParameterValue(Types.VARCHAR, data))
+                        .getValues())
+                .params(columnsOf(entries))
                 .update();
     }
 
     /// Appends entries to a saga's timeline.
     public void note(UUID sagaId, List<TimelineEntry> entries) {
-        if (entries.isEmpty()) {
-            return;
+        if (!entries.isEmpty()) {
+            tables.sql(jdbc, INSERT_ENTRIES)
+                    .param("id", sagaId)
+                    .params(columnsOf(entries))
+                    .update();
         }
-        jdbc.sql(tables.in("""
-            INSERT INTO saga_log (saga_id, at, what, actor, step, detail)
-            SELECT :id, at::timestamptz, what, actor, step, detail
-            FROM unnest(:times, :whats, :actors, :steps, :details) AS entry (at, what, actor, step, detail)\
-            """))
-                .param("id", sagaId)
-                .param("times", column(entries, entry -> entry.at().toString()))
-                .param("whats", column(entries, entry -> entry.what().name()))
-                .param("actors", column(entries, TimelineEntry::actor))
-                .param("steps", column(entries, TimelineEntry::step))
-                .param("details", column(entries, entry -> SagaColumns.text(entry.detail())))
-                .update();
     }
 
     /// Appends a timeline entry, unless the latest consecutive entries of its kind include the same detail. Does
@@ -378,11 +404,7 @@ public final class SagaStore {
     }
 
     private JdbcClient.StatementSpec locking(String condition) {
-        var hasParked = "failed_turns > 0 OR EXISTS (SELECT FROM saga_input i WHERE " + ParkedInputs.IS_FOR_SAGA + ")";
-        return tables.sql(
-                jdbc,
-                "SELECT %s, %s AS has_parked FROM saga_instance s WHERE %s FOR NO KEY UPDATE"
-                        .formatted(SagaColumns.SAGA_WITHOUT_LISTS, hasParked, condition));
+        return tables.sql(jdbc, SELECT_TO_LOCK + condition + " FOR NO KEY UPDATE");
     }
 
     private static StoredSaga lockedSaga(ResultSet row, int number) throws SQLException {
@@ -405,6 +427,15 @@ public final class SagaStore {
                                 Types.VARCHAR,
                                 state.wakeUp().map(Instant::toString).orElse(null)))
                 .addValue("now", SagaColumns.time(saga.updatedAt()));
+    }
+
+    private static Map<String, String[]> columnsOf(List<TimelineEntry> entries) {
+        return Map.of(
+                "times", column(entries, entry -> entry.at().toString()),
+                "whats", column(entries, entry -> entry.what().name()),
+                "actors", column(entries, TimelineEntry::actor),
+                "steps", column(entries, TimelineEntry::step),
+                "details", column(entries, entry -> SagaColumns.text(entry.detail())));
     }
 
     private static String[] column(List<TimelineEntry> entries, Function<TimelineEntry, String> value) {
