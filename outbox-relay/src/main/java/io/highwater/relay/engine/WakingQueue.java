@@ -10,8 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -28,23 +31,18 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
     /// The setting for the queue's memory limit, in bytes. Debezium's own limit works only with its own poll.
     public static final String MEMORY = "highwater.queue.memory";
 
-    /// The least time between two batches, and so the longest delay that batching adds to a row. Each batch costs a
-    /// query and a Kafka transaction.
-    private static final long BETWEEN_BATCHES_NS = TimeUnit.MILLISECONDS.toNanos(5);
-
-    /// How long the first row waits for the other rows of its transaction, which the reader is still decoding.
-    private static final long LINGER_NS = TimeUnit.MICROSECONDS.toNanos(200);
-
     private static final String CAPACITY = "max.queue.size";
     private static final String SOURCE = "topic.prefix";
     private static final Map<String, WakingQueue> BY_SOURCE = new ConcurrentHashMap<>();
 
     private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private final BatchPacing pacing = new BatchPacing(System.nanoTime());
+    private final Lock lock = new ReentrantLock();
+    private final Condition mayBeDue = lock.newCondition();
     private String source = "";
     private int capacity = 2048;
     private long memory = 8 * 1024 * 1024;
     private long usedMemory;
-    private long lastBatchNs = System.nanoTime() - BETWEEN_BATCHES_NS;
 
     /// A queued event with its size in bytes, which is expensive to compute.
     private record Waiting(DataChangeEvent event, long size) {}
@@ -70,57 +68,79 @@ public final class WakingQueue implements QueueProvider<DataChangeEvent> {
     @Override
     public void enqueue(DataChangeEvent event) {
         var size = event.objectSize();
-        synchronized (this) {
+        locked(() -> {
             waiting.add(new Waiting(event, size));
             usedMemory += size;
-            notifyAll();
-        }
+            if (waiting.size() == 1 || hasBacklog()) {
+                mayBeDue.signal();
+            }
+            return true;
+        });
     }
 
-    /// Waits up to `limit` for an event, and then removes and returns all queued records.
+    /// Waits up to `limit` for an event, then as long as the [BatchPacing] says, and removes all queued records.
     List<SourceRecord> take(Duration limit) throws InterruptedException {
-        if (!awaitEvent(limit)) {
-            return List.of();
+        lock.lock();
+        try {
+            pacing.sent(System.nanoTime());
+            if (!awaitUntil(() -> !waiting.isEmpty(), System.nanoTime() + limit.toNanos())) {
+                return List.of();
+            }
+            awaitUntil(this::hasBacklog, pacing.dueNs(System.nanoTime()));
+            pacing.began(waiting.size(), System.nanoTime());
+            return drain();
+        } finally {
+            lock.unlock();
         }
-        // A queue that is half full has a backlog behind it, and the reader would soon have to stop.
-        if (size() < capacity / 2) {
-            LockSupport.parkNanos(Math.max(LINGER_NS, lastBatchNs + BETWEEN_BATCHES_NS - System.nanoTime()));
-        }
-        lastBatchNs = System.nanoTime();
-        return drain();
     }
 
-    private synchronized boolean awaitEvent(Duration limit) throws InterruptedException {
-        var deadline = System.nanoTime() + limit.toNanos();
-        for (var left = limit.toNanos(); waiting.isEmpty() && left > 0; left = deadline - System.nanoTime()) {
-            TimeUnit.NANOSECONDS.timedWait(this, left);
-        }
-        return !waiting.isEmpty();
-    }
-
-    private synchronized List<SourceRecord> drain() {
+    private List<SourceRecord> drain() {
         var batch = new ArrayList<SourceRecord>(waiting.size());
-        while (!waiting.isEmpty()) {
-            batch.add(poll().getRecord());
-        }
+        waiting.forEach(each -> batch.add(each.event().getRecord()));
+        waiting.clear();
+        usedMemory = 0;
         return batch;
+    }
+
+    /// A queue that is half full has a backlog behind it, and the reader would soon have to stop.
+    private boolean hasBacklog() {
+        return size() >= capacity / 2;
+    }
+
+    private boolean awaitUntil(BooleanSupplier condition, long deadlineNs) throws InterruptedException {
+        var leftNs = deadlineNs - System.nanoTime();
+        while (!condition.getAsBoolean() && leftNs > 0) {
+            leftNs = mayBeDue.awaitNanos(leftNs);
+        }
+        return condition.getAsBoolean();
+    }
+
+    private <T> T locked(Supplier<T> work) {
+        lock.lock();
+        try {
+            return work.get();
+        } finally {
+            lock.unlock();
+        }
     }
 
     @Override
     @SuppressWarnings("NullAway") // The interface has no nullness annotations, and specifies null for an empty queue.
-    public synchronized DataChangeEvent poll() {
-        var next = waiting.poll();
-        if (next == null) {
-            return null;
-        }
-        usedMemory -= next.size();
-        return next.event();
+    public DataChangeEvent poll() {
+        return locked(() -> {
+            var next = waiting.poll();
+            if (next == null) {
+                return null;
+            }
+            usedMemory -= next.size();
+            return next.event();
+        });
     }
 
     /// Returns the number of events, scaled up if they are large, so that the memory limit also fills the queue.
     @Override
-    public synchronized int size() {
-        return (int) Math.max(waiting.size(), Math.ceilDiv(usedMemory * capacity, memory));
+    public int size() {
+        return locked(() -> (int) Math.max(waiting.size(), Math.ceilDiv(usedMemory * capacity, memory)));
     }
 
     @Override
