@@ -10,6 +10,7 @@ import io.highwater.outbox.internal.schema.Tables;
 import io.highwater.outbox.internal.tenant.Placement;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -62,14 +63,25 @@ public final class JdbcOutbox implements Outbox {
                     UUID.fromString(row.id()), schedule.dueAt(factory.clock().instant()), CancelResult.NOT_FOUND);
         }
         placement.awaitDatabase();
-        return scheduled.save(
-                row,
-                factory.source(),
-                schedule,
-                place -> undoingWrite(() -> {
-                    placement.requirePolled(place, "scheduled message");
-                    placement.requirePublished(place);
-                }));
+        if (schedule.name() == null && isDue(schedule, factory.clock().instant())) {
+            var now = scheduled.now();
+            if (isDue(schedule, now)) { // Nothing can refer to it, so it needs no row among the waiting messages.
+                inserter.insert(row).ifPresent(this::requireScheduledPlace);
+                return new ScheduleResult(UUID.fromString(row.id()), now, CancelResult.NOT_FOUND);
+            }
+        }
+        return scheduled.save(row, factory.source(), schedule, this::requireScheduledPlace);
+    }
+
+    private void requireScheduledPlace(String place) {
+        undoingWrite(() -> {
+            placement.requirePolled(place, "scheduled message");
+            placement.requirePublished(place);
+        });
+    }
+
+    private static boolean isDue(Schedule schedule, Instant now) {
+        return !schedule.dueAt(now).isAfter(now);
     }
 
     @Override

@@ -75,7 +75,9 @@ public record Schedule(
         if (recurrence != null) {
             return recurrence.next(now, now);
         }
-        var wanted = time == null ? now.plus(Objects.requireNonNull(delay)) : time;
-        return wanted.isBefore(now) ? now : wanted;
+        if (delay != null) {
+            return delay.isNegative() ? now : now.plus(delay);
+        }
+        return Objects.requireNonNull(time).isBefore(now) ? now : time;
     }
 }

@@ -149,6 +149,23 @@ class ScheduledMessagesIT {
         });
     }
 
+    /// Each deleted row would slow down the next statement of a long transaction.
+    @Test
+    void anUnnamedMessageThatIsDueTakesNoRowAmongTheWaitingOnes() {
+        transactions.executeWithoutResult(_ -> {
+            var before = insertedRows();
+            outbox.append(note("late"), Schedule.at(Instant.EPOCH));
+
+            assertThat(insertedRows()).isEqualTo(before);
+        });
+    }
+
+    private long insertedRows() {
+        return jdbc.sql("SELECT pg_stat_get_xact_tuples_inserted('outbox_scheduled_message'::regclass)")
+                .query(Long.class)
+                .single();
+    }
+
     static Stream<Schedule> aTimeInThePastIsSentWithItsTransactionAndInOrder() {
         return Stream.of(
                 Schedule.at(Instant.now().minusSeconds(60)).withName("late"),

@@ -24,6 +24,9 @@ public interface BatchingReceiver extends Receiver {
         Optional<Runnable> take(Message message);
     }
 
+    /// Whether a batch might take this message, as far as that shows without the database.
+    boolean mayShare(Message message);
+
     /// Runs first in the transaction. The messages have one tenant, and may include duplicates.
     Batch begin(List<Message> messages);
 }

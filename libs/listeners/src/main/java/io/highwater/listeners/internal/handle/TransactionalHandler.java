@@ -316,7 +316,7 @@ public record TransactionalHandler(
         }
     }
 
-    private void withCurrent(Delivery delivery, Runnable work) {
+    void withCurrent(Delivery delivery, Runnable work) {
         context.logKeys()
                 .during(
                         delivery.envelope(),
@@ -347,7 +347,7 @@ public record TransactionalHandler(
         }
     }
 
-    private static String subjectOf(Delivery delivery) {
+    static String subjectOf(Delivery delivery) {
         return "the message at " + RecordFailure.position(delivery.record());
     }
 }

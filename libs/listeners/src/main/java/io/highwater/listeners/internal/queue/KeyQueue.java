@@ -188,8 +188,8 @@ public final class KeyQueue {
         releaseOrHold();
     }
 
-    /// Starts no more records, except the rest of a failed batch: a filter has seen those, and might discard them as
-    /// repetitions after a restart.
+    /// Starts no more records, except the rest of a batch. A filter has seen those, and might discard them as
+    /// repetitions after a restart, and they would keep the batch's other records from being committed.
     public void stop() {
         isStopping = true;
     }
@@ -205,7 +205,7 @@ public final class KeyQueue {
         }
         if (isStopping) {
             return firstReady()
-                    .filter(head -> head.isOfFailedBatch && hasFreeWorker())
+                    .filter(head -> head.isRestOfBatch && hasFreeWorker())
                     .findFirst()
                     .map(head -> start(List.of(head), false, nowNs));
         }
@@ -296,7 +296,7 @@ public final class KeyQueue {
     void finished(Turn turn, boolean hasSucceeded, long nowNs) {
         for (var queued : turn.queued()) {
             if (turn.left().contains(queued.record)) {
-                queued.isLeftByBatch = true;
+                queued.isRestOfBatch = true;
                 continue;
             }
             outages.remove(queued);
@@ -331,7 +331,7 @@ public final class KeyQueue {
     Verdict failed(Turn turn, RecordFailure failure, long nowNs) {
         var verdict = Verdict.UNCOUNTED;
         if (turn.queued().size() > 1 && !failure.concernsAll()) {
-            turn.queued().forEach(queued -> queued.isOfFailedBatch = true); // Any of them may be at fault.
+            turn.queued().forEach(queued -> queued.isRestOfBatch = true); // Any of them may be at fault.
         } else if (contains(turn.first())) {
             verdict = judge(turn, failure, nowNs);
         }

@@ -32,11 +32,8 @@ final class QueuedRecord {
     /// Whether the record keeps a worker from other records while it waits.
     boolean reservesWorker;
 
-    /// Whether the record's batch has failed, so that it needs a transaction of its own.
-    boolean isOfFailedBatch;
-
-    /// Whether a batch has left the record to a transaction of its own.
-    boolean isLeftByBatch;
+    /// Whether the record's batch has failed or has left it, so that it needs a transaction of its own.
+    boolean isRestOfBatch;
 
     /// How often the record was tried ahead of its turn.
     int trials;
@@ -55,7 +52,7 @@ final class QueuedRecord {
 
     /// A redriven record shares no transaction, so that its outcome is its own.
     boolean runsAlone() {
-        return isOfFailedBatch || isLeftByBatch || redrive != null;
+        return isRestOfBatch || redrive != null;
     }
 
     void report(RedriveResult.Outcome outcome) {

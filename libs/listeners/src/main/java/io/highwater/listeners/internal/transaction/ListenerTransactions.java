@@ -145,6 +145,11 @@ public final class ListenerTransactions {
         LOG.error("a callback failed after the commit of {}", subject, thrown);
     }
 
+    /// Makes the remaining statements of the current transaction fail instead of waiting for another's lock.
+    public void stopWaitingForLocks() {
+        jdbc.sql("SET LOCAL lock_timeout = '10ms'").update();
+    }
+
     /// Restarts the timeout of the current transaction, for its next handler or callback.
     ///
     /// @param subject a description of the work, for health details and error messages

@@ -205,7 +205,7 @@ class KeyQueueTest {
     }
 
     @Test
-    void whatABatchLeavesIsUnfinishedAndRunsAloneInItsOrder() {
+    void whatABatchLeavesIsUnfinishedAndRunsAloneAlsoAfterAStop() {
         queue = queue(1, 4);
         add(FIRST, "a1", "b1", "c1", "b2");
 
@@ -214,6 +214,7 @@ class KeyQueueTest {
                 .left()
                 .addAll(List.of(batch.records().get(1), batch.records().get(3)));
         queue.finished(batch, true, 0);
+        queue.stop();
 
         assertThat(queue.finishedOffset(FIRST, 4).offset()).isEqualTo(1);
         for (var offset : List.of(1L, 3L)) {

@@ -121,6 +121,14 @@ public final class ScheduledMessageStore {
         return saved.result();
     }
 
+    /// Returns the time by which messages are due.
+    ///
+    /// @throws io.highwater.outbox.schema.SetupException if no message could be scheduled
+    public Instant now() {
+        table.use();
+        return table.now();
+    }
+
     private @Nullable Instant firstOccurrenceOf(Schedule schedule) {
         if (schedule.recurrence() == null) {
             return null;

@@ -163,22 +163,30 @@ public final class SagaExecutor {
     /// Stores and publishes a decision, and returns the updated saga.
     public StoredSaga store(StoredSaga saga, Moved moved) {
         var changed = moved.changed();
-        var hasData = changed != null && !NOT_LOADED.equals(changed.data());
-        var awaitsElements = elements.areAwaitedBy(saga.with(moved.state(), now()));
-        var before = hasData || !awaitsElements ? store.withData(saga) : saga;
+        var before = needsData(saga, moved) ? store.withData(saga) : saga;
         var after = before.with(moved.state(), now());
         if (changed != null) {
             after = after.with(after.data(), repliesOf(changed, before));
         }
-        if (changed != null && hasData) {
+        if (changed != null && changesData(moved)) {
             var codec = definitions.codec(definitions.toRun(before));
             var data = codec.update(before.fullData(), changed.data());
             after = after.with(data.json(), codec.fitsJsonb(data) ? ExactData.IN_COLUMN : data, after.replies());
         }
-        store.move(before, awaitsElements ? store.setExactDataAside(after) : after, moved.timeline());
+        store.move(before, elements.areAwaitedBy(after) ? store.setExactDataAside(after) : after, moved.timeline());
         elements.save(after, moved);
         publish(after, moved);
         return after;
+    }
+
+    /// Whether storing a decision needs the saga's data, which it does not between two replies to elements.
+    public boolean needsData(StoredSaga saga, Moved moved) {
+        return changesData(moved) || !elements.areAwaitedBy(saga.with(moved.state(), now()));
+    }
+
+    private static boolean changesData(Moved moved) {
+        var changed = moved.changed();
+        return changed != null && !NOT_LOADED.equals(changed.data());
     }
 
     /// Serializes the saga's new replies. Replies that are already stored keep their JSON.

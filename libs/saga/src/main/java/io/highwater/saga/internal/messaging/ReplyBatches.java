@@ -11,10 +11,8 @@ import io.highwater.saga.internal.store.SagaStore;
 import io.highwater.saga.store.StoredSaga;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -40,14 +38,15 @@ public final class ReplyBatches {
         this.peerRoutes = peerRoutes;
     }
 
+    boolean mayShare(Message message) {
+        return repliedTo(inputsOf(message)).isPresent();
+    }
+
     Batch begin(List<Message> messages) {
-        var inputs = new IdentityHashMap<Object, Set<Input>>();
-        messages.forEach(message -> inputs.put(message.envelope(), inputsOf(message)));
-        var sagaIds = inputs.values().stream()
-                .flatMap(each -> repliedTo(each).stream())
+        var sagaIds = messages.stream()
+                .flatMap(message -> repliedTo(inputsOf(message)).stream())
                 .toList();
-        var locked = new LockedSagas(store.lockSmallAmong(sagaIds));
-        return message -> locked.take(message, Objects.requireNonNull(inputs.get(message.envelope())));
+        return new LockedSagas(store.lockSmallAmong(sagaIds));
     }
 
     private Set<Input> inputsOf(Message message) {
@@ -65,7 +64,7 @@ public final class ReplyBatches {
     }
 
     /// Keeps later replies from overtaking a message that was left, if they could be for its saga.
-    private final class LockedSagas {
+    private final class LockedSagas implements Batch {
 
         private final Map<UUID, StoredSaga> open = new HashMap<>();
         private final Set<String> closedTopics = new HashSet<>();
@@ -74,7 +73,9 @@ public final class ReplyBatches {
             locked.stream().filter(saga -> !saga.hasParked()).forEach(saga -> open.put(saga.id(), saga));
         }
 
-        Optional<Runnable> take(Message message, Set<Input> inputs) {
+        @Override
+        public Optional<Runnable> take(Message message) {
+            var inputs = inputsOf(message);
             var envelope = message.envelope();
             var sagaId = repliedTo(inputs);
             if (sagaId.isEmpty() && !inputs.isEmpty()) {
@@ -85,9 +86,15 @@ public final class ReplyBatches {
                     .filter(_ -> !closedTopics.contains(envelope.topic()))
                     .filter(saga -> peerRoutes.knownReadersOf(envelope).stream().allMatch(saga.type()::equals))
                     .flatMap(saga -> decide(saga, message)
-                            .filter(moved ->
-                                    !moved.state().hasEnded() && moved.thrown().isEmpty())
+                            .filter(moved -> fitsBatch(saga, moved))
                             .map(moved -> () -> open.put(saga.id(), executor.store(saga, moved))));
+        }
+
+        /// The data that the lock has left out can have any size, and would stay in memory until the commit.
+        private boolean fitsBatch(StoredSaga saga, Moved moved) {
+            return !moved.state().hasEnded()
+                    && moved.thrown().isEmpty()
+                    && !(saga.data().isEmpty() && executor.needsData(saga, moved));
         }
 
         private Optional<Moved> decide(StoredSaga saga, Message reply) {

@@ -61,6 +61,11 @@ public final class SagaMessageListener implements BatchingReceiver {
     }
 
     @Override
+    public boolean mayShare(Message message) {
+        return batches.mayShare(message);
+    }
+
+    @Override
     public Batch begin(List<Message> messages) {
         return batches.begin(messages);
     }

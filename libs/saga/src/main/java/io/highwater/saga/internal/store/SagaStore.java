@@ -77,9 +77,10 @@ public final class SagaStore {
         FROM saga_instance s WHERE
         """.formatted(SagaColumns.SAGA_WITHOUT_LISTS, ParkedInputs.IS_FOR_SAGA);
 
-    /// The size is limited, because all these sagas are in memory at once.
+    /// All these sagas are in memory at once. The limit is low, because it applies to compressed values.
     private static final String LOCK_SMALL = SELECT_TO_LOCK + """
-        saga_id = ANY (:ids) /*[AND tenant = :tenant]*/ AND pg_column_size(data) + pg_column_size(state) <= 16384
+        saga_id = ANY (:ids) /*[AND tenant = :tenant]*/
+            AND pg_column_size(state) + CASE WHEN outline LIKE '%[*]%' THEN 0 ELSE pg_column_size(data) END <= 4096
         FOR NO KEY UPDATE SKIP LOCKED\
         """;
 
