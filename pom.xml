@@ -920,6 +920,7 @@
         <module>benchmarks/outbox</module>
         <module>benchmarks/listeners</module>
         <module>benchmarks/sagas</module>
+        <module>benchmarks/features</module>
       </modules>
     </profile>
     <!-- All tests and checks, also of the benchmarks. With -Dgroups=full, only those that mvn verify leaves out. -->
@@ -930,6 +931,7 @@
         <module>benchmarks/outbox</module>
         <module>benchmarks/listeners</module>
         <module>benchmarks/sagas</module>
+        <module>benchmarks/features</module>
       </modules>
       <properties>
         <excluded.tags/>

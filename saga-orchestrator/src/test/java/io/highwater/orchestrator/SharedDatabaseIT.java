@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.contracts.inventory.StockReserved;
 import io.highwater.contracts.payments.PaymentAuthorized;
+import io.highwater.outbox.Inbox;
+import io.highwater.outbox.internal.message.EnvelopeReader;
+import io.highwater.saga.internal.messaging.SagaMessageListener;
 import io.highwater.testing.sql.Trips;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -19,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /// Crashes, restarts and two instances: what is in the database is all that counts.
 @Tag("full")
@@ -128,9 +133,26 @@ class SharedDatabaseIT {
         var behind = stockReserved(order);
         var unreadable = new ConsumerRecord<>(behind.topic(), behind.partition(), 0, behind.key(), new byte[1]);
 
-        var left = first.delivery().deliverAsBatch(List.of(unreadable, behind, stockReserved(UUID.randomUUID())));
+        var left = first.delivery()
+                .deliverAsBatch(List.of(
+                        unreadable, behind, stockReserved(UUID.randomUUID()), stockReserved(UUID.randomUUID())));
 
         assertThat(left).containsExactly(unreadable, behind);
+    }
+
+    @Test
+    void aBatchDoesNotWaitForAnotherOwnersInboxRow() {
+        var replies = List.of(stockReserved(order), stockReserved(UUID.randomUUID()));
+        var group = second.bean(SagaMessageListener.class).group();
+
+        var left = new TransactionTemplate(second.bean(PlatformTransactionManager.class)).execute(_ -> {
+            second.bean(Inbox.class).accept(group, EnvelopeReader.read(replies.getFirst()));
+            return CompletableFuture.supplyAsync(
+                            () -> first.delivery().deliverAsBatch(replies), Thread::startVirtualThread)
+                    .join();
+        });
+
+        assertThat(left).isEqualTo(replies);
     }
 
     @Test

@@ -7,20 +7,23 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// The saga engine under test. Its lower-case name is a Spring profile and the prefix of its jar names.
+/// The saga engine under test. Its [#profile] is also the prefix of its jar names.
 enum Contestant {
     NO_ENGINE,
     EVENTUATE,
-    HIGHWATER;
+    HIGHWATER,
+    /// The participants ask for batches.
+    HIGHWATER_BATCHES;
 
     String profile() {
-        return name().toLowerCase(Locale.ROOT);
+        return (this == HIGHWATER_BATCHES ? HIGHWATER : this).name().toLowerCase(Locale.ROOT);
     }
 
     /// Returns this JVM's class path without the other contestants' jars, whose auto-configurations would run.
     String classPath() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .filter(entry -> Stream.of(values()).noneMatch(other -> other != this && other.owns(Path.of(entry))))
+                .filter(entry -> Stream.of(values())
+                        .noneMatch(other -> !other.profile().equals(profile()) && other.owns(Path.of(entry))))
                 .collect(joining(File.pathSeparator));
     }
 

@@ -53,7 +53,7 @@ record Deployment(
         Optional<Cluster> broker = switch (contestant) {
             case NO_ENGINE -> Optional.empty();
             case EVENTUATE -> Optional.of(startBroker("apache-kafka"));
-            case HIGHWATER -> Optional.of(startBroker(System.getProperty("broker", "highwater")));
+            case HIGHWATER, HIGHWATER_BATCHES -> Optional.of(startBroker(System.getProperty("broker", "highwater")));
         };
         String servers = broker.map(Cluster::bootstrapServers).orElse("");
         if (contestant == Contestant.EVENTUATE) {
@@ -69,6 +69,7 @@ record Deployment(
                         ShopApplication.class.getName(),
                         "--spring.config.name=shop",
                         "--spring.profiles.active=" + contestant.profile(),
+                        "--batches=" + (contestant == Contestant.HIGHWATER_BATCHES),
                         "--server.port=" + port,
                         "--spring.datasource.url=" + database.url(),
                         "--broker=" + servers));
@@ -79,7 +80,7 @@ record Deployment(
         Optional<JavaProcess> relay = switch (contestant) {
             case NO_ENGINE -> Optional.empty();
             case EVENTUATE -> Optional.of(startCdc(database, servers));
-            case HIGHWATER -> Optional.of(startRelay(database, servers));
+            case HIGHWATER, HIGHWATER_BATCHES -> Optional.of(startRelay(database, servers));
         };
         return new Deployment(database, broker, application, port, relay);
     }

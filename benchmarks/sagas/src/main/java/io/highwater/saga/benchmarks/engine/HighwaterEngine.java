@@ -1,6 +1,7 @@
 package io.highwater.saga.benchmarks.engine;
 
 import io.highwater.contracts.MessageType;
+import io.highwater.outbox.consume.PreparesBatches;
 import io.highwater.outbox.participant.SagaSteps;
 import io.highwater.saga.Sagas;
 import io.highwater.saga.benchmarks.shop.PlacedOrder;
@@ -9,11 +10,12 @@ import io.highwater.saga.benchmarks.shop.Shop;
 import io.highwater.saga.engine.Exchange;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.engine.Step;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Profile;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -22,7 +24,6 @@ import org.springframework.kafka.annotation.KafkaListener;
 /// outbox, the relay and the broker.
 @Configuration(proxyBeanMethods = false)
 @Profile("highwater")
-@Import({HighwaterEngine.Inventory.class, HighwaterEngine.Payments.class, HighwaterEngine.Orders.class})
 class HighwaterEngine {
     private static final String REPLIES = "replies";
 
@@ -78,8 +79,60 @@ class HighwaterEngine {
         return order -> sagas.start("order", order.orderId().toString(), order);
     }
 
+    @Bean
+    Inventory inventory(SagaSteps steps, Shop shop, @Value("${batches}") boolean batches) {
+        return batches ? new BatchedInventory(steps, shop) : new Inventory(steps, shop);
+    }
+
+    @Bean
+    Payments payments(SagaSteps steps, Shop shop, @Value("${batches}") boolean batches) {
+        return batches ? new BatchedPayments(steps, shop) : new Payments(steps, shop);
+    }
+
+    @Bean
+    Orders orders(SagaSteps steps, Shop shop, @Value("${batches}") boolean batches) {
+        return batches ? new BatchedOrders(steps, shop) : new Orders(steps, shop);
+    }
+
+    /// Each table has one consumer that locks its rows, so batches cannot deadlock and need no preparation.
+    interface Batched extends PreparesBatches {
+
+        @Override
+        default void prepare(List<Object> messages) {}
+    }
+
+    static class BatchedInventory extends Inventory implements Batched {
+
+        BatchedInventory(SagaSteps steps, Shop shop) {
+            super(steps, shop);
+        }
+    }
+
+    static class BatchedPayments extends Payments implements Batched {
+
+        BatchedPayments(SagaSteps steps, Shop shop) {
+            super(steps, shop);
+        }
+    }
+
+    static class BatchedOrders extends Orders implements Batched {
+
+        BatchedOrders(SagaSteps steps, Shop shop) {
+            super(steps, shop);
+        }
+    }
+
     @KafkaListener(groupId = "inventory", topics = "inventory")
-    record Inventory(SagaSteps steps, Shop shop) {
+    static class Inventory {
+
+        private final SagaSteps steps;
+        private final Shop shop;
+
+        Inventory(SagaSteps steps, Shop shop) {
+            this.steps = steps;
+            this.shop = shop;
+        }
+
         @KafkaHandler
         void on(Reserve command) {
             steps.executeOnce(REPLIES, command.sagaId(), "reserve", Reserved.class, () -> {
@@ -90,7 +143,16 @@ class HighwaterEngine {
     }
 
     @KafkaListener(groupId = "payments", topics = "payments")
-    record Payments(SagaSteps steps, Shop shop) {
+    static class Payments {
+
+        private final SagaSteps steps;
+        private final Shop shop;
+
+        Payments(SagaSteps steps, Shop shop) {
+            this.steps = steps;
+            this.shop = shop;
+        }
+
         @KafkaHandler
         void on(Authorize command) {
             steps.executeOnce(REPLIES, command.sagaId(), "authorize", Authorized.class, () -> {
@@ -109,7 +171,16 @@ class HighwaterEngine {
     }
 
     @KafkaListener(groupId = "orders", topics = "orders")
-    record Orders(SagaSteps steps, Shop shop) {
+    static class Orders {
+
+        private final SagaSteps steps;
+        private final Shop shop;
+
+        Orders(SagaSteps steps, Shop shop) {
+            this.steps = steps;
+            this.shop = shop;
+        }
+
         @KafkaHandler
         void on(Confirm command) {
             steps.executeOnce(REPLIES, command.sagaId(), "confirm", Confirmed.class, () -> {
