@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(PlatformLifecycle.class)
 @Tag("full")
 class CheckoutBudgetIT {
-    private static final int ROUND_TRIPS = 156;
+    private static final int ROUND_TRIPS = 151;
     private static final int TRANSACTIONS = 30;
 
     /// One query for each of an order's twelve batches, plus those of the sources' heartbeats.

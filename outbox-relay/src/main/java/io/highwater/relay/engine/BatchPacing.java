@@ -5,8 +5,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 /// Decides how long rows wait for more. Each batch costs a query and a Kafka transaction, and wakes every consumer.
 ///
-/// A quiet source hardly waits. A busy one pauses for twice as long as its last batch took. That is little while the
-/// machines have time to spare, and makes the batches larger as they run out of it.
+/// A quiet source hardly waits. A busy one pauses for twice as long as its last batch took. That is little while a
+/// near cluster has time to spare, and makes the batches larger as it runs out of that.
 ///
 /// Times are nanoseconds of a monotonic clock.
 ///
