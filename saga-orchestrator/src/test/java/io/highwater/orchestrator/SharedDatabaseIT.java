@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.AfterAll;
@@ -90,8 +91,7 @@ class SharedDatabaseIT {
 
     @Test
     void aStartAndAReplyTakeFiveRoundTripsEach() {
-        // A start has inbox, saga, timeline, outbox and commit. A reply reads the saga, and writes it with its
-        // timeline.
+        // Both have inbox, outbox and commit. A start writes saga and timeline, and a reply reads and writes the saga.
         // In between, the test asks for the saga's id.
         new Trips(5 + 1 + 5, 3).assertTakenBy(first.bean(MeterRegistry.class), () -> {
             var placed = UUID.randomUUID();
@@ -105,8 +105,11 @@ class SharedDatabaseIT {
         var replies = orders.stream().map(SharedDatabaseIT::stockReserved).toList();
 
         assertThat(first.delivery().deliverAsBatch(replies)).isEmpty();
-        second.delivery().deliver(replies);
 
+        var group = first.bean(SagaMessageListener.class).group();
+        assertThat(replies)
+                .allMatch(reply ->
+                        second.bean(Inbox.class).mayKnow(group, Inbox.Identity.of(EnvelopeReader.read(reply))));
         assertThat(sentForEach(orders)).hasSize(2).containsOnly("ReserveStock.v1 AuthorizePayment.v1");
         assertThat(orders.stream().map(SharedDatabaseIT::causeOfLastCommand))
                 .containsExactlyElementsOf(replies.stream()
@@ -149,6 +152,7 @@ class SharedDatabaseIT {
             second.bean(Inbox.class).accept(group, EnvelopeReader.read(replies.getFirst()));
             return CompletableFuture.supplyAsync(
                             () -> first.delivery().deliverAsBatch(replies), Thread::startVirtualThread)
+                    .orTimeout(20, TimeUnit.SECONDS) // A batch that waits would give up at the socket's 30 s.
                     .join();
         });
 

@@ -16,11 +16,10 @@ public interface BatchingReceiver extends Receiver {
     @FunctionalInterface
     interface Batch {
 
-        /// Is called in the order of the messages, and must write nothing.
+        /// Is called in the order of the messages, and must write nothing. The work that it returns runs at once,
+        /// in the message's scope, unless an earlier message with its key was left.
         ///
-        /// @return the work for a message, or empty if it needs its own transaction. The work runs at once
-        /// and in the
-        ///     message's scope, unless an earlier message with its key was left
+        /// @return the work for a message, or empty if it needs its own transaction
         Optional<Runnable> take(Message message);
     }
 

@@ -5,6 +5,7 @@ import io.highwater.listeners.internal.queue.RecordKey;
 import io.highwater.listeners.internal.queue.TurnHandler;
 import io.highwater.listeners.internal.retry.RecordFailure;
 import io.highwater.listeners.internal.transaction.SharedTransaction;
+import io.highwater.outbox.LogText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,8 +40,10 @@ public record ReceiverBatch(TransactionalHandler handler, BatchingReceiver recei
         } catch (CannotCreateTransactionException e) { // The next turn would wait as long for a connection.
             throw handler.explain(e);
         } catch (Exception | StackOverflowError | OutOfMemoryError | AssertionError e) {
-            LOG.debug(
-                    "a batch of the group {} has failed, so each message gets its own transaction", handler.group(), e);
+            LOG.info(
+                    "a batch of the group {} has failed, so each message is handled alone: {}",
+                    handler.group(),
+                    LogText.of(e));
             return false;
         }
     }

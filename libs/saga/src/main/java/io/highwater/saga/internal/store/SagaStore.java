@@ -165,12 +165,10 @@ public final class SagaStore {
     /// Locks and returns those of the sagas that exist and are small, like [#lock(UUID)]. It skips locked ones, so
     /// that neither a deadlock nor a slow local step holds up the others.
     public List<StoredSaga> lockSmallAmong(List<UUID> sagaIds) {
-        return sagaIds.isEmpty()
-                ? List.of()
-                : tables.sql(jdbc, LOCK_SMALL)
-                        .param("ids", sagaIds.toArray(UUID[]::new))
-                        .query(SagaStore::lockedSaga)
-                        .list();
+        return tables.sql(jdbc, LOCK_SMALL)
+                .param("ids", sagaIds.toArray(UUID[]::new))
+                .query(SagaStore::lockedSaga)
+                .list();
     }
 
     /// Loads the data of a saga that the caller has locked, if the locking query omitted it.
