@@ -420,6 +420,9 @@ class OrdersApiIT {
 
     @Test
     void theOrdersOfAllCustomersAreListedByStatus() {
+        // Other classes leave pending orders with random ids, which would be listed first.
+        jdbc.sql("UPDATE orders SET status = 'SHIPPED', tracking_number = 'HW1' WHERE status = 'PENDING'")
+                .update();
         var ids = Stream.of("carol", "dave", "carol", "erin")
                 .map(user -> json(post(orderOf(user))).get("orderId").asString())
                 .toList();
