@@ -25,6 +25,7 @@ COPY .env services.yml ./
 COPY infrastructure/postgres infrastructure/postgres
 COPY libs libs
 COPY testing testing
+COPY event-contracts event-contracts
 COPY ledgers ledgers
 COPY order-service order-service
 COPY inventory-service inventory-service

@@ -20,6 +20,7 @@
     <module>broker-node</module>
     <module>libs</module>
     <module>testing</module>
+    <module>event-contracts</module>
     <module>ledgers</module>
     <module>order-service</module>
     <module>inventory-service</module>

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154
 # The part of ./highwater that serves the projects of 'new project'. It uses that script's variables and functions.
 
-libraries=libs/bom,libs/outbox-starter,libs/saga,libs/rest-access,libs/outbox-router,libs/event-contracts
+libraries=libs/bom,libs/outbox-starter,libs/saga,libs/rest-access,libs/outbox-router,event-contracts
 libraries+=,testing/test-kit,testing/platform-testing,testing/highwater-testcontainers,testing/apache-kafka-testing
 
 # Has the time at which the last build of the project began, and the Highwater that it was built with.

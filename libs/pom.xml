@@ -11,11 +11,10 @@
   <artifactId>libs</artifactId>
   <packaging>pom</packaging>
   <name>Highwater :: Libraries</name>
-  <description>Libraries for the services of the shop, and for your own</description>
+  <description>The outbox, listener and saga libraries, and what services share</description>
 
   <modules>
     <module>bom</module>
-    <module>event-contracts</module>
     <module>kafka-access</module>
     <module>platform-commons</module>
     <module>trace-export</module>
