@@ -231,6 +231,17 @@ class ListenerFormsIT {
         assertThat(deadLetterCount()).isOne();
     }
 
+    @Test
+    void aFilterCannotDiscardAMalformedMessage() throws Exception {
+        ADMIN.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
+        send("ann", "Visit.v1", "{\"patient\":");
+        sendVisit("bob");
+
+        application(FilterOfVisits.class).run(context -> awaitEffects(List.of("bob")));
+
+        assertThat(deadLetterCount()).isOne();
+    }
+
     @Tag("full")
     @Test
     void aFilterThatFailsWithinAPollIsNotAskedAgainAboutEarlierRecords() throws Exception {
@@ -260,6 +271,13 @@ class ListenerFormsIT {
                 }
                 return !seen.add(record.offset());
             };
+        }
+    }
+
+    static class FilterOfVisits extends Filtered {
+        @Bean
+        static RecordFilterStrategy<String, Object> filter() {
+            return record -> !(record.value() instanceof Visit);
         }
     }
 

@@ -97,8 +97,12 @@ final class RecordFilter {
     }
 
     /// Lets a listener's own filter discard a tombstone, a foreign record or another type. If the filter fails for
-    /// lack of the value or of a header, the record passes.
+    /// lack of the value or of a header, the record passes. So does a malformed message, which becomes a
+    /// dead letter.
     private boolean passesUndecoded(ConsumerRecord<byte[], byte[]> record) {
+        if (view.isMalformed(record)) {
+            return true;
+        }
         try {
             var isKept = !keptOf(List.of(view.showUndecoded(record))).isEmpty();
             if (!isKept && record.value() != null && !hasWarned.getAndSet(true)) {

@@ -67,6 +67,19 @@ final class RecordView {
         }
     }
 
+    /// Whether the record is meant for a handler, but cannot be decoded.
+    boolean isMalformed(ConsumerRecord<byte[], byte[]> record) {
+        if (!decoder.isForAHandler(record)) {
+            return false;
+        }
+        try {
+            decoder.decode(record);
+            return false;
+        } catch (UndecodableMessageException _) {
+            return true;
+        }
+    }
+
     /// Converts a record that [#show] has omitted, and leaves its value as bytes.
     ConsumerRecord<Object, Object> showUndecoded(ConsumerRecord<byte[], byte[]> record) {
         return inFormat(record, byte[].class, null);

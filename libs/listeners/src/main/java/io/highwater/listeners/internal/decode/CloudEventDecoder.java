@@ -1,6 +1,7 @@
 package io.highwater.listeners.internal.decode;
 
 import io.highwater.outbox.Envelope;
+import io.highwater.outbox.UndecodableMessageException;
 import io.highwater.outbox.internal.message.PayloadReader;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -20,6 +21,19 @@ public record CloudEventDecoder(Routes routes, PayloadReader payloads) implement
             var payload = route.type() == Envelope.class ? envelope : route.decode(unwrapped.value(), type, payloads);
             return new Delivery(record, unwrapped, envelope, payload, route.once());
         });
+    }
+
+    @Override
+    public boolean isForAHandler(ConsumerRecord<byte[], byte[]> record) {
+        try {
+            return record.value() != null
+                    && CloudEventRecord.of(record)
+                            .type()
+                            .flatMap(type -> routeOf(record, type))
+                            .isPresent();
+        } catch (UndecodableMessageException _) { // Its type is unreadable, or of an unknown version.
+            return false;
+        }
     }
 
     private Optional<Routes.Route> routeOf(ConsumerRecord<byte[], byte[]> record, String type) {

@@ -20,4 +20,10 @@ public interface RecordDecoder {
     /// @throws UndecodableMessageException if the record is invalid
     /// @throws ServerUnavailableException if a deserializer cannot reach its schema registry
     Optional<Delivery> decode(ConsumerRecord<byte[], byte[]> record);
+
+    /// Whether the record has a value, and says that it is of a type that a handler takes. Where this cannot be told,
+    /// a record that cannot be decoded may be meant for another reader.
+    default boolean isForAHandler(ConsumerRecord<byte[], byte[]> record) {
+        return false;
+    }
 }
