@@ -10,19 +10,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// Writes `docs/rest.md` from OpenAPI descriptions: for each service a table of its routes, and one for each type.
+/// Writes `docs/rest.md` from OpenAPI descriptions: for each service a table of its routes, and the fields of
+/// each type that no earlier service has.
 final class RestPage {
     private static final String HEAD = """
         # REST reference
 
-        The routes of the five services. Each service has the same as OpenAPI at `/v3/api-docs`, and to try out at
-        `/swagger-ui.html`. Its README says what the routes do. [order-insights](../order-insights/README.md), the
-        [relay](../outbox-relay/README.md#api) and [Kafka Connect](connect.md) have no such description; their pages list their routes.
+        Each service also serves its routes as OpenAPI at `/v3/api-docs`, and to try out at `/swagger-ui.html`.
+        [order-insights](../order-insights/README.md), the [relay](../outbox-relay/README.md#api) and [Kafka Connect](connect.md)
+        list theirs on their own pages. Bodies are JSON. The optional header `API-Version` takes only `1`.
 
-        This page is generated. After a change of a route, write it anew with
-        `mvn -Pquick -pl system-tests -am -Dtest=None -Dit.test=RestPageIT -Drest.page=write verify`.
-
-        Bodies are JSON. A client may name the version that it was written for in the header `API-Version`; there is only `1`.
+        To regenerate this page, run `mvn -Pquick -pl system-tests -am -Dtest=None -Dit.test=RestPageIT -Drest.page=write verify`.
 
         | who | needs, on a [secured platform](security.md#rest) |
         |---|---|
@@ -39,6 +37,9 @@ final class RestPage {
     /// Anchors by type name, for the service that is being added.
     private final Map<String, String> anchors = new HashMap<>();
 
+    /// The types that the page has, by name. The latest of a name is the one in [#anchors].
+    private final Map<String, JsonNode> described = new HashMap<>();
+
     private String problem = "";
 
     void add(String service, int port, JsonNode description, RouteAccess access) {
@@ -46,6 +47,10 @@ final class RestPage {
         problem = fields(types.remove(PROBLEM));
         // springdoc mistakes the return type of a route with server-sent events for its response body.
         types.remove("SseEmitter");
+        types.entrySet()
+                .removeIf(type -> type.getValue().equals(described.get(type.getKey()))
+                        && type.getValue().findValue("$ref") == null);
+        described.putAll(types);
         types.keySet().forEach(name -> anchors.put(name, nextAnchor(name)));
 
         services.append("\n## %s\n\nPort %s. [README](../%s/README.md).\n\n".formatted(service, port, service));
@@ -100,17 +105,17 @@ final class RestPage {
     }
 
     private String fields(JsonNode type) {
-        return "| field | value |\n|---|---|\n" + fields("", type);
+        return fields("", type);
     }
 
-    /// Returns the table rows for a type's fields, including the fields of anonymous objects in its arrays.
+    /// Returns the list items for a type's fields, including the fields of anonymous objects in its arrays.
     private String fields(String prefix, JsonNode type) {
         List<String> required =
                 type.path("required").valueStream().map(JsonNode::asString).toList();
         var rows = new StringBuilder();
         for (var field : type.path("properties").properties()) {
             String name = prefix + field.getKey();
-            rows.append(row("`" + name + "`", describe(field.getValue(), required.contains(field.getKey()))));
+            rows.append("- `%s`: %s\n".formatted(name, describe(field.getValue(), required.contains(field.getKey()))));
             rows.append(fields(name + "[].", field.getValue().path("items")));
         }
         return rows.toString();

@@ -14,37 +14,23 @@ final class SettingsPage {
     private static final String BEGINNING = """
         # Settings of the broker
 
-        Every key that the broker knows. The names are Apache Kafka's; keys that begin with `highwater.`, and
-        `flush.mode`, are the broker's own.
+        The names are Apache Kafka's, except `flush.mode` and those that begin with `highwater.`. Set them in `server.properties`
+        or with `--override`, and restart. These scopes can be changed while brokers run, with `kafka-configs.sh`:
 
-        | scope | where it is set |
+        | scope | set for |
         |---|---|
-        | read-only | in `server.properties` or with `--override`; it counts from the next start |
-        | cluster-wide | there, and while brokers run with `kafka-configs.sh --entity-type brokers`, for one broker or for all |
-        | cluster-wide, not in the file | only with `kafka-configs.sh` |
-        | topic | with `kafka-configs.sh --entity-type topics`, or when the topic is created |
-        | group, client metrics | with `kafka-configs.sh`, by the name of the group or subscription |
+        | cluster-wide | one broker or all, with `--entity-type brokers` |
+        | topic | a topic, with `--entity-type topics` or when it is created |
+        | group, client metrics | a group or subscription, by its name |
 
-        A listener's keystore and truststore are an exception: they [can be replaced](security.md#tls) while the broker runs.
+        A listener's keystore and truststore [can be replaced](security.md#tls) too. A topic's own value overrides that of a single
+        broker, then that of all brokers, then the file.
 
-        The strongest value counts: the topic's own, the one set for a single broker, the one set for all brokers, the one in
-        `server.properties`, the default.
+        Apache Kafka's `server.properties` starts this broker, with a warning for each key that has no effect here. The start
+        refuses an invalid value, a likely typing error, a plug-in such as a policy or another authorizer, and an ignored key that
+        bears on deletion or access. `${env:…}`, `${file:…}` and `${dir:…}` work with `config.providers`, as in Apache Kafka.
 
-        A `server.properties` of Apache Kafka starts this broker. In that file,
-
-        | a key | leads to |
-        |---|---|
-        | without effect here: of a plug-in, a vendor, an older version of Kafka | a warning that names it |
-        | that looks like a typing error, such as `num.partition` | an error that names the key that was meant |
-        | that would be ignored although it bears on deletion or access, such as a topic's `retention.ms` | an error |
-        | with a value that cannot be | an error that names what can be |
-        | that asks for what is missing here: plug-ins, such as policies or another authorizer | an error |
-
-        Values can stand elsewhere: `${env:…}`, `${file:…}` and `${dir:…}` work as in Apache Kafka, with
-        `config.providers`.
-
-        This page is generated. After a change of the table, write it anew with `mvn -Pquick -pl broker-node/settings -am test
-        -Dtest=SettingsPageTest -Dsettings.page=write`.
+        To regenerate this page, run `mvn -Pquick -pl broker-node/settings -am test -Dtest=SettingsPageTest -Dsettings.page=write`.
         """;
 
     private final StringBuilder page = new StringBuilder(BEGINNING);
@@ -73,18 +59,30 @@ final class SettingsPage {
             var rows = rows(section.settings(), setting -> setting.effect() == Effect.FULL, SettingsPage::effective);
             if (!rows.isEmpty()) {
                 page.append("\n## ").append(section.title()).append("\n\n");
-                table(List.of("setting", "default", "values", "scope", "what it does"), rows);
+                table(List.of("setting", "default", "what it does (values; scope)"), rows);
             }
         }
     }
 
     private static List<String> effective(Setting<?> setting) {
         return List.of(
-                code(setting.name()),
-                defaultOf(setting),
-                setting.allowed(),
-                setting.scope().words(),
-                setting.sentence());
+                code(setting.name()), defaultOf(setting), setting.sentence() + notes(values(setting), scope(setting)));
+    }
+
+    /// Leaves out the type, which the default or the description shows.
+    private static String values(Setting<?> setting) {
+        return setting.allowed()
+                .replaceFirst("^(a whole number|a number|a text|true or false|one of)(,? |$)", "")
+                .replace("a list between commas", "list");
+    }
+
+    private static String scope(Setting<?> setting) {
+        return setting.scope().words().replace("read-only", "");
+    }
+
+    private static String notes(String... notes) {
+        String text = Stream.of(notes).filter(note -> !note.isEmpty()).collect(Collectors.joining("; "));
+        return text.isEmpty() ? "" : " (" + text + ")";
     }
 
     private void defaults(String things, SettingTable table) {
@@ -99,12 +97,11 @@ final class SettingsPage {
                     rows.add(List.of(
                             code(ofBroker.name()),
                             defaultOf(ofBroker),
-                            ofBroker.scope().words(),
-                            code(setting.name()) + synonym.unit()));
+                            code(setting.name()) + synonym.unit() + notes(scope(ofBroker))));
                 }
             }
         }
-        table(List.of("setting", "default", "scope", "default of"), rows);
+        table(List.of("setting", "default", "default of (scope)"), rows);
     }
 
     private void others(String title, String explanation, Effect effect) {
