@@ -10,7 +10,7 @@
 
   <artifactId>highwater-service-defaults</artifactId>
   <name>Highwater :: Service Defaults</name>
-  <description>What the shop's services share: settings, problems, strict JSON, paging, tracing and the log pattern</description>
+  <description>What the platform's services share: settings, problems, strict JSON, paging, tracing and the log pattern</description>
 
   <dependencies>
     <dependency>

@@ -29,8 +29,6 @@ spring:
       jakarta.persistence.validation.mode: none
       # With an untyped timestamp parameter, the driver sends a query separately from the preceding writes.
       hibernate.type.preferred_instant_jdbc_type: TIMESTAMP_WITH_TIMEZONE
-  # A frozen broker keeps its connections open. After this timeout, a consumer tries the other brokers.
-  kafka.consumer.properties.request.timeout.ms: ${spring.kafka.properties.request.timeout.ms:10000}
   datasource:
     hikari:
       # PostgreSQL takes longer to plan the query for due deliveries than to run it, so it plans once per connection.

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.highwater.contracts.inventory.StockReserved;
 import io.highwater.contracts.payments.PaymentAuthorized;
+import io.highwater.ledger.LedgerType;
+import io.highwater.outbox.erasure.Erasure;
 import io.highwater.saga.engine.SagaStatus;
 import io.highwater.saga.store.SagaViews;
 import io.highwater.saga.store.SagaViews.Filter;
@@ -148,6 +150,22 @@ class OperationsIT {
         assertThat(service.post(discard, BECAUSE).statusCode()).isEqualTo(404);
         assertThat(service.get("/sagas/failed-inputs").get("items")).isEmpty();
         assertThat(service.text("/sagas/" + saga)).contains("discarded the parked StockReserved.v1: customer called");
+    }
+
+    @Test
+    void anErasedSagaStaysInTheLedgerWithoutItsData() throws Exception {
+        var saga = service.place(order);
+        service.bean(JdbcClient.class)
+                .sql("UPDATE saga_instance SET status = 'COMPLETED' WHERE saga_id = ?")
+                .param(saga)
+                .update();
+
+        service.bean(Erasure.class).erase(order.toString());
+
+        var entries = service.post(
+                "/ledgers/%s/lookup".formatted(LedgerType.ORDER_SAGAS.name()), "{\"keys\":[\"%s\"]}".formatted(order));
+        assertThat(entries.body()).contains(saga.toString(), "ERASED");
+        assertThat(found("orderId=" + order)).isEmpty();
     }
 
     @Test

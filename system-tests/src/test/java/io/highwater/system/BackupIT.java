@@ -57,7 +57,7 @@ class BackupIT {
                     "inventory",
             "SELECT user_id, limit_cents, authorized_cents, captured_cents FROM customer", "payments",
             "SELECT saga_id, order_id, user_id, amount_cents, state FROM payment", "payments",
-            "SELECT saga_id, step, reply_id, reply FROM saga_step WHERE step <> 'void' AND step NOT LIKE 'try:%'",
+            "SELECT saga_id, step, reply_id, reply FROM saga_step WHERE step <> 'undo:authorize' AND step NOT LIKE 'try:%'",
                     "payments",
             "SELECT saga_id, type, business_key, status, reason, data, state -> 'steps' FROM saga_instance", "sagas");
 

@@ -19,7 +19,7 @@ class CheckoutBudgetIT {
     /// One query for each of an order's twelve batches, plus those of the sources' heartbeats.
     private static final int CATALOG_QUERIES = 14;
 
-    /// Twelve transactions without shared batches need about 190 requests. ADR 43 lists them.
+    /// Twelve transactions without shared batches need about 190 requests. ADR 25 lists them.
     private static final int REQUESTS = 210;
 
     /// The budgets include one `GET` of the order, which `load` does not send while it counts.

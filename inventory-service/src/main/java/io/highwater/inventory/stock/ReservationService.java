@@ -1,5 +1,6 @@
 package io.highwater.inventory.stock;
 
+import io.highwater.contracts.Topics;
 import io.highwater.contracts.inventory.InventoryReply;
 import io.highwater.contracts.inventory.StockRejected;
 import io.highwater.contracts.inventory.StockReleased;
@@ -29,7 +30,6 @@ import org.springframework.transaction.annotation.Transactional;
 public class ReservationService {
     // The names of the steps in `saga_step`.
     static final String RESERVE = "reserve";
-    static final String RELEASE = "release";
     static final String RETURN = "return";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReservationService.class);
@@ -63,11 +63,6 @@ public class ReservationService {
     }
 
     private InventoryReply reserveOnce(UUID sagaId, UUID orderId, ReservationRequest request) {
-        if (reservations.findById(sagaId).isPresent()) {
-            AfterCommit.run(() -> LOG.atInfo().log("reservation was cancelled before it arrived"));
-            var first = request.quantities().entrySet().iterator().next();
-            return new StockRejected(sagaId, orderId, first.getKey(), first.getValue(), 0);
-        }
         var items = stocks.findForUpdate(request.quantities().keySet());
         var shortage = new StockAvailability(items).shortageFor(request);
         if (shortage.isPresent()) {
@@ -96,7 +91,8 @@ public class ReservationService {
     /// Compensates a reservation: releases the order's stock, or blocks a reservation that arrives later.
     @Transactional
     public void release(UUID sagaId, UUID orderId) {
-        steps.executeOnce(sagaId, RELEASE, InventoryReply.class, () -> releaseOnce(sagaId, orderId));
+        // The reservation says what is held, whatever the step's outcome: an operator can book one for a skipped step.
+        steps.compensate(Topics.SAGA_REPLIES, sagaId, RESERVE, InventoryReply.class, _ -> releaseOnce(sagaId, orderId));
     }
 
     private InventoryReply releaseOnce(UUID sagaId, UUID orderId) {

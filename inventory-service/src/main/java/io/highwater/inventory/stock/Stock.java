@@ -4,7 +4,7 @@ import io.highwater.contracts.Topics;
 import io.highwater.contracts.inventory.StockChanged;
 import io.highwater.ledger.LedgerHeaders;
 import io.highwater.ledger.RepairRefusedException;
-import io.highwater.ledger.internal.SetTimes;
+import io.highwater.ledger.SetTimes;
 import io.highwater.outbox.OutboxMessage;
 import io.highwater.outbox.persistence.Aggregate;
 import jakarta.persistence.Entity;

@@ -11,7 +11,7 @@ import io.highwater.ledger.LoggedMessage;
 import io.highwater.ledger.RepairRefusedException;
 import io.highwater.ledger.ReservationEntry;
 import io.highwater.ledger.ReservationRepair;
-import io.highwater.ledger.internal.SetTimes;
+import io.highwater.ledger.SetTimes;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.participant.SagaSteps;
 import java.time.Instant;
@@ -100,15 +100,16 @@ public class StockRepairService {
         var lost = false;
         for (var message : replies) {
             var reply = message.as(InventoryReply.class);
-            lost |= steps.restore(reply.sagaId(), stepOf(reply), message.id(), reply);
+            lost |= reply instanceof StockReleased
+                    ? steps.restoreCompensation(reply.sagaId(), stepOf(reply), message.id(), reply)
+                    : steps.restore(reply.sagaId(), stepOf(reply), message.id(), reply);
         }
         return lost;
     }
 
     private static String stepOf(InventoryReply reply) {
         return switch (reply) {
-            case StockReserved _, StockRejected _ -> ReservationService.RESERVE;
-            case StockReleased _ -> ReservationService.RELEASE;
+            case StockReserved _, StockRejected _, StockReleased _ -> ReservationService.RESERVE;
             case StockReturned _ -> ReservationService.RETURN;
         };
     }

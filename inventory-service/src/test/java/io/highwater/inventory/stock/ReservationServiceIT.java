@@ -11,7 +11,7 @@ import io.highwater.ledger.LedgerJson;
 import io.highwater.ledger.LoggedMessage;
 import io.highwater.ledger.ReservationEntry;
 import io.highwater.ledger.ReservationRepair;
-import io.highwater.ledger.internal.SetTimes;
+import io.highwater.ledger.SetTimes;
 import io.highwater.outbox.UuidV7;
 import io.highwater.outbox.consume.EarlyMessageException;
 import io.highwater.outbox.internal.transaction.CommitCheck;
@@ -34,7 +34,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Tests the saga steps on a real database. Replies are read from the outbox.
@@ -80,12 +82,12 @@ class ReservationServiceIT {
     }
 
     @Test
-    void anOrderTakesSeventeenRoundTrips(@Autowired MeterRegistry meters) {
+    void anOrderTakesSixteenRoundTrips(@Autowired MeterRegistry meters) {
         stockCounts.count(sku, 1000);
 
-        new Trips(17, 2).assertTakenBy(meters, () -> {
+        new Trips(16, 2).assertTakenBy(meters, () -> {
             var id = UUID.randomUUID();
-            reservationService.reserve(id, id, demand(1)); // step, reservation, stock, the writes, commit
+            reservationService.reserve(id, id, demand(1)); // step, stock, the writes, commit
             reservationService.ship(id); // reservation, its lines, stock, the writes, commit
         });
     }
@@ -113,7 +115,8 @@ class ReservationServiceIT {
         assertThat(Statements.of(() -> reservationService.ship(order))).hasSize(6);
         assertThat(Statements.of(() -> reservationService.restock(saga, order))).hasSize(9);
         assertThat(Statements.of(() -> reservationService.release(other, other)))
-                .hasSize(9);
+                .as("and one for the reply of the step that it compensates")
+                .hasSize(10);
     }
 
     @Test
@@ -187,7 +190,28 @@ class ReservationServiceIT {
         reservationService.reserve(saga, order, demand(3));
 
         assertThat(stock().reserved()).isZero();
-        assertThat(replies()).containsExactly("StockReleased.v1", "StockRejected.v1");
+        assertThat(replies()).containsExactly("StockReleased.v1");
+    }
+
+    @Test
+    void aReleaseThatAnEarlierVersionStoredStillBlocks(@Autowired DataSource database) {
+        reservationService.release(saga, order);
+        jdbc.sql("DELETE FROM saga_step WHERE saga_id = ? AND step <> 'undo:reserve'")
+                .param(saga)
+                .update();
+        jdbc.sql("UPDATE saga_step SET step = 'release' WHERE saga_id = ?")
+                .param(saga)
+                .update();
+
+        new ResourceDatabasePopulator(new ClassPathResource("db/migration/V5__compensations.sql")).execute(database);
+        reservationService.reserve(saga, order, demand(3));
+
+        assertThat(stock().reserved()).isZero();
+        assertThat(jdbc.sql("SELECT step FROM saga_step WHERE saga_id = ?")
+                        .param(saga)
+                        .query(String.class)
+                        .list())
+                .contains("reserve", "undo:reserve");
     }
 
     @Test

@@ -11,7 +11,7 @@ public final class AfterCommit {
     private AfterCommit() {}
 
     /// Runs `tell` after the current transaction commits, or immediately if there is none. It does not run after a
-    /// rollback. The callback sees the caller's MDC entries, such as the trace id and the order id.
+    /// rollback. The callback sees the caller's MDC entries, such as the trace id and the correlation id.
     public static void run(Runnable tell) {
         if (!TransactionSynchronizationManager.isSynchronizationActive()) {
             tell.run();

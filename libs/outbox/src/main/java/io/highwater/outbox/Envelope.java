@@ -5,8 +5,8 @@ import java.time.Instant;
 /// A received message with its undecoded payload, its CloudEvents attributes, and its topic, partition and offset.
 ///
 /// @param id the deduplication key: `ce_id`, or the value selected by the listener's `@RecordMapping`
-/// @param type the name and major version, such as `OrderPlaced.v1`
-/// @param source the producer, such as `/order-service`
+/// @param type the name and major version, such as `BookLent.v1`
+/// @param source the producer, such as `/library`
 /// @param subject the entity that the message is about; empty if the producer set none
 /// @param time when the message was produced; the record's timestamp if the producer set none
 /// @param correlationId the id of the business process; the message's own id if it starts one
@@ -30,7 +30,7 @@ public record Envelope(
         int partition,
         long offset) {
 
-    /// Returns the topic, partition and offset for display, such as `orders_events-3@42`.
+    /// Returns the topic, partition and offset for display, such as `loans-3@42`.
     public String position() {
         return topic + "-" + partition + "@" + offset;
     }

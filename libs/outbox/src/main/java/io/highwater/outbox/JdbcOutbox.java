@@ -25,7 +25,7 @@ public final class JdbcOutbox implements Outbox {
     private final ScheduledMessageStore scheduled;
     private final Placement placement;
 
-    /// @param source the producer's name in every message, such as `/order-service`
+    /// @param source the producer's name in every message, such as `/library`
     /// @throws io.highwater.outbox.schema.SetupException if two serializers have the same topic or class
     public JdbcOutbox(
             JdbcClient jdbc,

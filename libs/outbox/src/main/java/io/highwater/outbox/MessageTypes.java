@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.core.annotation.AnnotationUtils;
 
-/// Resolves the wire names of message classes: a name and a major version, such as `OrderPlaced.v1`.
+/// Resolves the wire names of message classes: a name and a major version, such as `BookLent.v1`.
 public final class MessageTypes {
     /// Matches the last version segment, such as `.v2`, `.v2.1` or `.v2beta1`, but no word that starts with `v`.
     private static final Pattern VERSION = Pattern.compile("\\.v\\d(?!.*?\\.v\\d)[^.]*(\\.\\d[^.]*){0,2}");

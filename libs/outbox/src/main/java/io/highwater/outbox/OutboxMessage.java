@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///     unchanged, and a class with a [io.highwater.contracts.MessageType] as JSON
 /// @param id the consumers' deduplication key; set it only to resend the same message
 /// @param subject the entity that the message is about; defaults to the key
-/// @param correlationId the business process, such as an order; defaults to that of the message being handled
+/// @param correlationId the business process, such as a trip; defaults to that of the message being handled
 /// @param causationId the id of the message that caused this one; defaults to the message being handled
 /// @param traceparent the W3C trace context; defaults to the current span
 /// @param headers the application's headers; see [#withHeader]. An internal entry, which is not sent, may hold the key,

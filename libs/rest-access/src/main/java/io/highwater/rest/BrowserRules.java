@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Needs only the JDK, so that Kafka Connect can use it. Thread-safe.
 ///
 /// @param hosts the allowed host names besides `localhost` and IP addresses, without a port; `*` allows any
-/// @param origins the origins that may send state-changing requests, such as `https://shop.example`
+/// @param origins the origins that may send state-changing requests, such as `https://app.example`
 public record BrowserRules(Set<String> hosts, Set<String> origins) {
     public static final String ANY = "*";
 

@@ -13,7 +13,7 @@ import org.springframework.core.env.Environment;
 /// @param open whether other machines may reach a service without tokens, such as behind a gateway
 /// @param hosts host names that a service without tokens accepts, besides localhost, IP addresses and its application
 ///     name; `*` allows any
-/// @param origins origins that may send writes to a service without tokens, such as `https://shop.example`
+/// @param origins origins that may send writes to a service without tokens, such as `https://app.example`
 /// @param anyAudience whether tokens are accepted regardless of their audience, for an issuer that sets none
 @ConfigurationProperties("highwater.rest")
 record RestSettings(

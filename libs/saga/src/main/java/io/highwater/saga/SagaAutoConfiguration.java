@@ -5,6 +5,7 @@ import io.highwater.listeners.internal.lifecycle.Subscriptions;
 import io.highwater.listeners.internal.position.GroupProgress;
 import io.highwater.outbox.Inbox;
 import io.highwater.outbox.Outbox;
+import io.highwater.outbox.Waiters;
 import io.highwater.outbox.housekeeping.Expiry;
 import io.highwater.outbox.internal.erasure.Eraser;
 import io.highwater.outbox.internal.message.PayloadReader;
@@ -21,7 +22,6 @@ import io.highwater.outbox.internal.testing.SchemaSetup;
 import io.highwater.outbox.internal.transaction.CommitCheck;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
 import io.highwater.outbox.internal.transaction.TransactionHeartbeat;
-import io.highwater.outbox.internal.waiting.Waiters;
 import io.highwater.saga.engine.SagaDefinition;
 import io.highwater.saga.internal.data.SagaJson;
 import io.highwater.saga.internal.deadline.DeadlineProcessor;
@@ -384,8 +384,12 @@ public final class SagaAutoConfiguration {
 
     @Bean
     @Order(Eraser.FIRST)
-    Eraser highwaterSagaEraser(DataSource dataSource, Tables tables) {
-        return new SagaEraser(JdbcClient.create(dataSource), tables, transactions);
+    Eraser highwaterSagaEraser(DataSource dataSource, Tables tables, ApplicationEventPublisher events) {
+        return new SagaEraser(
+                JdbcClient.create(dataSource),
+                tables,
+                transactions,
+                (id, type, key) -> events.publishEvent(new SagaErased(id, type, key)));
     }
 
     @Bean

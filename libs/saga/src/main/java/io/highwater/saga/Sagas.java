@@ -1,8 +1,8 @@
 package io.highwater.saga;
 
+import io.highwater.outbox.Waiters;
 import io.highwater.outbox.internal.tenant.Tenancy;
 import io.highwater.outbox.internal.transaction.TransactionGuard;
-import io.highwater.outbox.internal.waiting.Waiters;
 import io.highwater.saga.engine.Decision;
 import io.highwater.saga.engine.Decision.Moved;
 import io.highwater.saga.engine.EndedSaga;
@@ -85,7 +85,7 @@ public final class Sagas {
     /// Starts a saga under the highest version of its type. Repeating the call with equal data is harmless, while
     /// the saga runs and after it has completed.
     ///
-    /// @param businessKey identifies the saga's subject, such as an order; 1 to 64 characters
+    /// @param businessKey identifies the saga's subject, such as a trip; 1 to 64 characters
     /// @param data the data from which the saga's commands are built; stored as JSON
     /// @return the id of the new saga, or of the one that the same call has started before
     /// @throws IllegalArgumentException if the type is not defined, the key is invalid, the data has the wrong

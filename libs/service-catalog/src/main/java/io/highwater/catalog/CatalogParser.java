@@ -50,7 +50,7 @@ record CatalogParser(String file) {
     private static final String TRUE = "(?i:true|yes|on)";
 
     private static final Format BOOLEAN = new Format(TRUE + "|(?i:false|no|off)", "true or false");
-    private static final Format PATH = new Format("/\\S*", "a path such as /orders");
+    private static final Format PATH = new Format("/\\S*", "a path such as /trips");
     private static final Format TEXT = new Format(".+", "a line of text");
 
     private record Format(String regex, String description) {}

@@ -50,7 +50,8 @@ public final class TraceExportAutoConfiguration {
                 .build();
     }
 
-    /// Drops successful health checks, scrapes, platform timers and parentless cache reads, which bury orders.
+    /// Drops successful health checks, scrapes, platform timers and parentless cache reads, which bury
+    /// the other traces.
     @Bean
     SpanExportingPredicate highwaterWithoutRoutine() {
         return span -> span.getError() != null || !isRoutine(span);

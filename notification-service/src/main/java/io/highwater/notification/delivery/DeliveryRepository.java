@@ -3,6 +3,7 @@ package io.highwater.notification.delivery;
 import io.highwater.notification.channel.Channel;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.NativeQuery;
@@ -23,6 +24,10 @@ public interface DeliveryRepository extends Repository<Delivery, UUID> {
     /// Finds and locks deliveries. The ids are bound as an array, so that one prepared statement fits any count.
     @Query(nativeQuery = true, value = "SELECT * FROM delivery WHERE id = ANY (:ids) ORDER BY id FOR NO KEY UPDATE")
     List<Delivery> findForUpdate(UUID[] ids);
+
+    default Optional<Delivery> findForUpdate(UUID id) {
+        return findForUpdate(new UUID[] {id}).stream().findAny();
+    }
 
     /// Finds and locks the due deliveries in this status that are not leased. Per user and channel, only the oldest
     /// open delivery qualifies, whichever process handles it, so later ones wait until a dead letter is sent or

@@ -17,7 +17,7 @@ import java.util.UUID;
 /// @param eventType the event's type with version, such as `OrderShipped.v1`
 /// @param event the event's JSON payload; empty if an earlier release created the delivery
 /// @param address stored before the provider is called, so that a message in doubt can be looked up
-/// @param traceparent the W3C trace context in which the event was handled; empty if it was not traced
+/// @param traceparent the W3C trace context of the event; empty if it was not traced
 @Embeddable
 public record Notification(
         @Column(updatable = false) String eventId,

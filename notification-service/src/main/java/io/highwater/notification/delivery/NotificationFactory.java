@@ -5,10 +5,8 @@ import io.highwater.notification.template.MessageText;
 import io.highwater.notification.template.TemplateRenderer;
 import io.highwater.outbox.Envelope;
 import io.highwater.outbox.MessageTypes;
-import io.highwater.outbox.internal.message.TraceContext;
 import java.time.Clock;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -18,12 +16,10 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class NotificationFactory {
     private final TemplateRenderer templates;
-    private final TraceContext traces;
     private final Clock clock;
 
-    NotificationFactory(TemplateRenderer templates, TraceContext traces, Clock clock) {
+    NotificationFactory(TemplateRenderer templates, Clock clock) {
         this.templates = templates;
-        this.traces = traces;
         this.clock = clock;
     }
 
@@ -34,7 +30,6 @@ public class NotificationFactory {
         }
         var json = JsonMapper.shared().writeValueAsString(event.payload());
         var text = templates.render(event.payload(), userPreferences.choices().language());
-        var traceparent = Objects.requireNonNullElse(traces.current().traceparent(), envelope.traceparent());
         return userPreferences.choices().channelsExcept(Set.of()).stream()
                 .map(channel -> new Notification(
                         envelope.id(),
@@ -45,7 +40,7 @@ public class NotificationFactory {
                         channel,
                         userPreferences.address(channel).orElseThrow(),
                         text,
-                        traceparent,
+                        envelope.traceparent(),
                         clock.instant()))
                 .toList();
     }

@@ -1,54 +1,61 @@
 package io.highwater.notification.template;
 
-import io.highwater.kafka.internal.PropertiesFile;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
-import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import org.springframework.core.io.FileSystemResource;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.util.StringUtils;
 
 /// Loads the bundled message templates, and then the overrides from the configured directory.
 final class TemplateLoader {
-    private static final String SUFFIX = ".properties";
+    private static final String PATTERN = "*.properties";
 
     private TemplateLoader() {}
 
     /// Returns the templates of each language.
     static Map<String, Properties> read(TemplateSettings settings) {
         var languages = new TreeMap<String, Properties>();
-        try {
-            for (Resource file : new PathMatchingResourcePatternResolver().getResources("classpath:texts/*" + SUFFIX)) {
-                try (Reader reader = new StringReader(file.getContentAsString(StandardCharsets.UTF_8))) {
-                    texts(languages, String.valueOf(file.getFilename())).load(reader);
-                }
-            }
-            var own = settings.directory();
-            if (own != null) {
-                readOwn(own, languages);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the texts of notifications", e);
+        for (Resource file : files(settings)) {
+            var language = StringUtils.stripFilenameExtension(String.valueOf(file.getFilename()));
+            load(file, languages.computeIfAbsent(language, _ -> new Properties()));
         }
         return languages;
     }
 
-    private static void readOwn(Path directory, Map<String, Properties> languages) throws IOException {
-        try (var files = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
-            for (Path file : files) {
-                texts(languages, String.valueOf(file.getFileName())).putAll(PropertiesFile.read(file));
+    private static List<Resource> files(TemplateSettings settings) {
+        try {
+            var files = new ArrayList<>(
+                    List.of(new PathMatchingResourcePatternResolver().getResources("classpath:texts/" + PATTERN)));
+            var directory = settings.directory();
+            if (directory != null) {
+                try (var own = Files.newDirectoryStream(directory, PATTERN)) {
+                    own.forEach(file -> files.add(new FileSystemResource(file)));
+                }
             }
+            return files;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list the texts of notifications", e);
         }
     }
 
-    /// Returns the templates of the language that the file is named after, adding the language if it is new.
-    private static Properties texts(Map<String, Properties> languages, String file) {
-        return languages.computeIfAbsent(file.substring(0, file.length() - SUFFIX.length()), _ -> new Properties());
+    private static void load(Resource file, Properties texts) {
+        try {
+            // The decoder refuses other encodings. Some editors begin a file in UTF-8 with a byte order mark.
+            var text = UTF_8.newDecoder().decode(ByteBuffer.wrap(file.getContentAsByteArray()));
+            texts.load(new StringReader(text.toString().replace("\uFEFF", "")));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IllegalStateException("cannot read %s as properties in UTF-8: %s".formatted(file, e), e);
+        }
     }
 }

@@ -2,7 +2,6 @@ package io.highwater.notification.template;
 
 import io.highwater.contracts.orders.OrderEvent;
 import io.highwater.contracts.orders.ReviewRequested;
-import io.highwater.outbox.internal.message.RecordFields;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.beans.PropertyAccessorFactory;
 
 /// Renders the message for an event in a language. Missing templates fall back to English.
 ///
@@ -65,8 +65,9 @@ public final class TemplateRenderer {
 
     private Map<String, String> fields(Object event, String language) {
         var fields = new HashMap<String, String>();
-        for (var component : RecordFields.of(event)) {
-            var value = String.valueOf(RecordFields.valueOf(event, component));
+        var properties = PropertyAccessorFactory.forBeanPropertyAccess(event);
+        for (var component : event.getClass().getRecordComponents()) {
+            var value = String.valueOf(properties.getPropertyValue(component.getName()));
             fields.put(fieldOf(component), component.getName().endsWith(CENTS) ? money(Long.parseLong(value)) : value);
         }
         // The detail is internal: it may contain an operator's own words.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.highwater.contracts.orders.OrderPlaced;
 import io.highwater.contracts.orders.OrderRejected;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,6 +47,14 @@ class TemplateRendererTest {
         assertThat(templates.languages().all()).containsExactly("de", "en", "fr");
         assertThat(templates.render(placed(), "fr"))
                 .isEqualTo(new MessageText("Thanks!", "19.99 à payer, $1 \\ " + ORDER, "fr"));
+    }
+
+    @Test
+    void aFileInAnotherEncodingIsRefusedByName() throws IOException {
+        Files.writeString(own.resolve("fr.properties"), "OrderPlaced.body=à payer", StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> TemplateLoader.read(new TemplateSettings(own)))
+                .hasMessageContainingAll("fr.properties", "UTF-8");
     }
 
     @Test

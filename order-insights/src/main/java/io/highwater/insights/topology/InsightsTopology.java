@@ -13,7 +13,7 @@ import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Produced;
 
 /// Builds the topology, which never repartitions: the events of an order share a partition, and each partition keeps
-/// its own sums. A replay therefore sees the events in the same order as the first run. See ADR 0027.
+/// its own sums. A replay therefore sees the events in the same order as the first run. See ADR 27.
 public final class InsightsTopology {
     public static final String SOURCE = Topics.ORDERS_EVENTS;
     public static final String DEAD_LETTERS = "order-insights-dead-letters";

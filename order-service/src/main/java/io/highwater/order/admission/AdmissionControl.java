@@ -1,7 +1,7 @@
 package io.highwater.order.admission;
 
 import io.github.resilience4j.bulkhead.BulkheadFullException;
-import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.Outages;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -86,13 +86,8 @@ public class AdmissionControl {
         if (limit.isFarAway() && idleRefreshes++ % IDLE_REFRESHES_PER_COUNT != 0) {
             return;
         }
-        try {
-            limit.recount(() -> openOrders.countPlacedSince(clock.instant().minus(COUNTED_FOR)));
-        } catch (RuntimeException e) {
-            if (Failure.of(e) != Failure.INFRASTRUCTURE) {
-                throw e;
-            }
-        }
+        var oldest = clock.instant().minus(COUNTED_FOR);
+        Outages.skipDuringOutage(() -> limit.recount(() -> openOrders.countPlacedSince(oldest)));
     }
 
     private <T> T inBulkhead(BooleanSupplier isRepeated, Supplier<T> placement) {

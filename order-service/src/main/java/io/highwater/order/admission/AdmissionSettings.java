@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 record AdmissionSettings(
         @DefaultValue("true") boolean enabled,
         @DefaultValue("1000") int maxOpenOrders,
-        @DefaultValue("12") int minRate) {
+        @DefaultValue("5") int minRate) {
     AdmissionSettings {
         if (maxOpenOrders < 1) {
             throw new IllegalArgumentException(

@@ -3,7 +3,7 @@ package io.highwater.order.admission;
 import io.github.resilience4j.bulkhead.Bulkhead;
 import io.github.resilience4j.bulkhead.BulkheadConfig;
 import io.github.resilience4j.bulkhead.BulkheadFullException;
-import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.Outages;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -65,7 +65,7 @@ final class PlacementBulkhead {
             unansweredSince.set(Instant.MAX);
             return placed;
         } catch (RuntimeException e) {
-            if (Failure.of(e) == Failure.INFRASTRUCTURE) {
+            if (Outages.isOutage(e)) {
                 unansweredSince.compareAndSet(Instant.MAX, clock.instant());
             } else {
                 unansweredSince.set(Instant.MAX);

@@ -258,7 +258,7 @@ public class Order extends Aggregate<UUID> {
     }
 
     /// Returns the request to cancel, if there was one.
-    public Optional<Cancellation> cancelled() {
+    public Optional<Cancellation> cancellation() {
         return Optional.ofNullable(cancellation);
     }
 

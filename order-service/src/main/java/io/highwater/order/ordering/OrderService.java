@@ -67,7 +67,7 @@ public class OrderService {
         return orders.findForUpdate(id).map(order -> {
             var result = order.cancel(requester, clock.instant(), UuidV7.next(clock));
             if (result instanceof RequestResult.Accepted) {
-                var request = order.cancelled().orElseThrow();
+                var request = order.cancellation().orElseThrow();
                 events.publish(request.eventId(), order.eventOf(request));
                 AfterCommit.run(() -> LOG.info("{} asks to cancel the order", requester.nameFor(order)));
             }

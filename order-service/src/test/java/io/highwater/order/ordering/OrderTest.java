@@ -125,7 +125,7 @@ class OrderTest {
         assertThat(alternative(order.requestReturn("", T2, E0))).isEqualTo(Alternative.CANCEL);
         assertThat(order.cancel(Requester.customer("too slow"), T1, E1)).isEqualTo(new Accepted(order));
 
-        assertThat(order.eventOf(order.cancelled().orElseThrow()))
+        assertThat(order.eventOf(order.cancellation().orElseThrow()))
                 .isEqualTo(new CancellationRequested(id, "alice", "too slow", T1));
         assertThat(order.cancel(Requester.customer(""), T2, E2)).isEqualTo(new Duplicate(order));
     }

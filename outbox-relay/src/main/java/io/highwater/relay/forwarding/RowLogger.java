@@ -19,7 +19,7 @@ final class RowLogger {
                 .addKeyValue("offset", metadata.hasOffset() ? metadata.offset() : -1)
                 .addKeyValue("type", row.type())
                 .addKeyValue("id", row.id())
-                .addKeyValue("orderId", row.correlationId())
+                .addKeyValue("correlationId", row.correlationId())
                 .addKeyValue("traceparent", row.traceparent())
                 .log("forwarded");
     }

@@ -1,7 +1,7 @@
 package io.highwater.payment.credit;
 
 import io.highwater.ledger.LedgerHeaders;
-import io.highwater.ledger.internal.SetTimes;
+import io.highwater.ledger.SetTimes;
 import io.highwater.outbox.Outbox;
 import java.time.Clock;
 import java.util.Optional;

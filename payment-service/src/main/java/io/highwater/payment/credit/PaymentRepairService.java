@@ -12,7 +12,7 @@ import io.highwater.ledger.LoggedMessage;
 import io.highwater.ledger.PaymentEntry;
 import io.highwater.ledger.PaymentRepair;
 import io.highwater.ledger.RepairRefusedException;
-import io.highwater.ledger.internal.SetTimes;
+import io.highwater.ledger.SetTimes;
 import io.highwater.outbox.Outbox;
 import io.highwater.outbox.participant.SagaSteps;
 import java.time.Instant;
@@ -106,7 +106,9 @@ public class PaymentRepairService {
         var lost = false;
         for (var message : replies) {
             var reply = message.as(PaymentReply.class);
-            lost |= steps.restore(reply.sagaId(), stepOf(reply), message.id(), reply);
+            lost |= reply instanceof PaymentVoided
+                    ? steps.restoreCompensation(reply.sagaId(), stepOf(reply), message.id(), reply)
+                    : steps.restore(reply.sagaId(), stepOf(reply), message.id(), reply);
         }
         return lost;
     }
@@ -115,9 +117,8 @@ public class PaymentRepairService {
         return switch (reply) {
             case PaymentDeclined declined
             when PaymentService.CAPTURE_REFUSALS.contains(declined.reason()) -> PaymentService.CAPTURE;
-            case PaymentAuthorized _, PaymentDeclined _ -> PaymentService.AUTHORIZE;
+            case PaymentAuthorized _, PaymentDeclined _, PaymentVoided _ -> PaymentService.AUTHORIZE;
             case PaymentCaptured _ -> PaymentService.CAPTURE;
-            case PaymentVoided _ -> PaymentService.VOID;
             case PaymentRefunded _, RefundDeclined _ -> PaymentService.REFUND;
         };
     }

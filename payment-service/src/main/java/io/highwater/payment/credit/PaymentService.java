@@ -1,5 +1,6 @@
 package io.highwater.payment.credit;
 
+import io.highwater.contracts.Topics;
 import io.highwater.contracts.payments.PaymentAuthorized;
 import io.highwater.contracts.payments.PaymentCaptured;
 import io.highwater.contracts.payments.PaymentDeclined;
@@ -30,7 +31,6 @@ public class PaymentService {
     // The names of the steps in `saga_step`.
     static final String AUTHORIZE = "authorize";
     static final String CAPTURE = "capture";
-    static final String VOID = "void";
     static final String REFUND = "refund";
 
     /// The decline reasons that occur only for a capture, never for an authorization.
@@ -71,10 +71,6 @@ public class PaymentService {
     }
 
     private PaymentReply authorizeOnce(UUID sagaId, UUID orderId, String userId, long amountCents) {
-        if (payments.findById(sagaId).isPresent()) {
-            AfterCommit.run(() -> LOG.atInfo().log("payment was cancelled before it arrived"));
-            return new PaymentDeclined(sagaId, orderId, "CANCELLED", "the payment was cancelled before it arrived");
-        }
         var credit = creditForUpdate(userId);
         if (!credit.covers(amountCents)) {
             return decline(sagaId, orderId, credit, amountCents);
@@ -130,7 +126,8 @@ public class PaymentService {
     /// Compensates an authorization: releases its amount, or blocks an authorization that arrives later.
     @Transactional
     public void voidPayment(UUID sagaId, UUID orderId) {
-        steps.executeOnce(sagaId, VOID, PaymentReply.class, () -> voidOnce(sagaId, orderId));
+        // The payment says what is held, whatever the step's outcome: an operator can book one for a skipped step.
+        steps.compensate(Topics.SAGA_REPLIES, sagaId, AUTHORIZE, PaymentReply.class, _ -> voidOnce(sagaId, orderId));
     }
 
     private PaymentReply voidOnce(UUID sagaId, UUID orderId) {

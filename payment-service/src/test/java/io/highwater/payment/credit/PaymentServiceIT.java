@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.highwater.contracts.payments.PaymentAuthorized;
 import io.highwater.contracts.payments.PaymentCaptured;
+import io.highwater.contracts.payments.PaymentVoided;
 import io.highwater.ledger.LedgerJson;
 import io.highwater.ledger.LimitRepair;
 import io.highwater.ledger.LoggedMessage;
@@ -26,12 +27,15 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Tests the saga steps on a real database. Replies are read from the outbox.
@@ -80,11 +84,10 @@ class PaymentServiceIT {
     }
 
     @Test
-    void theOrderOfANewCustomerTakesTwentyRoundTrips(@Autowired MeterRegistry meters) {
-        new Trips(20, 2).assertTakenBy(meters, () -> {
+    void theOrderOfANewCustomerTakesNineteenRoundTrips(@Autowired MeterRegistry meters) {
+        new Trips(19, 2).assertTakenBy(meters, () -> {
             var id = UUID.randomUUID();
-            paymentService.authorize(
-                    id, id, "new-" + id, 1); // step, payment, credit, the new credit, the writes, commit
+            paymentService.authorize(id, id, "new-" + id, 1); // step, credit, the new credit, the writes, commit
             paymentService.capture(id, id); // step, payment, credit, the writes, commit
         });
     }
@@ -145,7 +148,8 @@ class PaymentServiceIT {
         assertThat(Statements.of(() -> paymentService.capture(saga, order))).hasSize(8);
         assertThat(Statements.of(() -> paymentService.refund(saga, order))).hasSize(8);
         assertThat(Statements.of(() -> paymentService.voidPayment(other, other)))
-                .hasSize(8);
+                .as("and one for the reply of the step that it compensates")
+                .hasSize(9);
     }
 
     @Test
@@ -227,8 +231,40 @@ class PaymentServiceIT {
         paymentService.authorize(saga, order, user, 600);
 
         assertCredit(1000, 0, 0);
-        assertThat(replies()).containsExactly("PaymentVoided.v1", "PaymentDeclined.v1");
-        assertThat(lastReply()).contains("CANCELLED");
+        assertThat(replies()).containsExactly("PaymentVoided.v1");
+    }
+
+    @Test
+    void aVoidThatAnEarlierReleaseStoredStillBlocksAndIsAnsweredAgain(@Autowired DataSource database) {
+        paymentService.voidPayment(saga, order);
+        jdbc.sql("DELETE FROM saga_step WHERE saga_id = ? AND step <> 'undo:authorize'")
+                .param(saga)
+                .update();
+        jdbc.sql("UPDATE saga_step SET step = 'void' WHERE saga_id = ?")
+                .param(saga)
+                .update();
+
+        new ResourceDatabasePopulator(new ClassPathResource("db/migration/V5__compensations.sql")).execute(database);
+        paymentService.authorize(saga, order, user, 600);
+        paymentService.voidPayment(saga, order);
+
+        assertCredit(1000, 0, 0);
+        assertThat(column("id")).hasSize(2).containsOnly(column("id").getFirst());
+    }
+
+    @Test
+    void aRepairedVoidBlocksItsAuthorization(@Autowired PaymentRepairService repairs) {
+        var voided = logged(new PaymentVoided(saga, order));
+        repairs.repair(new PaymentRepair(
+                PaymentEntry.State.MISSING,
+                new PaymentEntry(order, saga, "", 0, PaymentEntry.State.VOIDED, Instant.now()),
+                List.of(voided)));
+
+        paymentService.authorize(saga, order, user, 600);
+        paymentService.voidPayment(saga, order);
+
+        assertCredit(1000, 0, 0);
+        assertThat(column("id")).containsExactly(voided.id().toString());
     }
 
     @Test

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
         description = {
             "",
             "Copies all records while the platform runs, stops it for a moment, copies the rest, and starts it on the"
-                    + " other cluster. No event is lost or handled twice: see docs/running-on-kafka.md.",
+                    + " other cluster. No event is lost, and consumer groups resume where they were: see docs/running-on-kafka.md.",
             ""
         })
 final class MoveCommand extends PlatformCommand {

@@ -9,6 +9,7 @@ import io.highwater.orchestrator.order.OrderSaga;
 import io.highwater.orchestrator.order.ReturnSaga;
 import io.highwater.orchestrator.order.SagaRepairService;
 import io.highwater.outbox.housekeeping.Expiry;
+import io.highwater.saga.SagaErased;
 import io.highwater.saga.SagaRecovery;
 import io.highwater.saga.Sagas;
 import io.highwater.saga.engine.SagaStatus;
@@ -16,6 +17,7 @@ import io.highwater.saga.store.SagaViews;
 import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Declares the ledgers through which `./highwater reconcile` reads and repairs the sagas of orders and returns.
@@ -49,15 +51,28 @@ class LedgerConfiguration {
                 new SagaRepairService(sagas, views, recovery)::ofReturn);
     }
 
+    /// Keeps an erased saga in the ledger, without its data.
+    @EventListener
+    void on(SagaErased saga) {
+        jdbc.sql("INSERT INTO erased_saga VALUES (:type, :businessKey, :sagaId) ON CONFLICT DO NOTHING")
+                .paramSource(saga)
+                .update();
+    }
+
     private List<SagaEntry> read(String type, Selection selection) {
         // These columns suffice for a finished saga, which nearly all are. The others are loaded below.
+        // With a condition inside the union, PostgreSQL would sort all sagas for each page.
         var query = """
             SELECT business_key AS key, business_key AS order_id, saga_id, status AS state, step,
                 status = 'REJECTED' AS failed, '[]'::json AS awaited_commands
-            FROM saga_instance WHERE type = '%s'\
-            """.formatted(type);
+            FROM (SELECT type, business_key, saga_id, status, step FROM saga_instance
+                UNION ALL SELECT type, business_key, saga_id, '%2$s'::varchar, ''::varchar FROM erased_saga) saga
+            WHERE type = '%1$s' AND (status <> '%2$s'
+                OR NOT EXISTS (SELECT FROM saga_instance WHERE type = saga.type AND business_key = saga.business_key))\
+            """.formatted(type, SagaEntry.ERASED);
         return selection.read(jdbc, query, "text", SagaEntry.class).stream()
-                .map(row -> SagaStatus.valueOf(row.state()).isFinal()
+                .map(row -> row.state().equals(SagaEntry.ERASED)
+                                || SagaStatus.valueOf(row.state()).isFinal()
                         ? row
                         : views.get(type, row.key())
                                 .map(SagaRepairService::entryOf)

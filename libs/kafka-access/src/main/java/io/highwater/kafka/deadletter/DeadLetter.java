@@ -21,7 +21,7 @@ import org.apache.kafka.common.record.TimestampType;
 /// A record in a dead letter topic: the original key, value and headers, plus the [DeadLetterHeaders].
 public record DeadLetter(ConsumerRecord<byte[], byte[]> record) {
 
-    /// The headers in which spring-kafka, Kafka Connect and order-insights give the cause.
+    /// The headers in which spring-kafka, Kafka Connect and a Streams application give the cause.
     private static final List<String> CAUSES =
             List.of(DeadLetterHeaders.MESSAGE, "__connect.errors.exception.message", "insights_cause");
 
@@ -36,7 +36,7 @@ public record DeadLetter(ConsumerRecord<byte[], byte[]> record) {
         return DeadLetterId.of(originalPartition(), originalOffset(), originalTimestamp(), group);
     }
 
-    /// Returns the position in the dead letter topic, such as `orders_events-dlt-2@15`.
+    /// Returns the position in the dead letter topic, such as `loans-dlt-2@15`.
     public String place() {
         return "%s-%s@%s".formatted(record.topic(), record.partition(), record.offset());
     }

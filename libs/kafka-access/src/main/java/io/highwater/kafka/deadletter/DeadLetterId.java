@@ -19,7 +19,7 @@ public record DeadLetterId(long bits) {
         return new DeadLetterId(hash((partition + "@" + offset + " " + timestampMs + " " + group).getBytes(UTF_8)));
     }
 
-    /// Identifies a dead letter that names no group by its first position, such as `orders_events-dlt-2@15`.
+    /// Identifies a dead letter that names no group by its first position, such as `loans-dlt-2@15`.
     static DeadLetterId ofPlace(String place) {
         return new DeadLetterId(hash(place.getBytes(UTF_8)));
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param action `redrive` or `discard`
 /// @param topic the dead letter topic
-/// @param record the original position, such as `orders_events-2@15`
+/// @param record the original position, such as `loans-2@15`
 /// @param failedAtMs the failure that the operator has seen. A later failure of the same record waits anew
 /// @param request null for a discard
 record Decision(

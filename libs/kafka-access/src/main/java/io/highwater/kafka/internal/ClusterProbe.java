@@ -27,8 +27,6 @@ public final class ClusterProbe {
     /// The default request timeout. On a busy machine, starting the client alone takes seconds.
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(10);
 
-    private static final String TOPIC_OF_THE_SHOP = "orders_events";
-
     private final String bootstrapServers;
     private final Map<String, Object> client;
 
@@ -44,11 +42,6 @@ public final class ClusterProbe {
         client.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
         client.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) answerWithin.toMillis());
         client.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) answerWithin.toMillis());
-    }
-
-    /// Calls [#complaint(Optional)] with a topic of the shop.
-    public Optional<String> complaint() throws InterruptedException {
-        return complaint(Optional.of(TOPIC_OF_THE_SHOP));
     }
 
     /// Checks only the addresses and the login, for a user that has the ACLs of a single service.

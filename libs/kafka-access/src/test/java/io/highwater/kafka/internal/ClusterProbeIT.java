@@ -83,7 +83,7 @@ class ClusterProbeIT {
         // The broker never responds, so a short timeout suffices.
         var probe = new ClusterProbe(kafka.bootstrapServers(), Map.of(), Duration.ofSeconds(1));
 
-        assertThat(probe.complaint())
+        assertThat(probe.complaint(Optional.of("loans")))
                 .hasValueSatisfying(text -> assertThat(text).contains("HIGHWATER_KAFKA_SECURITY_PROTOCOL"));
     }
 
@@ -91,8 +91,9 @@ class ClusterProbeIT {
     void nobodyThereIsSaidAtOnceForEachAddress() throws InterruptedException {
         int closed = ReservedPorts.take();
 
-        Optional<String> complaint =
-                new ClusterProbe("127.0.0.1:%s, kafka.invalid:9092,nonsense".formatted(closed), Map.of()).complaint();
+        Optional<String> complaint = new ClusterProbe(
+                        "127.0.0.1:%s, kafka.invalid:9092,nonsense".formatted(closed), Map.of())
+                .complaint(Optional.of("loans"));
 
         assertThat(complaint)
                 .hasValueSatisfying(text -> assertThat(text)
@@ -100,7 +101,7 @@ class ClusterProbeIT {
     }
 
     private static Optional<String> complaint(Map<String, String> client) throws InterruptedException {
-        return new ClusterProbe(kafka.bootstrapServers(), client).complaint();
+        return new ClusterProbe(kafka.bootstrapServers(), client).complaint(Optional.of("loans"));
     }
 
     private static Map<String, String> user(String name, String password) {

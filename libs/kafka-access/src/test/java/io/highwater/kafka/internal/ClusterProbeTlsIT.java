@@ -13,6 +13,7 @@ import java.security.KeyStore;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -95,7 +96,8 @@ class ClusterProbeTlsIT {
                         "PRIVATE KEY",
                         keys.getKey("ann", Certificates.PASSWORD.toCharArray()).getEncoded()));
 
-        assertThat(new ClusterProbe(kafka.bootstrapServers(), AccessSettings.clientProperties(text)).complaint())
+        assertThat(new ClusterProbe(kafka.bootstrapServers(), AccessSettings.clientProperties(text))
+                        .complaint(Optional.of("loans")))
                 .isEmpty();
     }
 
@@ -113,7 +115,7 @@ class ClusterProbeTlsIT {
 
     @Test
     void aPortThatWantsTlsIsSaidToAClientWithout() throws InterruptedException {
-        assertThat(new ClusterProbe(kafka.bootstrapServers(), Map.of()).complaint())
+        assertThat(new ClusterProbe(kafka.bootstrapServers(), Map.of()).complaint(Optional.of("loans")))
                 .hasValueSatisfying(text -> assertThat(text).contains("HIGHWATER_KAFKA_SECURITY_PROTOCOL"));
     }
 
@@ -122,7 +124,8 @@ class ClusterProbeTlsIT {
         var wrong = new HashMap<>(complete);
         wrong.put("ssl.truststore.location", "/no/such/store.p12");
 
-        assertThat(new ClusterProbe(kafka.bootstrapServers(), AccessSettings.clientProperties(wrong)).complaint())
+        assertThat(new ClusterProbe(kafka.bootstrapServers(), AccessSettings.clientProperties(wrong))
+                        .complaint(Optional.of("loans")))
                 .hasValueSatisfying(text -> assertThat(text).contains("/no/such/store.p12"));
     }
 
@@ -143,7 +146,7 @@ class ClusterProbeTlsIT {
             client.remove(setting);
         }
         return new ClusterProbe(kafka.bootstrapServers(), AccessSettings.clientProperties(client))
-                .complaint()
+                .complaint(Optional.of("loans"))
                 .orElse("");
     }
 }

@@ -15,7 +15,7 @@ public interface Erasure {
     /// Erases, in transactions of its own. It waits up to ten seconds for the relay to confirm the outbox rows, and
     /// reads the dead letter topics. A repetition is harmless, and finishes what a failure has interrupted.
     ///
-    /// @param keys 1 to 1,000 keys of 1 to 256 characters, such as the ids of a customer and of their orders
+    /// @param keys 1 to 1,000 keys of 1 to 256 characters, such as the ids of a customer and of their trips
     /// @throws ErasureRefusedException if a saga with one of the keys has not ended. Nothing is erased then
     /// @throws IllegalStateException in a transaction
     ErasureReport erase(Collection<String> keys);

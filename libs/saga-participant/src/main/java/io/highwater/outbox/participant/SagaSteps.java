@@ -213,6 +213,16 @@ public class SagaSteps {
         return true;
     }
 
+    /// Like [#restore], for the reply of a compensation. It also blocks the step, unless that has a reply.
+    ///
+    /// @param step the name passed to `compensate`
+    @Transactional(propagation = Propagation.MANDATORY)
+    public boolean restoreCompensation(UUID sagaId, String step, UUID replyId, Object reply) {
+        var id = new StepId(sagaId, step);
+        stored.block(id);
+        return restore(sagaId, id.compensation().name(), replyId, reply);
+    }
+
     private <R> void execute(String replyTopic, StepId step, Class<R> replies, Supplier<? extends R> action) {
         if (stored.claim(step, replyTopic)) {
             stored.reply(step, replyTopic, action.get());

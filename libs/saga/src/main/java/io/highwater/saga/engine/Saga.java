@@ -12,7 +12,7 @@ import java.util.UUID;
 /// One running saga.
 ///
 /// @param id the saga id, which is the record key of its commands
-/// @param businessKey identifies the saga's subject, such as an order; one saga of a type has it at a time
+/// @param businessKey identifies the saga's subject, such as a trip; one saga of a type has it at a time
 /// @param data the saga's data as of the beginning of its current stage
 /// @param replies the replies that change the data, and early messages for waits, keyed by leg and step:
 ///     `ACTION/book-hotel`. The engine also keeps the elements of a [ForEach] here

@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
-/// Counts the round trips and transactions of the service's connection pool. `./highwater load` prints them per order.
+/// Counts the round trips and transactions of the service's connection pool. `./highwater load` prints them.
 @AutoConfiguration
 @ConditionalOnBooleanProperty("highwater.jdbc.metrics")
 public final class JdbcMetricsAutoConfiguration {

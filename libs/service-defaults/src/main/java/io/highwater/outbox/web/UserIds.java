@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.springframework.http.HttpStatus;
 
-/// Validates user ids. All services share the format, so that a user who can order can also pay and be notified.
+/// Validates user ids. All services share the format, so that a user of one is valid in the others.
 ///
-/// Ids come from identity providers, such as `auth0|5f7c8e`, `anna.mueller+shop@example.com` or `us-east-1:9f0a`. They
+/// Ids come from identity providers, such as `auth0|5f7c8e`, `anna.mueller+news@example.com` or `us-east-1:9f0a`. They
 /// are never parsed.
 public final class UserIds {
     /// Allows letters and digits of any script, and the punctuation of email addresses, URIs and Base64. Excludes

@@ -99,7 +99,7 @@ public final class Violations {
                 field, cause.getMessage(), value instanceof Collection<?> list ? list.size() + " " + field : value);
     }
 
-    /// Returns a sort key: `[1, 3, 0]` for `lines[3].sku` if `lines` is the second component and `sku` the first.
+    /// Returns a sort key: `[1, 3, 0]` for `legs[3].city` if `legs` is the second component and `city` the first.
     private static int[] position(Class<?> body, ObjectError error) {
         var position = new ArrayList<Integer>();
         var type = ResolvableType.forClass(body);

@@ -69,7 +69,7 @@ class LogPatternTest {
         layout.setPattern(environment.getProperty("logging.pattern.console"));
         layout.start();
         var event = new LoggingEvent("", context.getLogger("Orders"), Level.INFO, message, thrown, new Object[0]);
-        event.setMDCPropertyMap(Map.of("orderId", orderId, "traceId", "0af7"));
+        event.setMDCPropertyMap(Map.of("correlationId", orderId, "traceId", "0af7"));
         event.setKeyValuePairs(List.of(pairs));
         return layout.doLayout(event);
     }

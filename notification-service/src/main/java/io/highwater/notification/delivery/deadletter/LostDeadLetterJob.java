@@ -3,7 +3,7 @@ package io.highwater.notification.delivery.deadletter;
 import io.highwater.notification.delivery.DeliveryRepository;
 import io.highwater.notification.delivery.DeliverySettings;
 import io.highwater.notification.mode.DeadLetterWorkerMode;
-import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.Outages;
 import java.time.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,21 +28,18 @@ class LostDeadLetterJob {
         this.clock = clock;
     }
 
-    /// Does nothing while the database is down; the next run catches up.
     @Scheduled(fixedDelayString = "${highwater.notification.delivery.lost-scan:30s}")
-    void scheduleRetries() {
-        try {
-            var now = clock.instant();
-            var taken = deliveries.scheduleRetriesDueBefore(now.minus(settings.lostAfter()), now);
-            if (taken > 0) {
-                LOG.atWarn()
-                        .addKeyValue("deliveries", taken)
-                        .log("scheduled the retry of {} deliveries whose dead letter never arrived", taken);
-            }
-        } catch (RuntimeException e) {
-            if (Failure.of(e) != Failure.INFRASTRUCTURE) {
-                throw e;
-            }
+    void run() {
+        Outages.skipDuringOutage(this::scheduleRetries);
+    }
+
+    private void scheduleRetries() {
+        var now = clock.instant();
+        var scheduled = deliveries.scheduleRetriesDueBefore(now.minus(settings.lostAfter()), now);
+        if (scheduled > 0) {
+            LOG.atWarn()
+                    .addKeyValue("deliveries", scheduled)
+                    .log("scheduled the retry of {} deliveries whose dead letter never arrived", scheduled);
         }
     }
 }

@@ -40,24 +40,24 @@ public class RedriveService {
     /// Redrives up to `limit` selected dead letters. A selection by ids is all or nothing; a selection by criteria
     /// skips ineligible deliveries.
     @Transactional
-    public Outcome redrive(Redrive order, Filter selection, int limit, boolean dryRun) {
+    public Outcome redrive(Redrive request, Filter selection, int limit, boolean dryRun) {
         var found = redrives.lock(selection, limit);
         var outcome = new Outcome(
                 found.stream()
-                        .filter(each -> unfit(each).isEmpty())
+                        .filter(each -> objectionTo(each).isEmpty())
                         .map(Candidate::deliveryId)
                         .toList(),
                 refusals(found, selection));
         var refused = !selection.ids().isEmpty() && !outcome.heldBack().isEmpty();
         if (!dryRun && !refused && !outcome.deliveries().isEmpty()) {
-            redrives.start(order, outcome.deliveries());
+            redrives.start(request, outcome.deliveries());
             LOG.atInfo()
-                    .addKeyValue("redriveId", order.redriveId())
-                    .addKeyValue("operator", order.operator())
+                    .addKeyValue("redriveId", request.redriveId())
+                    .addKeyValue("operator", request.operator())
                     .addKeyValue("deliveries", outcome.deliveries().size())
                     .log(
                             "{} redrives {} dead letters",
-                            order.operator(),
+                            request.operator(),
                             outcome.deliveries().size());
         }
         return outcome;
@@ -65,7 +65,7 @@ public class RedriveService {
 
     /// Ends these parked deliveries as undeliverable, unless one of them is not parked.
     @Transactional
-    public Outcome discard(Redrive order, Filter parked) {
+    public Outcome discard(Redrive request, Filter parked) {
         var found = redrives.lock(parked, parked.ids().size()).stream()
                 .map(Candidate::deliveryId)
                 .toList();
@@ -74,10 +74,10 @@ public class RedriveService {
                 .map(id -> notFound(id, parked))
                 .toList();
         if (refusals.isEmpty()) {
-            redrives.discard(order, found);
+            redrives.discard(request, found);
             LOG.atInfo()
-                    .addKeyValue("operator", order.operator())
-                    .log("{} discards {} parked deliveries", order.operator(), found.size());
+                    .addKeyValue("operator", request.operator())
+                    .log("{} discards {} parked deliveries", request.operator(), found.size());
         }
         return new Outcome(found, refusals);
     }
@@ -94,13 +94,13 @@ public class RedriveService {
         var ids = named.isEmpty() ? byId.keySet() : named;
         return ids.stream()
                 .flatMap(id -> Optional.ofNullable(byId.get(id))
-                        .map(candidate -> unfit(candidate).map(reason -> new Refusal(id, reason, false)))
+                        .map(candidate -> objectionTo(candidate).map(reason -> new Refusal(id, reason, false)))
                         .orElseGet(() -> Optional.of(notFound(id, selection)))
                         .stream())
                 .toList();
     }
 
-    private Optional<String> unfit(Candidate candidate) {
+    private Optional<String> objectionTo(Candidate candidate) {
         if (!candidate.status().isDeadLetter()) {
             return Optional.of("is %s and no dead letter; GET /dlq lists those".formatted(candidate.status()));
         }

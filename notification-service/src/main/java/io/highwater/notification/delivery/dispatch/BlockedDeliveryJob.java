@@ -5,7 +5,7 @@ import io.highwater.notification.delivery.DeliveryRepository;
 import io.highwater.notification.delivery.DeliveryStatus;
 import io.highwater.notification.delivery.DueDeliveries;
 import io.highwater.notification.mode.WorkerMode;
-import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.Outages;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -32,23 +32,20 @@ class BlockedDeliveryJob {
         this.clock = clock;
     }
 
-    /// Does nothing while the database is down; the next run catches up.
     @Scheduled(fixedDelayString = "2s")
-    void postpone() {
-        var channels = Stream.of(Channel.values()).map(Channel::name).toArray(String[]::new);
+    void run() {
+        Outages.skipDuringOutage(this::postpone);
+    }
+
+    private void postpone() {
         var now = clock.instant();
-        try {
-            if (!due.exist(DeliveryStatus.PENDING, now.minus(USUAL_WAIT))) {
-                return;
-            }
-            int postponed;
-            do {
-                postponed = deliveries.postponeBlocked(channels, now.minus(USUAL_WAIT), now, BATCH_SIZE);
-            } while (postponed >= BATCH_SIZE / 2);
-        } catch (RuntimeException e) {
-            if (Failure.of(e) != Failure.INFRASTRUCTURE) {
-                throw e;
-            }
+        if (!due.exist(DeliveryStatus.PENDING, now.minus(USUAL_WAIT))) {
+            return;
         }
+        var channels = Stream.of(Channel.values()).map(Channel::name).toArray(String[]::new);
+        int postponed;
+        do {
+            postponed = deliveries.postponeBlocked(channels, now.minus(USUAL_WAIT), now, BATCH_SIZE);
+        } while (postponed >= BATCH_SIZE / 2);
     }
 }

@@ -7,8 +7,8 @@ import io.highwater.notification.delivery.DeliveryDueEvent;
 import io.highwater.notification.delivery.DeliverySettings;
 import io.highwater.notification.delivery.DeliveryStatus;
 import io.highwater.notification.delivery.DueDeliveries;
-import io.highwater.outbox.internal.outage.Failure;
-import io.highwater.outbox.internal.outage.OutageLog;
+import io.highwater.outbox.LogText;
+import io.highwater.outbox.Outages;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,10 +23,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /// Dispatches due deliveries in cycles: leases as many as the providers have capacity for, and attempts each on its own
@@ -34,6 +34,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 /// because only the oldest can be leased. The next cycle stores all outcomes in one batch.
 ///
 /// Thread-safety: all methods from any thread; only the dispatcher's own thread leases.
+@Component
 class DeliveryDispatcher implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryDispatcher.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
@@ -48,14 +49,11 @@ class DeliveryDispatcher implements SmartLifecycle {
     private final DeliveryTracing tracing;
     private final DeliverySettings settings;
     private final Clock clock;
-    private final OutageLog outages;
     private final InFlightAttempts inFlight = new InFlightAttempts();
-
-    /// The lock that is held from reading the capacities until the leased attempts have started.
-    private final ReentrantLock leasing = new ReentrantLock();
 
     private volatile ExecutorService attempts = newThreads();
     private volatile boolean running;
+    private boolean isDatabaseDown;
 
     /// @param dueStatus the status that this process dispatches: `PENDING` for first attempts, or `RETRYING`
     DeliveryDispatcher(
@@ -67,8 +65,7 @@ class DeliveryDispatcher implements SmartLifecycle {
             AttemptLogger attemptLogger,
             DeliveryTracing tracing,
             DeliverySettings settings,
-            Clock clock,
-            OutageLog outages) {
+            Clock clock) {
         this.dueStatus = dueStatus;
         this.due = due;
         this.cycle = cycle;
@@ -78,7 +75,6 @@ class DeliveryDispatcher implements SmartLifecycle {
         this.tracing = tracing;
         this.settings = settings;
         this.clock = clock;
-        this.outages = outages;
     }
 
     private static ExecutorService newThreads() {
@@ -97,11 +93,8 @@ class DeliveryDispatcher implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
+        inFlight.requestCycle();
         try {
-            if (leasing.tryLock(1, TimeUnit.SECONDS)) { // Lets a running cycle start its attempts.
-                leasing.unlock();
-            }
-            attempts.shutdown();
             if (!attempts.awaitTermination(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 attempts.shutdownNow();
             }
@@ -129,6 +122,9 @@ class DeliveryDispatcher implements SmartLifecycle {
         try {
             while (running || !attempts.isTerminated()) {
                 open.addAll(inFlight.awaitCycle(timeout));
+                if (!running) {
+                    attempts.shutdown(); // On this thread, so that an earlier cycle has started all that it leased.
+                }
                 timeout = runCycle(open) ? settings.poll() : Duration.ZERO;
             }
         } catch (InterruptedException _) {
@@ -140,14 +136,14 @@ class DeliveryDispatcher implements SmartLifecycle {
     private boolean runCycle(List<PendingOutcome> open) throws InterruptedException {
         try {
             if (!open.isEmpty() || due.exist(dueStatus, clock.instant())) {
-                storeAndLease(open);
+                storeAndLease(open, capacities());
             }
-            outages.up();
+            logRecovery();
             open.clear();
             return true;
         } catch (RuntimeException e) { // the loop must survive a database outage
             logFailure(e);
-            if (Failure.of(e) == Failure.DEFECT) {
+            if (!Outages.isOutage(e)) {
                 open.forEach(this::storeAlone);
             }
             open.removeIf(this::isGivenUp);
@@ -156,18 +152,9 @@ class DeliveryDispatcher implements SmartLifecycle {
         }
     }
 
-    private void storeAndLease(Collection<PendingOutcome> settled) {
-        leasing.lock();
-        try {
-            runCycle(settled, capacities());
-        } finally {
-            leasing.unlock();
-        }
-    }
-
-    private void runCycle(Collection<PendingOutcome> settled, Map<Channel, Integer> capacities) {
+    private void storeAndLease(Collection<PendingOutcome> settled, Map<Channel, Integer> capacities) {
         var result = cycle.run(dueStatus, settled, capacities);
-        outages.up();
+        logRecovery();
         for (var outcome : settled) {
             if (result.erased().contains(outcome.deliveryId())) {
                 outcome.stored().cancel(false);
@@ -181,9 +168,9 @@ class DeliveryDispatcher implements SmartLifecycle {
     /// Stores one outcome in its own transaction, so that an outcome that fails does not block the others.
     private void storeAlone(PendingOutcome outcome) {
         try {
-            runCycle(List.of(outcome), Map.of());
+            storeAndLease(List.of(outcome), Map.of());
         } catch (RuntimeException e) {
-            if (Failure.of(e) == Failure.DEFECT) {
+            if (!Outages.isOutage(e)) {
                 outcome.stored().completeExceptionally(e);
             }
         }
@@ -219,11 +206,11 @@ class DeliveryDispatcher implements SmartLifecycle {
     private void attempt(LeasedDelivery leased) {
         var delivery = leased.delivery();
         attempts.execute(
-                () -> tracing.run(delivery.notification(), () -> attemptLogger.log(delivery, storing(leased))));
+                () -> tracing.run(delivery.notification(), () -> attemptLogger.log(delivery, sendAndQueue(leased))));
     }
 
     /// Makes the attempt and queues its outcome. After an exception the lease expires, so it counts as cut off.
-    private Future<Optional<Delivery>> storing(LeasedDelivery leased) {
+    private Future<Optional<Delivery>> sendAndQueue(LeasedDelivery leased) {
         var outcome = Optional.<PendingOutcome>empty();
         try {
             outcome = Optional.of(new PendingOutcome(
@@ -237,10 +224,18 @@ class DeliveryDispatcher implements SmartLifecycle {
     }
 
     private void logFailure(RuntimeException e) {
-        if (Failure.of(e) == Failure.INFRASTRUCTURE) {
-            outages.down(String.valueOf(e.getMessage()));
-        } else {
+        if (!Outages.isOutage(e)) {
             LOG.atError().setCause(e).log("could not store outcomes or lease deliveries");
+        } else if (!isDatabaseDown) {
+            isDatabaseDown = true;
+            LOG.warn("waiting for the database (deliveries): {}", LogText.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void logRecovery() {
+        if (isDatabaseDown) {
+            isDatabaseDown = false;
+            LOG.info("the database (deliveries) is back");
         }
     }
 }

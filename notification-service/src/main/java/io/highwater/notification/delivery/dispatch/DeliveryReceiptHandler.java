@@ -36,23 +36,25 @@ class DeliveryReceiptHandler implements DeliveryReceiptListener {
     @Override
     @Transactional
     public void onReceipt(UUID deliveryId, int attempt, SendResult result) {
-        for (var delivery : deliveries.findForUpdate(new UUID[] {deliveryId})) {
-            var before = delivery.status();
-            var meaning = failures.reclassify(result, delivery.notification());
-            if (delivery.onReceipt(attempt, meaning, clock.instant(), retries)) {
-                if (delivery.status() != before) {
-                    failures.handle(delivery);
-                }
-                logAfterCommit(delivery, result);
+        deliveries.findForUpdate(deliveryId).ifPresent(delivery -> apply(delivery, attempt, result));
+    }
+
+    private void apply(Delivery delivery, int attempt, SendResult result) {
+        var before = delivery.status();
+        var meaning = failures.reclassify(result, delivery.notification());
+        if (delivery.onReceipt(attempt, meaning, clock.instant(), retries)) {
+            if (delivery.status() != before) {
+                failures.handle(delivery);
             }
+            logAfterCommit(delivery, result);
         }
     }
 
     private static void logAfterCommit(Delivery delivery, SendResult result) {
         var news = AttemptLogger.lastAttempt(delivery);
         var level = AttemptLogger.level(delivery);
-        try (var _ =
-                MDC.putCloseable("orderId", delivery.notification().orderId().toString())) {
+        try (var _ = MDC.putCloseable(
+                "correlationId", delivery.notification().orderId().toString())) {
             AfterCommit.run(() -> LOG.atLevel(level)
                     .addKeyValue("deliveryId", delivery.getId())
                     .addKeyValue("result", result)

@@ -20,7 +20,7 @@ class DeliveryTracing {
     }
 
     void run(Notification notification, Runnable work) {
-        try (var _ = MDC.putCloseable("orderId", notification.orderId().toString());
+        try (var _ = MDC.putCloseable("correlationId", notification.orderId().toString());
                 var _ = MDC.putCloseable("userId", notification.userId())) {
             runInSpan(notification, work);
         }

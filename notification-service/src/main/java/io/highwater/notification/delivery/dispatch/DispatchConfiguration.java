@@ -1,23 +1,21 @@
 package io.highwater.notification.delivery.dispatch;
 
-import io.highwater.notification.channel.ProviderGateway;
 import io.highwater.notification.delivery.Backoff;
 import io.highwater.notification.delivery.DeliveryRepository;
 import io.highwater.notification.delivery.DeliverySettings;
 import io.highwater.notification.delivery.DeliveryStatus;
-import io.highwater.notification.delivery.DueDeliveries;
 import io.highwater.notification.delivery.RetryPolicy;
 import io.highwater.notification.mode.DeadLetterWorkerMode;
 import io.highwater.notification.mode.WorkerMode;
 import io.highwater.outbox.housekeeping.Expiry;
-import io.highwater.outbox.internal.outage.OutageLog;
 import java.time.Clock;
 import java.util.random.RandomGenerator;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Configures the dispatcher of this process, the retry policy, and the retention of deliveries.
+/// Configures the status that this process's [DeliveryDispatcher] attempts, the retry policy, and the retention of
+/// deliveries.
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DeliverySettings.class)
 class DispatchConfiguration {
@@ -30,58 +28,15 @@ class DispatchConfiguration {
     }
 
     @Bean
-    OutageLog databaseOutages() {
-        return new OutageLog("the database (deliveries)");
-    }
-
-    @Bean
     @WorkerMode
-    DeliveryDispatcher firstAttempts(
-            DueDeliveries due,
-            DispatchCycle cycle,
-            DeliverySender sender,
-            ProviderGateway providers,
-            AttemptLogger attemptLogger,
-            DeliveryTracing tracing,
-            DeliverySettings settings,
-            Clock clock,
-            OutageLog databaseOutages) {
-        return new DeliveryDispatcher(
-                DeliveryStatus.PENDING,
-                due,
-                cycle,
-                sender,
-                providers,
-                attemptLogger,
-                tracing,
-                settings,
-                clock,
-                databaseOutages);
+    DeliveryStatus dispatchFirstAttempts() {
+        return DeliveryStatus.PENDING;
     }
 
     @Bean
     @DeadLetterWorkerMode
-    DeliveryDispatcher retries(
-            DueDeliveries due,
-            DispatchCycle cycle,
-            DeliverySender sender,
-            ProviderGateway providers,
-            AttemptLogger attemptLogger,
-            DeliveryTracing tracing,
-            DeliverySettings settings,
-            Clock clock,
-            OutageLog databaseOutages) {
-        return new DeliveryDispatcher(
-                DeliveryStatus.RETRYING,
-                due,
-                cycle,
-                sender,
-                providers,
-                attemptLogger,
-                tracing,
-                settings,
-                clock,
-                databaseOutages);
+    DeliveryStatus dispatchRetries() {
+        return DeliveryStatus.RETRYING;
     }
 
     /// Registers ended deliveries with the hourly clean-up.

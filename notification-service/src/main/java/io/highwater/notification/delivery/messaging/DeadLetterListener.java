@@ -2,10 +2,10 @@ package io.highwater.notification.delivery.messaging;
 
 import io.highwater.contracts.Topics;
 import io.highwater.contracts.notifications.DeliveryFailed;
+import io.highwater.notification.delivery.Delivery;
 import io.highwater.notification.delivery.DeliveryRepository;
 import io.highwater.notification.mode.DeadLetterWorkerMode;
 import io.highwater.outbox.AfterCommit;
-import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -29,21 +29,23 @@ public class DeadLetterListener {
     @KafkaListener(groupId = "notification-dead-letter-worker", topics = Topics.NOTIFICATIONS_DLQ)
     @Transactional
     public void handle(DeliveryFailed failed) {
-        var found = deliveries.findForUpdate(new UUID[] {failed.deliveryId()});
-        if (found.isEmpty()) {
-            LOG.info("dead letter ignored: there is no delivery {}", failed.deliveryId());
-        }
-        for (var delivery : found) {
-            var outcome = delivery.scheduleRetry(failed.notBefore())
-                    ? "taken from the dead letter queue"
-                    : "is no longer DEAD_LETTERED, so its dead letter is ignored";
-            AfterCommit.run(() -> LOG.atInfo()
-                    .addKeyValue("userId", failed.userId())
-                    .addKeyValue("deliveryId", failed.deliveryId())
-                    .addKeyValue("channel", failed.channel())
-                    .addKeyValue("attempt", failed.attempt())
-                    .addKeyValue("cause", failed.cause())
-                    .log("{} {}", delivery.notification().describe(), outcome));
-        }
+        deliveries
+                .findForUpdate(failed.deliveryId())
+                .ifPresentOrElse(
+                        delivery -> scheduleRetry(delivery, failed),
+                        () -> LOG.info("dead letter ignored: there is no delivery {}", failed.deliveryId()));
+    }
+
+    private static void scheduleRetry(Delivery delivery, DeliveryFailed failed) {
+        var outcome = delivery.scheduleRetry(failed.notBefore())
+                ? "taken from the dead letter queue"
+                : "is no longer DEAD_LETTERED, so its dead letter is ignored";
+        AfterCommit.run(() -> LOG.atInfo()
+                .addKeyValue("userId", failed.userId())
+                .addKeyValue("deliveryId", failed.deliveryId())
+                .addKeyValue("channel", failed.channel())
+                .addKeyValue("attempt", failed.attempt())
+                .addKeyValue("cause", failed.cause())
+                .log("{} {}", delivery.notification().describe(), outcome));
     }
 }

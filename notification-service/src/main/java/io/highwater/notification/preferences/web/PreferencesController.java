@@ -80,7 +80,9 @@ class PreferencesController {
         } catch (VersionConflictException _) {
             throw EntityTags.refusal(ifMatch);
         }
-        erasure.erase(userId);
+        if (!erasure.erase(userId).isComplete()) {
+            LOG.warn("the outbox or a dead letter still has the id {}, though no address: repeat its erasure", userId);
+        }
         LOG.info("erased the contact data and messages of {}, as {} asked", userId, Caller.name("a client"));
     }
 

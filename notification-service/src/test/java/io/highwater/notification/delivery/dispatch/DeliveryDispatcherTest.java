@@ -9,7 +9,6 @@ import static org.mockito.Mockito.when;
 import io.highwater.notification.channel.ProviderGateway;
 import io.highwater.notification.delivery.DeliverySettings;
 import io.highwater.notification.delivery.DeliveryStatus;
-import io.highwater.outbox.internal.outage.OutageLog;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -42,8 +41,7 @@ class DeliveryDispatcherTest {
                 mock(AttemptLogger.class),
                 mock(DeliveryTracing.class),
                 new DeliverySettings(NEVER, NEVER, NEVER, 1, NEVER, NEVER, 1, NEVER, Duration.ZERO),
-                Clock.systemUTC(),
-                new OutageLog("the database"));
+                Clock.systemUTC());
         dispatcher.start();
         await().atMost(TIMEOUT).until(() -> cycles.get() == 1);
 

@@ -69,7 +69,7 @@ class CustomerController {
             @PathVariable UUID id,
             @Valid @RequestBody(required = false) @Nullable ReasonRequest request,
             Errors errors) {
-        try (var _ = MDC.putCloseable("orderId", id.toString())) {
+        try (var _ = MDC.putCloseable("correlationId", id.toString())) {
             return respond(id, orderService.cancel(own(id), ReasonRequest.requesterOf(request, errors)));
         }
     }
@@ -81,7 +81,7 @@ class CustomerController {
             @PathVariable UUID id,
             @Valid @RequestBody(required = false) @Nullable ReasonRequest request,
             Errors errors) {
-        try (var _ = MDC.putCloseable("orderId", id.toString())) {
+        try (var _ = MDC.putCloseable("correlationId", id.toString())) {
             return respond(id, orderService.requestReturn(own(id), ReasonRequest.requesterOf(request, errors)));
         }
     }

@@ -82,7 +82,7 @@ class OrderController {
 
     private OrderResource place(PlaceOrderRequest.Purchase order) {
         var id = UuidV7.next(clock);
-        try (var _ = MDC.putCloseable("orderId", id.toString())) {
+        try (var _ = MDC.putCloseable("correlationId", id.toString())) {
             return switch (orderService.place(id, order.userId(), order.items())) {
                 case PlacementResult.Placed(Order placed) -> OrderResource.of(placed);
                 case PlacementResult.UnknownItems(var lines) ->
@@ -107,7 +107,7 @@ class OrderController {
 
     /// Returns the ETag. Only the history and the cancellation request of an order can change.
     private static String version(Order order) {
-        return order.history().size() + (order.cancelled().isPresent() ? "c" : "");
+        return order.history().size() + (order.cancellation().isPresent() ? "c" : "");
     }
 
     /// Returns the caller's order. Another customer's order gets the same `404` as an unknown one.

@@ -42,7 +42,7 @@ record OrderResource(
                 order.lines(),
                 order.placedAt(),
                 order.state() instanceof Sent sent ? sent.trackingNumber() : null,
-                order.cancelled()
+                order.cancellation()
                         .map(request -> CancellationResource.of(order, request))
                         .orElse(null),
                 order.history().stream()

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import io.highwater.order.ordering.Order;
 import io.highwater.order.ordering.OrderRepository;
-import io.highwater.outbox.internal.outage.Failure;
+import io.highwater.outbox.Outages;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -21,12 +21,12 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 /// order, so it polls the database several times a second while streams are open, once for all streams.
 @Component
 class OrderStreamRegistry {
-    /// Half of the server's connection limit.
+    /// Half of the connections that [OrderWaiters] leaves to other requests.
     private static final int MAX_STREAMS = 100;
-    /// Maximum lifetime of a stream, after which the client reconnects and resumes.
-    private static final Duration LONGEST = Duration.ofMinutes(5);
-    /// Keep-alive interval. A disconnected client is detected only by a write.
-    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(10);
+    /// After this time, the client reconnects and resumes.
+    private static final Duration MAX_LIFETIME = Duration.ofMinutes(5);
+    /// A disconnected client is detected only by a write.
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
     private final OrderRepository orders;
     private final Set<Stream> streams = ConcurrentHashMap.newKeySet();
@@ -43,7 +43,7 @@ class OrderStreamRegistry {
     ///
     /// @param known the number of changes that the client has already received
     SseEmitter open(Order order, int known) {
-        var emitter = new SseEmitter(LONGEST.toMillis());
+        var emitter = new SseEmitter(MAX_LIFETIME.toMillis());
         var stream = new Stream(order, emitter, known);
         emitter.onCompletion(() -> streams.remove(stream));
         emitter.onError(_ -> streams.remove(stream));
@@ -55,19 +55,15 @@ class OrderStreamRegistry {
 
     @Scheduled(fixedDelayString = "${highwater.order.stream-interval:200ms}")
     void poll() {
-        if (streams.isEmpty()) {
-            return;
+        if (!streams.isEmpty()) {
+            Outages.skipDuringOutage(this::updateAll);
         }
-        try {
-            var watched = streams.stream().map(stream -> stream.order.id()).toList();
-            var found = orders.findAllById(watched).stream().collect(toMap(Order::id, Function.identity()));
-            streams.forEach(stream -> update(stream, found.getOrDefault(stream.order.id(), stream.order)));
-        } catch (RuntimeException e) {
-            // During a database outage nothing is sent. A later poll catches up.
-            if (Failure.of(e) != Failure.INFRASTRUCTURE) {
-                throw e;
-            }
-        }
+    }
+
+    private void updateAll() {
+        var watched = streams.stream().map(stream -> stream.order.id()).toList();
+        var found = orders.findAllById(watched).stream().collect(toMap(Order::id, Function.identity()));
+        streams.forEach(stream -> update(stream, found.getOrDefault(stream.order.id(), stream.order)));
     }
 
     private void update(Stream stream, Order order) {
@@ -91,33 +87,33 @@ class OrderStreamRegistry {
     private static final class Stream {
         private final Order order;
         private final SseEmitter emitter;
-        private int told;
-        private long lastWordNs = System.nanoTime();
+        private int sent;
+        private long lastWriteNs = System.nanoTime();
 
-        Stream(Order order, SseEmitter emitter, int told) {
+        Stream(Order order, SseEmitter emitter, int sent) {
             this.order = order;
             this.emitter = emitter;
-            this.told = told;
+            this.sent = sent;
         }
 
         /// Sends the new status changes. Returns false if the stream has ended.
         synchronized boolean send(Order current) throws IOException {
-            while (told < current.history().size()) {
-                var change = current.history().get(told);
+            while (sent < current.history().size()) {
+                var change = current.history().get(sent);
                 emitter.send(SseEmitter.event()
-                        .id(String.valueOf(told + 1))
+                        .id(String.valueOf(sent + 1))
                         .data(OrderStatusEvent.of(current, change), MediaType.APPLICATION_JSON));
-                told++;
-                lastWordNs = System.nanoTime();
+                sent++;
+                lastWriteNs = System.nanoTime();
             }
             if (!current.state().status().isInProgress()) {
                 emitter.complete();
                 return false;
             }
-            if (System.nanoTime() - lastWordNs > LONGEST_SILENCE.toNanos()) {
+            if (System.nanoTime() - lastWriteNs > KEEP_ALIVE.toNanos()) {
                 emitter.send(
                         SseEmitter.event().comment("still " + current.state().status()));
-                lastWordNs = System.nanoTime();
+                lastWriteNs = System.nanoTime();
             }
             return true;
         }

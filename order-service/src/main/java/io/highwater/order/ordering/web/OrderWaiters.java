@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import io.highwater.order.ordering.Order;
 import io.highwater.order.ordering.OrderRepository;
-import io.highwater.outbox.internal.waiting.Waiters;
+import io.highwater.outbox.Waiters;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -17,7 +17,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/// Configures the AWS SDK's client to work with S3-compatible stores too. ADR 65 lists the changed defaults.
+/// Configures the AWS SDK's client to work with S3-compatible stores too. ADR 55 lists the changed defaults.
 final class S3Clients {
     private static final int ATTEMPTS = 3;
 

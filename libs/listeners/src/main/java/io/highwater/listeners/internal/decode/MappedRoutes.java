@@ -165,7 +165,7 @@ public final class MappedRoutes {
         return named.find(topic, wireName).map(route -> declared.getOrDefault(route.type(), route));
     }
 
-    /// Keeps `orders.Created` and `refunds.Created` from both reaching a class `Created`. Once both are seen, neither
+    /// Keeps `loans.Created` and `fines.Created` from both reaching a class `Created`. Once both are seen, neither
     /// does, unless it is the class's own name.
     private void requireOneFullName(String topic, String name) {
         var seen = simpleNames.note(topic, name);

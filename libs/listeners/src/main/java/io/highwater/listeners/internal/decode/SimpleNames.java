@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SimpleNames {
     private final Map<List<String>, List<String>> fullNames = new ConcurrentHashMap<>();
 
-    /// Returns `OrderPlaced` for `com.example.Orders$OrderPlaced`, and for `OrderPlaced.v1`.
+    /// Returns `BookLent` for `com.example.Loans$BookLent`, and for `BookLent.v1`.
     static String of(String type) {
         var name = MessageTypes.nameOf(type);
         return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);

@@ -40,7 +40,7 @@ public record AclCheck(List<String> topics, List<String> groups) {
                 .toList();
     }
 
-    /// Returns the first missing ACL, such as `READ on topic orders_events`. Empty if none is missing, or if the
+    /// Returns the first missing ACL, such as `READ on topic loans`. Empty if none is missing, or if the
     /// cluster does not report the authorized operations.
     Optional<String> missing(Admin admin) throws ExecutionException, InterruptedException {
         var described = admin.describeTopics(

@@ -159,7 +159,7 @@ public final class StrictJson {
         return RoundTrip.differences(given, copy, this, true);
     }
 
-    /// Returns the field and its problem, such as `Order.lines[].price is missing`. Masks the keys of maps, which may
+    /// Returns the field and its problem, such as `Trip.legs[].price is missing`. Masks the keys of maps, which may
     /// be personal data.
     ///
     /// @param name the name of the whole value

@@ -4,10 +4,13 @@ import io.highwater.outbox.Envelope;
 import io.highwater.outbox.internal.message.CurrentMessage;
 import io.highwater.outbox.internal.message.TraceContext;
 import io.highwater.saga.store.StoredSaga;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.MDC;
 
 /// Runs the work for a deadline or an operator in the saga's trace, with the saga id and business key in the MDC.
+/// The key is also the correlation id, as in the saga's messages.
 public final class SagaTracing {
     /// Width of `saga_instance.traceparent`. A standard `traceparent` header has 55 characters.
     private static final int MAX_TRACEPARENT_CHARS = 64;
@@ -40,9 +43,15 @@ public final class SagaTracing {
     }
 
     public void continueTrace(StoredSaga saga, String what, Runnable work) {
-        try (var id = MDC.putCloseable("sagaId", saga.id().toString());
-                var key = MDC.putCloseable(businessKeyName, saga.businessKey())) {
+        // A listener may have put the same keys, and logs with them afterwards.
+        var before = Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.<String, String>of());
+        MDC.put("sagaId", saga.id().toString());
+        MDC.put("correlationId", saga.businessKey());
+        MDC.put(businessKeyName, saga.businessKey());
+        try {
             spans.run(saga.traceparent(), what, work);
+        } finally {
+            MDC.setContextMap(before);
         }
     }
 }

@@ -62,9 +62,10 @@ public final class ParkedInputProcessor {
         var deliverable = parked.deliverable(
                 definitions.versions(), definitions.messageTypes().routes(), now, MAX_PER_RUN);
         deliverable.forEach(next -> deliver(next, deliverable.size() == MAX_PER_RUN, now));
-        int dropped = transactions.execute(transaction -> parked.deleteUnclaimed(now.minus(keepEarly)));
-        if (dropped > 0) {
-            LOG.warn("deleted {} parked inputs whose saga has not started within highwater.saga.keep-early", dropped);
+        for (var input : transactions.execute(_ -> parked.deleteUnclaimed(now.minus(keepEarly)))) {
+            LOG.warn(
+                    "deleted the parked input {}, whose saga has not started within highwater.saga.keep-early",
+                    LogText.of(input));
         }
         transactions.executeWithoutResult(
                 transaction -> parked.deferEarly(now.minus(SagaInputQueue.USUAL_DELAY), now, keepEarly));

@@ -183,17 +183,20 @@ public final class ParkedInputs {
 
     /// Deletes the inputs parked before this time that still have no saga, or that no definition reads any more.
     ///
-    /// @return the number of deleted inputs
-    public int deleteUnclaimed(Instant before) {
+    /// @return the kind, the type and the saga of each deleted input, for the log
+    public List<String> deleteUnclaimed(Instant before) {
         return tables.sql(jdbc, """
             DELETE FROM saga_input WHERE n = ANY (ARRAY(
                 SELECT n FROM %s
                 WHERE parked_at < :before AND s.saga_id IS NULL AND (kind <> 'UNREAD'
                     OR (saga_type, topic, message_type) NOT IN (SELECT saga_type, topic, message_type FROM saga_route))
-                FOR UPDATE OF i SKIP LOCKED))\
+                FOR UPDATE OF i SKIP LOCKED))
+            RETURNING concat_ws(' ', kind, nullif(message_type, ''), 'for', nullif(saga_type, ''),
+                coalesce(nullif(business_key, ''), saga_id::text, message_key))\
             """.formatted(WITH_SAGAS))
                 .param("before", SagaColumns.time(before))
-                .update();
+                .query((row, _) -> row.getString(1))
+                .list();
     }
 
     /// Excludes inputs from scans if they were parked before `before` and their saga has not started. The saga's

@@ -17,7 +17,8 @@ import org.springframework.transaction.support.TransactionOperations;
 /// Deletes the ended sagas of a key, with their timelines, elements and parked inputs.
 ///
 /// Thread-safety: any thread.
-public record SagaEraser(JdbcClient jdbc, Tables tables, TransactionOperations transactions) implements Eraser {
+public record SagaEraser(JdbcClient jdbc, Tables tables, TransactionOperations transactions, Listener listener)
+        implements Eraser {
     /// Includes the earlier sagas of a key that was reused. The order keeps two erasures from deadlocking.
     private static final String FIND = """
         SELECT saga_id, type, status FROM saga_instance WHERE saga_id = ANY (:ids || ARRAY(
@@ -27,6 +28,13 @@ public record SagaEraser(JdbcClient jdbc, Tables tables, TransactionOperations t
         """.formatted(SagaColumns.HAD_KEY.replace(":key", "wanted.key"));
 
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    /// Is called in the transaction that deletes a saga.
+    public interface Listener {
+        void erased(UUID sagaId, String type, String businessKey);
+    }
+
+    private record Deleted(UUID sagaId, String type, String businessKey) {}
 
     private record Found(UUID id, String type, SagaStatus status) {}
 
@@ -46,11 +54,14 @@ public record SagaEraser(JdbcClient jdbc, Tables tables, TransactionOperations t
                     .param("ids", Stream.concat(Stream.of(ids), idsAmong(keys)).toArray(UUID[]::new))
                     .param("keys", keys.toArray(String[]::new))
                     .update();
-            findings.erased(
-                    "sagas",
-                    jdbc.sql(tables.in("DELETE FROM saga_instance WHERE saga_id = ANY (:ids)"))
-                            .param("ids", ids)
-                            .update());
+            var sagas = jdbc.sql(
+                            tables.in(
+                                    "DELETE FROM saga_instance WHERE saga_id = ANY (:ids) RETURNING saga_id, type, business_key"))
+                    .param("ids", ids)
+                    .query(Deleted.class)
+                    .list();
+            sagas.forEach(saga -> listener.erased(saga.sagaId(), saga.type(), saga.businessKey()));
+            findings.erased("sagas", sagas.size());
             findings.erased("parked inputs of sagas", inputs);
         });
     }

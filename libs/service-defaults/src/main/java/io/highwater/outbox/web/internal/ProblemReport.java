@@ -15,7 +15,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Responds with a problem detail to requests that Tomcat rejects before any controller, such as `/orders/%00`.
+/// Responds with a problem detail to requests that Tomcat rejects before any controller, such as `/trips/%00`.
 public final class ProblemReport extends ErrorReportValve {
     private static final Logger LOG = LoggerFactory.getLogger(ProblemReport.class);
 

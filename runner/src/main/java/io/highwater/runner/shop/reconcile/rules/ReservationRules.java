@@ -14,7 +14,7 @@ import io.highwater.ledger.OrderEntry.Status;
 import io.highwater.ledger.ReservationEntry;
 import io.highwater.ledger.ReservationEntry.State;
 import io.highwater.ledger.ReservationRepair;
-import io.highwater.ledger.internal.SetTimes;
+import io.highwater.ledger.SetTimes;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;

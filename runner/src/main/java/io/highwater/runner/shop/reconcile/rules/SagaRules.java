@@ -87,7 +87,10 @@ record SagaRules(OrderFacts facts, Type type) {
     /// @param order the order's status, or `MISSING` to compare with the log only
     /// @param isRepaired whether a participant has a repair for this order
     Optional<Finding> check(Status order, boolean isRepaired) {
-        if (facts.isCleanedUp(type.ledger(), type.start())) {
+        var isErased = facts.entry(type.ledger())
+                .filter(saga -> saga.state().equals(SagaEntry.ERASED))
+                .isPresent();
+        if (isErased || facts.isCleanedUp(type.ledger(), type.start())) {
             return Optional.empty();
         }
         // If the start event has expired, the first of two conflicting decisions may have expired too.

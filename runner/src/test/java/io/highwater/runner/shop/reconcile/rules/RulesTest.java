@@ -33,8 +33,8 @@ import io.highwater.ledger.PaymentEntry;
 import io.highwater.ledger.ReservationEntry;
 import io.highwater.ledger.ReservationRepair;
 import io.highwater.ledger.SagaEntry;
+import io.highwater.ledger.SetTimes;
 import io.highwater.ledger.StockEntry;
-import io.highwater.ledger.internal.SetTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -192,6 +192,17 @@ class RulesTest {
 
         entries.put(LedgerType.ORDER_SAGAS, new SagaEntry(ORDER, SAGA, "SUSPENDED", "a", false, Set.of(SAGA)));
         assertOnlyForOperator("stands still in PENDING");
+    }
+
+    @Test
+    void anErasedSagaIsNeitherRebuiltNorMissed() {
+        reserveAndAuthorize();
+        ship();
+        end(SagaEntry.ERASED);
+        assertThat(findings()).isEmpty();
+
+        log.clear();
+        assertThat(findings()).as("once its messages have expired").isEmpty();
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.highwater.outbox.internal.waiting;
+package io.highwater.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

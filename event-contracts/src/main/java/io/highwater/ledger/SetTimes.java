@@ -1,4 +1,4 @@
-package io.highwater.ledger.internal;
+package io.highwater.ledger;
 
 import java.time.Duration;
 import java.time.Instant;

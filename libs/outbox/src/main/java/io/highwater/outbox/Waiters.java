@@ -1,4 +1,4 @@
-package io.highwater.outbox.internal.waiting;
+package io.highwater.outbox;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
