@@ -86,9 +86,9 @@ class WithoutTheShopIT {
                     .containsPattern("meetings +healthy")
                     .containsPattern("pharmacy-2 +healthy");
             assertThat(platform.runner(TIMEOUT, "logs").output())
-                    .containsPattern("meetings +completed after")
+                    .containsPattern("meetings +\\w{6} completed after")
                     .containsPattern("venue .*refused a booking for 21")
-                    .containsPattern("meetings +compensating announce")
+                    .containsPattern("meetings +\\w{6} compensating announce")
                     .doesNotContain("database \"orders\"");
             assertThat(platform.log("outbox-relay")).doesNotContain("waiting for the cluster");
 
