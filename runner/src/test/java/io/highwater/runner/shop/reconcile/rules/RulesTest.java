@@ -197,7 +197,7 @@ class RulesTest {
     @Test
     void anErasedSagaIsNeitherRebuiltNorMissed() {
         reserveAndAuthorize();
-        ship();
+        compensate(); // An erased entry does not say that its saga has failed.
         end(SagaEntry.ERASED);
         assertThat(findings()).isEmpty();
 
