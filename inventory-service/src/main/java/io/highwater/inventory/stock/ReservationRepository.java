@@ -11,8 +11,6 @@ import org.springframework.data.repository.Repository;
 public interface ReservationRepository extends Repository<Reservation, UUID> {
     Reservation save(Reservation reservation);
 
-    Optional<Reservation> findById(UUID sagaId);
-
     Optional<Reservation> findByOrderId(UUID orderId);
 
     /// Finds an order's reservation, and locks it until the transaction ends.

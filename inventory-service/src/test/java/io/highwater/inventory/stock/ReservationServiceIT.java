@@ -139,16 +139,16 @@ class ReservationServiceIT {
                         jdbc, nextYear, new ReservationRetentionConfiguration.Settings(Duration.ofDays(365)));
 
         old.run();
-        assertThat(reservations.findById(newSaga)).as("still open").isPresent();
+        assertThat(reservations.findByOrderId(order)).as("still open").isPresent();
 
         reservationService.release(newSaga, order);
         new ReservationRetentionConfiguration()
                 .reservationExpiry(jdbc, nextYear, new ReservationRetentionConfiguration.Settings(Duration.ZERO))
                 .run();
-        assertThat(reservations.findById(newSaga)).isPresent();
+        assertThat(reservations.findByOrderId(order)).isPresent();
 
         old.run();
-        assertThat(reservations.findById(newSaga)).isEmpty();
+        assertThat(reservations.findByOrderId(order)).isEmpty();
         assertStock(10, 0, 0);
     }
 

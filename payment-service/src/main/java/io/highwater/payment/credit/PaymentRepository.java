@@ -11,8 +11,6 @@ import org.springframework.data.repository.Repository;
 public interface PaymentRepository extends Repository<Payment, UUID> {
     Payment save(Payment payment);
 
-    Optional<Payment> findById(UUID sagaId);
-
     Optional<Payment> findByOrderId(UUID orderId);
 
     /// Finds an order's payment, and locks it until the transaction ends.

@@ -121,7 +121,7 @@ class PaymentServiceIT {
                 .isInstanceOf(DataIntegrityViolationException.class);
 
         assertCredit(1000, 1, 0);
-        assertThat(payments.findById(second)).isEmpty();
+        assertThat(payments.findByOrderId(order)).map(Payment::getId).contains(saga);
     }
 
     @Test
@@ -129,7 +129,7 @@ class PaymentServiceIT {
         paymentService.authorize(saga, order, user, 600);
 
         transactions.executeWithoutResult(_ -> {
-            assertThat(payments.findById(saga)).isPresent();
+            assertThat(payments.findByOrderId(order)).isPresent();
             assertThat(credits.findById(user)).isPresent();
 
             assertThat(Statements.of(() -> paymentService.capture(saga, order)))
