@@ -385,11 +385,7 @@ public final class SagaAutoConfiguration {
     @Bean
     @Order(Eraser.FIRST)
     Eraser highwaterSagaEraser(DataSource dataSource, Tables tables, ApplicationEventPublisher events) {
-        return new SagaEraser(
-                JdbcClient.create(dataSource),
-                tables,
-                transactions,
-                (id, type, key) -> events.publishEvent(new SagaErased(id, type, key)));
+        return new SagaEraser(JdbcClient.create(dataSource), tables, transactions, events);
     }
 
     @Bean

@@ -1,7 +1,7 @@
 package io.highwater.outbox.autoconfigure;
 
+import io.highwater.outbox.OutageLog;
 import io.highwater.outbox.internal.outage.Failure;
-import io.highwater.outbox.internal.outage.OutageLog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;

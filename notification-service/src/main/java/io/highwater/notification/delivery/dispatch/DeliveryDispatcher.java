@@ -7,7 +7,7 @@ import io.highwater.notification.delivery.DeliveryDueEvent;
 import io.highwater.notification.delivery.DeliverySettings;
 import io.highwater.notification.delivery.DeliveryStatus;
 import io.highwater.notification.delivery.DueDeliveries;
-import io.highwater.outbox.LogText;
+import io.highwater.outbox.OutageLog;
 import io.highwater.outbox.Outages;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,11 +49,11 @@ class DeliveryDispatcher implements SmartLifecycle {
     private final DeliveryTracing tracing;
     private final DeliverySettings settings;
     private final Clock clock;
+    private final OutageLog outages = new OutageLog("the database (deliveries)");
     private final InFlightAttempts inFlight = new InFlightAttempts();
 
     private volatile ExecutorService attempts = newThreads();
     private volatile boolean running;
-    private boolean isDatabaseDown;
 
     /// @param dueStatus the status that this process dispatches: `PENDING` for first attempts, or `RETRYING`
     DeliveryDispatcher(
@@ -138,7 +138,7 @@ class DeliveryDispatcher implements SmartLifecycle {
             if (!open.isEmpty() || due.exist(dueStatus, clock.instant())) {
                 storeAndLease(open, capacities());
             }
-            logRecovery();
+            outages.up();
             open.clear();
             return true;
         } catch (RuntimeException e) { // the loop must survive a database outage
@@ -154,7 +154,7 @@ class DeliveryDispatcher implements SmartLifecycle {
 
     private void storeAndLease(Collection<PendingOutcome> settled, Map<Channel, Integer> capacities) {
         var result = cycle.run(dueStatus, settled, capacities);
-        logRecovery();
+        outages.up();
         for (var outcome : settled) {
             if (result.erased().contains(outcome.deliveryId())) {
                 outcome.stored().cancel(false);
@@ -224,18 +224,10 @@ class DeliveryDispatcher implements SmartLifecycle {
     }
 
     private void logFailure(RuntimeException e) {
-        if (!Outages.isOutage(e)) {
+        if (Outages.isOutage(e)) {
+            outages.down(String.valueOf(e.getMessage()));
+        } else {
             LOG.atError().setCause(e).log("could not store outcomes or lease deliveries");
-        } else if (!isDatabaseDown) {
-            isDatabaseDown = true;
-            LOG.warn("waiting for the database (deliveries): {}", LogText.of(String.valueOf(e.getMessage())));
-        }
-    }
-
-    private void logRecovery() {
-        if (isDatabaseDown) {
-            isDatabaseDown = false;
-            LOG.info("the database (deliveries) is back");
         }
     }
 }

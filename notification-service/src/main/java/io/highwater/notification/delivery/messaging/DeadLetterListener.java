@@ -39,7 +39,7 @@ public class DeadLetterListener {
     private static void scheduleRetry(Delivery delivery, DeliveryFailed failed) {
         var outcome = delivery.scheduleRetry(failed.notBefore())
                 ? "taken from the dead letter queue"
-                : "is no longer DEAD_LETTERED, so its dead letter is ignored";
+                : "is " + delivery.status() + ", so its dead letter is ignored";
         AfterCommit.run(() -> LOG.atInfo()
                 .addKeyValue("userId", failed.userId())
                 .addKeyValue("deliveryId", failed.deliveryId())

@@ -3,7 +3,7 @@ package io.highwater.listeners.internal.handle;
 import io.highwater.listeners.internal.transaction.HandlerTransactionResolver;
 import io.highwater.listeners.internal.transaction.ListenerTransactions;
 import io.highwater.outbox.Inbox;
-import io.highwater.outbox.internal.outage.OutageLog;
+import io.highwater.outbox.OutageLog;
 import io.micrometer.observation.ObservationRegistry;
 
 /// The collaborators and settings that the handlers of all listeners of an application share.

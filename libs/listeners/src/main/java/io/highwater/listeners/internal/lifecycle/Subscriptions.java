@@ -4,7 +4,7 @@ import io.highwater.listeners.internal.poll.TypedContainer;
 import io.highwater.listeners.internal.position.StallMonitor;
 import io.highwater.listeners.internal.topic.TopicProvisioner;
 import io.highwater.listeners.internal.transaction.HandlerTimeout;
-import io.highwater.outbox.internal.outage.OutageLog;
+import io.highwater.outbox.OutageLog;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

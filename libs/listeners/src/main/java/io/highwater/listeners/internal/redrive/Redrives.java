@@ -2,7 +2,7 @@ package io.highwater.listeners.internal.redrive;
 
 import io.highwater.kafka.deadletter.DeadLetterTopics;
 import io.highwater.listeners.internal.client.DeadLetterClients;
-import io.highwater.outbox.internal.outage.OutageLog;
+import io.highwater.outbox.OutageLog;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.highwater.listeners.internal.retry;
 
+import io.highwater.outbox.OutageLog;
 import io.highwater.outbox.internal.outage.Failure;
-import io.highwater.outbox.internal.outage.OutageLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Objects;
 import java.util.function.Consumer;

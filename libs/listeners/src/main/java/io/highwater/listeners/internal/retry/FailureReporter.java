@@ -1,6 +1,6 @@
 package io.highwater.listeners.internal.retry;
 
-import io.highwater.outbox.internal.outage.OutageLog;
+import io.highwater.outbox.OutageLog;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -2,7 +2,7 @@ package io.highwater.listeners.internal.topic;
 
 import io.highwater.kafka.internal.ClusterProbe;
 import io.highwater.kafka.internal.Complaint;
-import io.highwater.outbox.internal.outage.OutageLog;
+import io.highwater.outbox.OutageLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;

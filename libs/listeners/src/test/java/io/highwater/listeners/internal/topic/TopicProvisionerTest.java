@@ -2,7 +2,7 @@ package io.highwater.listeners.internal.topic;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.highwater.outbox.internal.outage.OutageLog;
+import io.highwater.outbox.OutageLog;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.highwater.outbox.internal.housekeeping;
 
-import io.highwater.outbox.internal.outage.OutageLog;
+import io.highwater.outbox.OutageLog;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;

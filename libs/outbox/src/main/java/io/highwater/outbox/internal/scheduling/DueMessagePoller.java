@@ -1,8 +1,8 @@
 package io.highwater.outbox.internal.scheduling;
 
 import io.highwater.outbox.LogText;
+import io.highwater.outbox.OutageLog;
 import io.highwater.outbox.internal.outage.Failure;
-import io.highwater.outbox.internal.outage.OutageLog;
 import io.highwater.outbox.internal.scheduling.OverdueMessages.Overdue;
 import io.highwater.outbox.internal.tenant.SeparateThreads;
 import io.highwater.outbox.internal.tenant.Tenancy;

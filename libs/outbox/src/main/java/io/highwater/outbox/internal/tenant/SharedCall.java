@@ -1,6 +1,6 @@
 package io.highwater.outbox.internal.tenant;
 
-import io.highwater.outbox.internal.outage.OutageLog;
+import io.highwater.outbox.OutageLog;
 import io.highwater.outbox.schema.SetupException;
 import java.time.Duration;
 import java.util.Objects;

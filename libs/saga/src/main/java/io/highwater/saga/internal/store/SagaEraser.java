@@ -4,6 +4,7 @@ import io.highwater.outbox.erasure.ErasureRefusedException;
 import io.highwater.outbox.internal.erasure.Eraser;
 import io.highwater.outbox.internal.erasure.Findings;
 import io.highwater.outbox.internal.schema.Tables;
+import io.highwater.saga.SagaErased;
 import io.highwater.saga.engine.SagaStatus;
 import java.util.Collection;
 import java.util.List;
@@ -11,13 +12,15 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Deletes the ended sagas of a key, with their timelines, elements and parked inputs.
 ///
 /// Thread-safety: any thread.
-public record SagaEraser(JdbcClient jdbc, Tables tables, TransactionOperations transactions, Listener listener)
+public record SagaEraser(
+        JdbcClient jdbc, Tables tables, TransactionOperations transactions, ApplicationEventPublisher events)
         implements Eraser {
     /// Includes the earlier sagas of a key that was reused. The order keeps two erasures from deadlocking.
     private static final String FIND = """
@@ -28,13 +31,6 @@ public record SagaEraser(JdbcClient jdbc, Tables tables, TransactionOperations t
         """.formatted(SagaColumns.HAD_KEY.replace(":key", "wanted.key"));
 
     private static final Pattern ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-
-    /// Is called in the transaction that deletes a saga.
-    public interface Listener {
-        void erased(UUID sagaId, String type, String businessKey);
-    }
-
-    private record Deleted(UUID sagaId, String type, String businessKey) {}
 
     private record Found(UUID id, String type, SagaStatus status) {}
 
@@ -58,9 +54,9 @@ public record SagaEraser(JdbcClient jdbc, Tables tables, TransactionOperations t
                             tables.in(
                                     "DELETE FROM saga_instance WHERE saga_id = ANY (:ids) RETURNING saga_id, type, business_key"))
                     .param("ids", ids)
-                    .query(Deleted.class)
+                    .query(SagaErased.class)
                     .list();
-            sagas.forEach(saga -> listener.erased(saga.sagaId(), saga.type(), saga.businessKey()));
+            sagas.forEach(events::publishEvent);
             findings.erased("sagas", sagas.size());
             findings.erased("parked inputs of sagas", inputs);
         });

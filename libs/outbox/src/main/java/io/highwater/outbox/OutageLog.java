@@ -1,6 +1,5 @@
-package io.highwater.outbox.internal.outage;
+package io.highwater.outbox;
 
-import io.highwater.outbox.LogText;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
