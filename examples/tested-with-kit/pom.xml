@@ -17,7 +17,7 @@
 
   <properties>
     <!-- The version of Highwater that this project uses. -->
-    <revision>2.0.0</revision>
+    <revision>3.0.0-SNAPSHOT</revision>
     <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
